@@ -64,7 +64,7 @@ pub fn openapi() -> Value {
 pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let mut extensions = Extensions::new();
     if let Some(shards) = node.shard.clone().map(Shards::new) {
-        page.belongs_to(WeakShards(Arc::downgrade(&shards)));
+        page.set_shards(WeakShards(Arc::downgrade(&shards)));
         extensions.insert(shards);
     }
 
@@ -72,11 +72,12 @@ pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
     let api = allod_daemon::build_api(node, hooks, extensions);
 
-    let Routes { router, entries } = shards::router::around(all_routes(), &api, Port::Control);
+    let Routes { router, entries } =
+        shards::router::add_shard_routing(all_routes(), &api, Port::Control);
     let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
 
     let for_staff = page.clone();
-    allod_company::staff::port::keep_open(api.clone(), Box::new(move || for_staff.for_staff()));
+    allod_company::staff::port::start(api.clone(), Box::new(move || for_staff.staff_router()));
     api.state::<OnceLock<Page>>().get_or_init(|| page);
     for task in background_tasks(&api) {
         tokio::spawn(task);
@@ -102,17 +103,17 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
         Box::pin(allod_app::market_backup::renew_forever(api.clone())),
         Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
-        Box::pin(collect::watcher::watch(api.clone())),
+        Box::pin(collect::watcher::watch_folders(api.clone())),
         Box::pin(files::clean_up_forever(api.clone())),
-        Box::pin(mail::polling::keep_reading(api.clone())),
-        Box::pin(letters::move_plan::keep_watching(api.clone())),
+        Box::pin(mail::polling::poll_forever(api.clone())),
+        Box::pin(letters::move_plan::run_watcher(api.clone())),
         Box::pin(books::warm_up(api.clone())),
-        Box::pin(buying::market_sync::keep_running(api.clone())),
+        Box::pin(buying::market_sync::run_scheduler(api.clone())),
         Box::pin(mirror::start(api.clone())),
-        Box::pin(customers::roster::follow(api.clone())),
-        Box::pin(selling::background::keep_selling(api.clone())),
+        Box::pin(customers::roster::follow_feed(api.clone())),
+        Box::pin(selling::background::sell_forever(api.clone())),
         Box::pin(markets::own_markets::follow_shared_markets(api.clone())),
-        Box::pin(allod_company::codes::follow_limits(api.clone())),
+        Box::pin(allod_company::codes::follow_market_limits(api.clone())),
         Box::pin(allod_daemon::shard_addresses::announce_addresses(
             Arc::clone(api.node()),
         )),
@@ -149,7 +150,7 @@ impl allod_page::server::Shards for WeakShards {
         let shards = self.0.upgrade()?;
         let members = shards.members();
         let numbers = members.iter().map(|member| member.row.shard).collect();
-        Some((shards.own(), numbers))
+        Some((shards.own_shard(), numbers))
     }
 }
 

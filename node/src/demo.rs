@@ -114,7 +114,7 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
     allod_home::init(options, |_| Ok::<(), Failure>(()))?;
 
     let daemon = Daemon::start(DaemonConfig {
-        page: Some(Page::of_demo(&home, lang(), &Computer)),
+        page: Some(Page::for_demo(&home, lang(), &Computer)),
         fence: Some(fence.clone()),
         home,
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],

@@ -240,11 +240,11 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let locking = node.run_to_completion(|node| async move {
         node.lock().await?;
         api.state::<LastViews>().clear();
-        allod_person::mailboxes::wake(&api);
-        allod_person::letters::own_reply::forget_attachments(&api).await;
+        allod_person::mailboxes::notify_change(&api);
+        allod_person::letters::own_reply::release_pending_attachments(&api).await;
         allod_app::books::wipe(&api).await;
-        allod_company::customers::roster::forget(&api).await;
-        page_of(&api).forget().await;
+        allod_company::customers::roster::clear(&api).await;
+        page_of(&api).clear_personal_data().await;
         Ok(())
     });
     locking.await?;
@@ -283,12 +283,12 @@ async fn unlock(
 
     // These features rest while the node is locked.
     allod_person::collect::watcher::wake(&api);
-    allod_person::letters::move_plan::wake(&api);
-    allod_person::mailboxes::wake(&api);
+    allod_person::letters::move_plan::wake_watcher(&api);
+    allod_person::mailboxes::notify_change(&api);
     allod_daemon::daily_backups::schedule::wake(&api);
     allod_app::files::wake_cleanup(&api);
     allod_app::pairing::retrying::wake(&api);
-    tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
+    tokio::spawn(allod_company::customers::roster::update(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::remove_unused(
         api.clone(),
     ));
@@ -326,7 +326,7 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
 }
 
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    let url = page_of(&api).link().await?;
+    let url = page_of(&api).create_link().await?;
     Ok(OpenedJson { url })
 }
 
@@ -336,17 +336,17 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     checks.extend(defences.await?);
 
     if api.node().lease.confirm().is_ok() {
-        checks.extend(allod_company::mirror::routes::examine(&api).await);
+        checks.extend(allod_company::mirror::routes::check_mirror(&api).await);
         if api.is_company() {
             // The checks above have already named a lock or an unreadable store.
-            let company_checks = allod_company::checks::examine(&api).await;
+            let company_checks = allod_company::checks::run_checks(&api).await;
             checks.extend(company_checks.unwrap_or_default());
         } else {
             checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
         }
 
         checks.extend(crate::limits::check_limits(&api).await);
-        checks.extend(allod_company::review::examine(&api).await);
+        checks.extend(allod_company::review::check_review(&api).await);
         checks.extend(check_shared_rows(&api).await);
     }
     Ok(report(checks))
@@ -394,7 +394,7 @@ mod tests {
             Default::default(),
         );
         api.state::<OnceLock<Page>>()
-            .get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
+            .get_or_init(|| Page::for_home(&home.dir(), Default::default(), &allod_page::Computer));
         let shown = api.state::<LastViews>();
         let id = InvitationId::from_bytes([1; 16]);
         let mut view = shown.last(id, PairingStage::Comparing);

@@ -41,8 +41,8 @@ async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     }
 
     let now = api.now();
-    let is_mail_refused =
-        attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
+    let is_mail_refused = attachments::last_quota_rejection(api)
+        .is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
     if is_mail_refused {
         add(LimitKind::Mail, String::new());
     }

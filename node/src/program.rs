@@ -47,7 +47,7 @@ pub(crate) static JOBS: [&Job; 9] = [
     &allod_formats::qr::PICTURE_JOB,
     &allod_formats::reply::REPLY_JOB,
     &allod_formats::import::paper::mail::UNWRAP_JOB,
-    &companies::directory_files::LIST,
+    &companies::directory_files::PARSE_LIST_JOB,
     &letters::EXTRACT_TEXT,
 ];
 

@@ -24,7 +24,7 @@ use std::{
 use allod_app::server::Api;
 use allod_company::gateway::{
     self,
-    listener::{Listener, Reloads},
+    listener::{Listener, ReloadSignal},
 };
 use allod_core::{
     computer::COMPUTER,
@@ -109,7 +109,7 @@ pub struct Daemon {
     serving: JoinHandle<()>,
     /// The gateway's URL and its server, if there is one.
     gateway: Option<(String, JoinHandle<()>)>,
-    reloads: Arc<Reloads>,
+    reloads: Arc<ReloadSignal>,
     background: Background,
     /// `None` on a local store.
     takeover: Option<Takeover>,
@@ -240,7 +240,7 @@ impl Daemon {
         let socket_path = dir.join(SOCKET);
         let page = parts
             .page
-            .unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), &Computer));
+            .unwrap_or_else(|| Page::for_home(&dir, FirstVisit::default(), &Computer));
         let node = Arc::new(Node {
             home: dir,
             store_is_new: store_is_new.into(),
@@ -294,7 +294,7 @@ impl Daemon {
         }
         let reloads = api.state();
         let gateway = gateway.map(|listener| spawn_gateway(listener, api, router.clone()));
-        page.set_company(node.settings.kind == ConfiguredKind::Company);
+        page.set_is_company(node.settings.kind == ConfiguredKind::Company);
         page.attach(
             socket::internal_transport(router.clone(), node.stopping()),
             Arc::clone(&node.gate),
@@ -315,7 +315,7 @@ impl Daemon {
             node.stopping(),
         );
         let serving = tokio::spawn(serving);
-        page.resume().await;
+        page.resume_listening().await;
 
         // A shard waits for its addresses during the takeover instead.
         if takeover.is_none() {
@@ -368,7 +368,7 @@ impl Daemon {
         service::report_stopping();
         if outcome.is_err() {
             // Let the page's pending requests get their answers.
-            let _ = timeout(SHUTDOWN_TIMEOUT, self.page.answered()).await;
+            let _ = timeout(SHUTDOWN_TIMEOUT, self.page.wait_for_requests()).await;
         }
         self.page.close().await;
 
@@ -520,7 +520,9 @@ pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
     let is_unattended = locked || (!json && !in_terminal);
     if is_unattended && allod_platform::desktop::has_services() {
         let nobody_sees_page = !may_visit && !in_terminal;
-        notifiers.push(tokio::spawn(daemon.page.clone().speak_up(nobody_sees_page)));
+        notifiers.push(tokio::spawn(
+            daemon.page.clone().run_notifications(nobody_sees_page),
+        ));
     }
     notifiers.push(tokio::spawn(warn_when_outdated(
         Arc::clone(daemon.node()),
@@ -543,7 +545,7 @@ fn listen_for_shutdown(daemon: &Daemon) -> io::Result<impl Future<Output = Shutd
     let reloads = Arc::clone(&daemon.reloads);
     Ok(match daemon.node.settings.kind {
         ConfiguredKind::Company => {
-            Either::Left(signals.wait_for_server_shutdown(async move || reloads.order())?)
+            Either::Left(signals.wait_for_server_shutdown(async move || reloads.send())?)
         }
         _ => Either::Right(signals.wait_for_shutdown()),
     })
@@ -571,9 +573,9 @@ async fn warn_when_outdated(node: Arc<Node>, warn: Warn) {
 async fn run_first_visit(parts: &mut DaemonConfig) -> Result<(), Failure> {
     init::require_available(&parts.home)?;
     let (visit, home_created) = FirstVisit::begin();
-    let page = Page::of(&parts.home, visit, &Computer);
-    let url = page.link().await?;
-    let links = FirstVisit::hand_out_links(page.clone());
+    let page = Page::for_home(&parts.home, visit, &Computer);
+    let url = page.create_link().await?;
+    let links = FirstVisit::serve_links(page.clone());
 
     // The parent process opens this link in the browser.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));

@@ -27,23 +27,23 @@ pub(crate) mod fixtures;
 mod former_homes;
 pub mod host;
 #[cfg(test)]
-mod hostile;
+mod hostile_peer_tests;
 mod incoming;
 mod intake;
 mod jobs;
 mod kept_messages;
+#[cfg(test)]
+mod key_rotation_tests;
 mod limits;
 mod links;
 mod mailboxes;
 mod moved_peers;
 #[cfg(test)]
-mod new_keys;
+mod pairing_abuse_tests;
 mod pending_replies;
 mod presence;
 mod recall_delivery;
 mod resuming;
-#[cfg(test)]
-mod strangers;
 mod sync;
 #[cfg(test)]
 mod tests;

@@ -628,8 +628,8 @@ pub(crate) fn scan_covered(
             return Ok(Vec::new());
         }
 
-        let id =
-            RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");
+        let id = RecordId::parse(&peer.to_full_string())
+            .expect("an id has only letters, digits and a hyphen");
         let record = RecordPath {
             kind: kind.clone(),
             id,

@@ -7,12 +7,12 @@
 //! in its order of steps. Each prints its figure and its floor ([`measure`]).
 
 pub mod bank;
-pub mod binary;
-pub mod bytes;
+pub mod binary_size;
 pub mod change;
 pub mod column;
 pub mod customers;
 pub mod end_to_end;
+pub mod fixtures;
 pub mod flood;
 pub mod health;
 pub mod import;
@@ -21,19 +21,19 @@ pub mod mail;
 pub mod market;
 pub mod measure;
 pub mod memory;
+pub mod memory_pair;
 pub mod mirror;
 pub mod node;
 pub mod page;
-pub mod pair;
-pub mod prepared;
 pub mod read;
 pub mod revoke;
 pub mod shards;
 pub mod start;
+pub mod storage_and_traffic;
 pub mod tariffs;
+pub mod tcp_pair;
 pub mod through_market;
 pub mod unlock;
-pub mod wire;
 
 use allod_store::EngineName;
 
@@ -46,8 +46,8 @@ type Workload = (&'static str, fn());
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would
 /// be measured on a slow disk.
 const WORKLOADS: [Workload; 15] = [
-    ("W9", bytes::run),
-    ("W10", binary::run),
+    ("W9", storage_and_traffic::run),
+    ("W10", binary_size::run),
     ("TARIFFS", tariffs::run),
     ("W1", read::run),
     ("W3", revoke::run),

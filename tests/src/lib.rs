@@ -3,13 +3,13 @@
 //! - [`real`] injects faults into real nodes: kills, power cuts, full disks, damage, wrong clocks
 //!   and attacks.
 //! - [`stolen_home`] hands a real home to the simulator's attacker.
-//! - [`papers`] makes small bills and hostile PDFs.
+//! - [`sample_bills`] makes small bills and hostile PDFs.
 //! - [`mod@bench`] has the benchmark's workloads.
 //!
 //! Tests that need no real process use the simulator, [`allod_sim::World`], instead. These
 //! harnesses run only on Linux. `tests/systems` has the job that runs on every system.
 
 pub mod bench;
-pub mod papers;
 pub mod real;
+pub mod sample_bills;
 pub mod stolen_home;

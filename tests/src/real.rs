@@ -10,22 +10,22 @@
 pub mod api;
 pub mod clock;
 pub mod company;
+pub mod cpu_affinity;
 pub mod damage;
 pub mod disk;
-pub mod filled;
-pub mod hints;
+pub mod disk_flood;
+pub mod hint_flood;
 pub mod hostile;
 pub mod kill;
 pub mod network;
 pub mod oracle;
 pub mod pairing;
-pub mod power;
+pub mod pairing_race;
+pub mod power_cut;
 pub mod process;
-pub mod processors;
-pub mod raw;
+pub mod raw_peer;
 pub mod relay;
 pub mod rng;
-pub mod scanners;
 pub mod workload;
 
 use std::{

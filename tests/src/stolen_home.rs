@@ -8,7 +8,7 @@ use std::{
 
 use allod_crypto::{Phrase, UnlockError, Vault};
 use allod_protocol::step::store::StoreFault;
-use allod_sim::attacker::Loot;
+use allod_sim::attacker::StolenData;
 use allod_store::EngineName;
 
 /// What opens the vault.
@@ -53,15 +53,15 @@ impl std::fmt::Display for HomeError {
 impl std::error::Error for HomeError {}
 
 /// Everything that a home holds: the loot of its live store, and the bytes of all its files.
-pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeError> {
+pub fn loot_home(home: &Path, way: &Way) -> Result<(StolenData, Vec<Vec<u8>>), HomeError> {
     let mut files = Vec::new();
     for path in all_files(home)? {
         files.push(fs::read(path)?);
     }
 
-    let mut loot = Loot {
+    let mut loot = StolenData {
         vaults: vec![vault(home, way)?],
-        ..Loot::default()
+        ..StolenData::default()
     };
 
     // Opening may write, hence the copy.

@@ -5,7 +5,7 @@
 //! prepare and what to wait for; `docs/reference/testing.md` lists them.
 
 mod documents {
-    mod illustrated;
+    mod illustrated_guide;
     mod layers;
     mod platform;
 }

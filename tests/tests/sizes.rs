@@ -19,11 +19,11 @@ use allod_protocol::{
         tx::Tx,
     },
 };
-use allod_sim::{World, story::Terms};
+use allod_sim::{World, scenario::GrantOptions};
 use allod_tests::bench::{
-    bytes, change,
-    pair::{Pair, Who, column, grant, item, path, petname},
-    prepared,
+    change, fixtures,
+    memory_pair::{Pair, Who, column, grant, item, path, petname},
+    storage_and_traffic,
 };
 
 const FIELD: &str = change::FIELD;
@@ -41,7 +41,7 @@ fn get(pair: &mut Pair, path: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let paths = vec![Path::Field(path.clone())];
     pair.command(
         Who::Company,
-        command::Get::new(paths, Some(prepared::owner())),
+        command::Get::new(paths, Some(fixtures::owner())),
     )
 }
 
@@ -73,7 +73,7 @@ fn lent(pair: &mut Pair, selectors: Vec<Selector>) -> String {
 
 #[test]
 fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
-    let wire = bytes::of_one_change(&mut lending());
+    let wire = storage_and_traffic::of_one_change(&mut lending());
     assert_eq!(wire.messages, 2);
     assert!(wire.size_bytes <= 8_400, "{wire:?}");
 }
@@ -96,7 +96,7 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
             .iter()
             .map(|field| item(path(field), text))
             .collect();
-        world.done(
+        world.run_ok(
             alice,
             command::Set {
                 items,
@@ -132,11 +132,11 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
 
 #[test]
 fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
-    let single = Selector::Field(path(&format!("{}/amount", prepared::record(0))));
+    let single = Selector::Field(path(&format!("{}/amount", fixtures::record(0))));
     let mut sizes = Vec::new();
-    for selector in [single.clone(), column(prepared::COLUMN)] {
-        let mut pair = prepared::with_records(2_000, 20);
-        let others = prepared::relationships(&pair.person, (1..40).map(petname));
+    for selector in [single.clone(), column(fixtures::COLUMN)] {
+        let mut pair = fixtures::with_records(2_000, 20);
+        let others = fixtures::relationships(&pair.person, (1..40).map(petname));
         pair.person.commit(&others);
         for other in 1..40 {
             let (_, event) =
@@ -220,7 +220,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     pair.command(
         Who::Company,
         command::Rename {
-            old: prepared::owner(),
+            old: fixtures::owner(),
             new: "a customer".to_owned(),
         },
     )
@@ -233,7 +233,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
         Who::Company,
         command::Rename {
             old: "a customer".to_owned(),
-            new: prepared::owner(),
+            new: fixtures::owner(),
         },
     )
     .unwrap();
@@ -262,13 +262,13 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     for (wide, kept) in [(200, 1), (300, 0)] {
         let mut pair = lending();
         lent(&mut pair, Vec::clone(&columns));
-        let stranger = prepared::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
+        let stranger = fixtures::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
         pair.vendor.commit(&stranger);
         let copies = {
             let vault = pair.vendor.vault();
             let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
             let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
-            let [owner, stranger] = [prepared::owner(), STRANGER.to_owned()]
+            let [owner, stranger] = [fixtures::owner(), STRANGER.to_owned()]
                 .map(|name| Relationship::resolve(&tx, &name).unwrap().id);
             let held = Grant::load_open_with(&tx, owner).unwrap();
             let one = held
@@ -320,7 +320,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
 
 /// A read by the vendor while no messages are carried.
 fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome<Vec<command::FieldView>> {
-    let command = command::Get::new(vec![Path::Field(field.clone())], Some(prepared::owner()));
+    let command = command::Get::new(vec![Path::Field(field.clone())], Some(fixtures::owner()));
     let (_, event) = pair.vendor.event_of(command);
     let reply = pair
         .vendor
@@ -348,15 +348,15 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     world.set(alice, "contact/me/city", "Paris");
     let given = world.grant(alice, shop, ["contact/me/city"]);
     world.set(shop, "offer/1/price", "10");
-    let terms = Terms {
+    let terms = GrantOptions {
         lease: Some(Duration::from_secs(600)),
-        ..Terms::default()
+        ..GrantOptions::default()
     };
     world.grant_on(shop, alice, ["offer/1/price"], terms);
     world.settle();
     assert_eq!(world.text(alice, shop, "offer/1/price"), "10");
 
-    world.room(alice, true);
+    world.set_low_on_space(alice, true);
     // The shop uses up its quota.
     for _ in 0..8 {
         world.set(
@@ -400,7 +400,7 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.height_of(alice, shop).0, before);
 
-    world.room(alice, false);
+    world.set_low_on_space(alice, false);
     world.settle();
     assert_eq!(world.text(alice, shop, "offer/1/price"), "39");
     world.verify(alice);
@@ -411,8 +411,8 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
 fn one_pairs_also_with_a_disk_that_is_nearly_full() {
     let mut world = World::seeded(62);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
-    world.room(alice, true);
+    let shop = world.company("shop");
+    world.set_low_on_space(alice, true);
     world.pair(shop, alice);
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
 }

@@ -42,8 +42,12 @@ json_structs! {
 impl From<LinkStatus> for RecordLinkJson {
     fn from(standing: LinkStatus) -> Self {
         let (state, customer) = match standing {
-            LinkStatus::Linked(id, name) => (RecordLinkState::Linked, Some((id.long(), name))),
-            LinkStatus::Suggested(id, name) => (RecordLinkState::Offered, Some((id.long(), name))),
+            LinkStatus::Linked(id, name) => {
+                (RecordLinkState::Linked, Some((id.to_full_string(), name)))
+            }
+            LinkStatus::Suggested(id, name) => {
+                (RecordLinkState::Offered, Some((id.to_full_string(), name)))
+            }
             LinkStatus::Unlinked => (RecordLinkState::Unlinked, None),
             LinkStatus::Everybody => (RecordLinkState::Everybody, None),
         };

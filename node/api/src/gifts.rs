@@ -47,7 +47,7 @@ impl GiftJson {
     pub fn new(decision: Decision, records: u64) -> Self {
         Self {
             peer: decision.peer,
-            id: decision.giver.long(),
+            id: decision.giver.to_full_string(),
             kind: decision.kind.to_string(),
             records,
             accepted: decision.accepted == Some(true),

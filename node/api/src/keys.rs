@@ -62,7 +62,7 @@ json_structs! {
 
     /// A key without its secret.
     pub struct KeyJson from key: ApiKey {
-        key: String = key.id.long(),
+        key: String = key.id.to_full_string(),
         name: String,
         scopes: Vec<String> = to_texts(key.scopes),
         system: Option<String>,

@@ -93,7 +93,7 @@ json_structs! {
     /// A key that is off.
     #[derive(PartialEq)]
     pub struct ReviewKeyJson from key: ApiKey {
-        key: String = key.id.long(),
+        key: String = key.id.to_full_string(),
         name: String,
         scopes: Vec<String> = to_texts(key.scopes),
     }
@@ -101,7 +101,7 @@ json_structs! {
     /// A counter code that is off.
     #[derive(PartialEq)]
     pub struct ReviewCodeJson from code: (CodeId, Timestamp) {
-        code: String = code.0.long(),
+        code: String = code.0.to_full_string(),
         made: Time = Time(code.1),
     }
 }

@@ -196,9 +196,9 @@ impl From<RequestView> for RequestJson {
 
         Self {
             outcome: RightOutcomeJson::new(&request, transfer, copies_remain),
-            person: (!request.is_ours).then(|| request.key().0.long()),
+            person: (!request.is_ours).then(|| request.key().0.to_full_string()),
             shard: None,
-            request: request.shown_id.long(),
+            request: request.shown_id.to_full_string(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.into(),
                 to: peer.clone(),

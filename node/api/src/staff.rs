@@ -79,7 +79,7 @@ json_structs! {
     /// An employee's login.
     #[derive(PartialEq)]
     pub struct LoginJson from login: Login {
-        login: String = login.id.long(),
+        login: String = login.id.to_full_string(),
         name: String,
         /// `owner`, `serve` or `view`.
         role: Word<Role> as String,
@@ -153,15 +153,17 @@ impl From<AuditLineView> for AuditJson {
             customer,
             line,
         } = view;
-        let (person, name) = customer.map(|(id, name)| (id.long(), name)).unzip();
+        let (person, name) = customer
+            .map(|(id, name)| (id.to_full_string(), name))
+            .unzip();
         Self {
             line: cursor,
             by: actor.listed_name().to_owned(),
             by_kind: actor.kind.into(),
             by_id: match actor.kind {
                 ActorKind::Computer => None,
-                ActorKind::Login => Some(LoginId::from_bytes(actor.id).long()),
-                ActorKind::Key => Some(KeyId::from_bytes(actor.id).long()),
+                ActorKind::Login => Some(LoginId::from_bytes(actor.id).to_full_string()),
+                ActorKind::Key => Some(KeyId::from_bytes(actor.id).to_full_string()),
             },
             deed: line.deed.into(),
             person,

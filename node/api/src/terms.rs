@@ -228,13 +228,13 @@ impl From<ProposalView> for ProposalJson {
         };
 
         Self {
-            proposal: proposal.shown_id.long(),
+            proposal: proposal.shown_id.to_full_string(),
             who: peer,
             direction: direction.into(),
             state: TermsState::from(body.state()).into(),
             agreement: proposal
                 .agreement
-                .map(|hash| AgreementId::from_hash(&hash).long()),
+                .map(|hash| AgreementId::from_hash(&hash).to_full_string()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
             answers: answers.iter().copied().filter_map(answer_word).collect(),
             clauses: convert_all(&body.text().clauses),
@@ -368,7 +368,7 @@ impl From<TermsChoice> for TermsChoiceJson {
                 };
                 return Self {
                     state: TermsState::from(state).into(),
-                    proposal: Some(proposal.shown_id.long()),
+                    proposal: Some(proposal.shown_id.to_full_string()),
                     clauses: convert_all(own),
                     changes: compare_clauses(own, current),
                 };

@@ -60,7 +60,7 @@ json_structs! {
     /// A thread without its texts.
     pub struct ThreadJson from thread: ThreadView {
         /// The whole id of the relationship.
-        id: String = thread.id.long(),
+        id: String = thread.id.to_full_string(),
         peer: String,
         /// On a company's node: the customer chose that name.
         self_named?: bool,

@@ -86,7 +86,7 @@ async fn block_device(api: Api, BlockDevice { name }: BlockDevice) -> Reply<Devi
     let device = find_device(&api, &name).await?;
 
     let forget = command::Forget {
-        peer: device.id.long(),
+        peer: device.id.to_full_string(),
     };
     let already_closed = Refusal::PeerClosed {
         peer: String::new(),
@@ -122,7 +122,11 @@ pub async fn sync_devices_forever(api: Api) {
         while !api.is_company() {
             // A locked node does nothing, and is woken when it is unlocked.
             for ended in api.output(SyncDevices).await.unwrap_or_default() {
-                let _ = api.output(command::Forget { peer: ended.long() }).await;
+                let _ = api
+                    .output(command::Forget {
+                        peer: ended.to_full_string(),
+                    })
+                    .await;
             }
 
             let _ = changes.changed().await;

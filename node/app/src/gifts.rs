@@ -103,7 +103,7 @@ async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
     for grant in unwanted_grants {
         let (_, deliveries) = api
             .run(command::GiveBack {
-                grant: grant.long(),
+                grant: grant.to_full_string(),
             })
             .await?;
         gift.told = deliveries_json(deliveries);

@@ -94,7 +94,7 @@ async fn read_page_by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
             })
             .await?;
         for (customer, dated) in part.items {
-            let cursor = format!("{}.{}", customer.long(), dated.cursor);
+            let cursor = format!("{}.{}", customer.to_full_string(), dated.cursor);
             found.push(Dated { cursor, ..dated });
         }
 

@@ -223,7 +223,7 @@ async fn peer_account(
     SetPeerAccount { name, account }: SetPeerAccount,
 ) -> Reply<PeerJson> {
     let id = renumber(&api, name, Label::Account(account)).await?;
-    peer(api, ShowPeer::new(id.long())).await
+    peer(api, ShowPeer::new(id.to_full_string())).await
 }
 
 /// Handles `POST /v1/peers/{name}/customer`.
@@ -232,7 +232,7 @@ async fn peer_customer(
     SetPeerCustomer { name, customer }: SetPeerCustomer,
 ) -> Reply<PeerJson> {
     let id = renumber(&api, name, Label::Customer(customer)).await?;
-    peer(api, ShowPeer::new(id.long())).await
+    peer(api, ShowPeer::new(id.to_full_string())).await
 }
 
 /// Handles `POST /v1/peers/{name}/markets`.
@@ -323,7 +323,7 @@ async fn sync_customers(api: &Api) -> Reply<Vec<PeerJson>> {
         for customer in page {
             // The customer may have been removed since the page was read.
             let sync = command::Sync {
-                peer: Some(customer.id.long()),
+                peer: Some(customer.id.to_full_string()),
             };
             let synced = api.find(sync).await?.unwrap_or_default();
             customers.extend(synced.into_iter().map(|peer| peer_json(api, peer)));

@@ -52,7 +52,7 @@ fn rule_json(view: RuleView, outcomes: &[RuleOutcome]) -> RuleJson {
         RuleAction::Refuse
     };
     let waiting = view.waiting.into_iter().map(|(ask, peer)| RuleWaitingJson {
-        ask: ask.long(),
+        ask: ask.to_full_string(),
         peer,
     });
 
@@ -139,7 +139,7 @@ async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
             continue;
         };
         grants.push(RuleLoanJson {
-            grant: grant.shown_id.long(),
+            grant: grant.shown_id.to_full_string(),
             selectors: selector_texts(&grant.view(&outcome.peer, now, None).selectors),
             peer: outcome.peer,
             purpose: grant.purpose.to_string(),

@@ -131,7 +131,7 @@ impl Api {
 
     /// The id of the login whose request this is.
     pub fn login(&self) -> Option<String> {
-        Some(self.actor.as_ref()?.login_id()?.long())
+        Some(self.actor.as_ref()?.login_id()?.to_full_string())
     }
 
     /// Runs a command, and returns only its output.

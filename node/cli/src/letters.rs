@@ -126,7 +126,7 @@ impl LetterOptions {
     }
 
     /// Puts the number of the contract that is cancelled, if any, before the person's own text.
-    pub fn with_number(&self, text: &str) -> String {
+    pub fn prefix_contract_number(&self, text: &str) -> String {
         match (&self.contract, &self.notice.number) {
             (Some(_), Some(number)) => format!("{number} {text}").trim().to_owned(),
             _ => text.trim().to_owned(),
@@ -134,7 +134,7 @@ impl LetterOptions {
     }
 
     /// Stores the contract number with the company, so that the next letter need not ask for it.
-    pub async fn remember(&self, session: &Session, company: &str) -> CliResult {
+    pub async fn store_contract_number(&self, session: &Session, company: &str) -> CliResult {
         // For a tenancy, the option holds an address instead of a number.
         let is_tenancy = self
             .contract
@@ -188,7 +188,7 @@ pub async fn add_step(session: &Session, step: AddLetterStep) -> CliResult {
 }
 
 /// Fetches the request with this id. Returns `None` if it went over Allod.
-pub async fn by_letter(session: &Session, id: &str) -> CliResult<Option<LetterJson>> {
+pub async fn find_letter(session: &Session, id: &str) -> CliResult<Option<LetterJson>> {
     Ok(session.call(ShowRight::new(id)).await?.letter)
 }
 
@@ -200,7 +200,7 @@ pub async fn file_answer(
     consent: Consent,
 ) -> CliResult<bool> {
     let id = &answer.id;
-    let Some(view) = by_letter(session, id).await? else {
+    let Some(view) = find_letter(session, id).await? else {
         if !options.file.is_empty() {
             return Err(CliError::usage("rights-takes-no-file"));
         }

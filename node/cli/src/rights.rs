@@ -117,7 +117,7 @@ async fn rights(session: &Session, args: RightsArgs) -> CliResult {
 }
 
 async fn withdraw(session: &Session, id: String) -> CliResult {
-    if letters::by_letter(session, &id).await?.is_some() {
+    if letters::find_letter(session, &id).await?.is_some() {
         let step = AddLetterStep::new(id, StepKind::Withdrawn);
         return letters::add_step(session, step).await;
     }
@@ -201,7 +201,7 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
         && let Some(relationship) = &company.who.relationship
     {
         let typed_text = std::mem::take(&mut request.text);
-        request.text = args.letter.with_number(&typed_text);
+        request.text = args.letter.prefix_contract_number(&typed_text);
         let is_by_id = relationship.starts_with(&request.who) && request.who.starts_with("c-");
         request.who = peer.to_owned();
         if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
@@ -216,7 +216,10 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
             Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
             answer => {
                 print_sent(&answer?, "rights-requested")?;
-                return args.letter.remember(session, &company.who.id).await;
+                return args
+                    .letter
+                    .store_contract_number(session, &company.who.id)
+                    .await;
             }
         }
 
@@ -225,7 +228,9 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
     }
 
     letters::request(session, &request, &args.letter, args.consent).await?;
-    args.letter.remember(session, &company.who.id).await
+    args.letter
+        .store_contract_number(session, &company.who.id)
+        .await
 }
 
 /// Shows the request and its recipient, and asks. `is_by_id` says whether the person named the

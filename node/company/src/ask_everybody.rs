@@ -12,31 +12,30 @@ use allod_protocol::{
     step::command::PairingAsk,
 };
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("asks", [ask_everybody, asked_everybody])
 }
 
 async fn ask_everybody(api: Api, others: OtherShards, request: AskEverybody) -> Reply<RoundJson> {
-    let last = others
+    let last_rounds = others
         .call_each(|_| (!request.dry_run).then(ShowAskRound::new))
         .await;
-    if let Some((_, running)) = last
-        .iter()
-        .find(|(_, round)| round.state == RoundState::Running)
-    {
-        return Err(Refusal::StillAskingEverybody {
-            count: running.asked,
+    for (_, round) in &last_rounds {
+        if round.state == RoundState::Running {
+            return Err(Refusal::StillAskingEverybody { count: round.asked }.into());
         }
-        .into());
     }
 
-    // This shard goes first, so that no other begins what it refuses.
-    let mut rounds = vec![(others.own_shard(), own_round(&api, request).await?)];
+    // This shard goes first, so that no other shard begins a round that this one refuses.
+    let own = begin_local_round(&api, request).await?;
+    let mut rounds = vec![(others.own_shard(), own)];
     rounds.extend(others.forward_request().await);
     Ok(RoundJson::merge_shards(rounds))
 }
 
-async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
+/// Begins a round of asks on this shard. A dry run only counts who would be asked.
+async fn begin_local_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
     let AskEverybody {
         selectors,
         optional,
@@ -65,6 +64,11 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
         return Ok(api.output(BeginRound(question)).await?.into());
     }
 
+    count_dry_run(api, question).await
+}
+
+/// Counts the customers whom a round with this question would ask, one page in each step.
+async fn count_dry_run(api: &Api, question: PairingAsk) -> Reply<RoundJson> {
     let mut page = CountPage {
         question,
         tally: Tally::default(),
@@ -73,33 +77,34 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
     loop {
         (page.tally, page.after) = api.output(page.clone()).await?;
         if page.after.is_none() {
-            let PairingAsk {
-                required,
-                optional,
-                purpose,
-                ..
-            } = page.question;
-            return Ok(RoundJson::new(
-                RoundState::Counted,
-                [required, optional],
-                &purpose,
-                page.tally,
-            ));
+            break;
         }
     }
+
+    let PairingAsk {
+        required,
+        optional,
+        purpose,
+        ..
+    } = page.question;
+    Ok(RoundJson::new(
+        RoundState::Counted,
+        [required, optional],
+        &purpose,
+        page.tally,
+    ))
 }
 
 async fn asked_everybody(api: Api, others: OtherShards, _: ShowAskRound) -> Reply<RoundJson> {
-    let none = || RoundJson {
-        state: RoundState::None.into(),
-        ..RoundJson::default()
+    let own = match api.output(LastRound).await? {
+        Some(round) => RoundJson::from(round),
+        None => RoundJson {
+            state: RoundState::None.into(),
+            ..RoundJson::default()
+        },
     };
-    let mut rounds = vec![(
-        others.own_shard(),
-        api.output(LastRound)
-            .await?
-            .map_or_else(none, RoundJson::from),
-    )];
+
+    let mut rounds = vec![(others.own_shard(), own)];
     rounds.extend(others.forward_request().await);
     Ok(RoundJson::merge_shards(rounds))
 }

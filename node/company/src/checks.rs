@@ -1,8 +1,8 @@
-//! The one list of checks that a company's Today, `doctor` and the metrics show, and the routes
-//! under `/v1/checks`.
+//! The health checks of a company, which the Today screen, `doctor` and the metrics all show, and
+//! the routes under `/v1/checks`.
 //!
 //! No check calls a market. Each reads what the node already knows, so that a scrape or a screen
-//! costs no traffic.
+//! causes no traffic.
 
 use std::{
     sync::{Arc, OnceLock},
@@ -19,7 +19,8 @@ use allod_core::{computer::tls::Certificate, doctor::Check};
 use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
-    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, LostBoxView, RemovedMarkets},
+    model::market::MarketUrl,
+    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, ListRemovedMarkets, LostBoxView},
     step::command,
 };
 
@@ -28,7 +29,7 @@ use allod_protocol::{
 pub(crate) struct GatewayCertificate(pub(crate) OnceLock<Arc<Certificate>>);
 
 /// The names that the checks have. They are the labels of a metric.
-pub const NAMES: [&str; 6] = [
+pub const CHECK_NAMES: [&str; 6] = [
     "markets",
     "boxes",
     "redundancy",
@@ -39,16 +40,18 @@ pub const NAMES: [&str; 6] = [
 
 /// Each market is asked for its limits every ten minutes, so the last call is never older than
 /// this.
-const LAST_CALL_COUNTS_FOR: Duration = Duration::from_secs(15 * 60);
+const LAST_CALL_AGE_MAX: Duration = Duration::from_secs(15 * 60);
 /// The most customers that one finding names. `/v1/checks/lost-boxes` lists them all.
-const NAMED_MAX: usize = 10;
-/// So many customers show whether any come through a market. Reading all would take minutes.
-const SAMPLE: usize = 20;
-/// A company may have too many lost boxes for one step, in which nobody else would be served.
-const LOST_PER_STEP: usize = 100;
-/// Automatic renewals come 30 days before the end, so by now several have failed.
+const NAMED_CUSTOMERS_MAX: usize = 10;
+/// The customers that are read to see whether any depend on a market. Reading all would take
+/// minutes.
+const CUSTOMER_SAMPLE_SIZE: usize = 20;
+/// The lost boxes that one step lists. The engine serves nobody else during a step.
+const LOST_BOXES_PER_STEP: usize = 100;
+/// Automatic renewals begin 30 days before expiry, so several have failed when this few are left.
 const CERTIFICATE_WARNING_DAYS: u32 = 14;
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("node", [list_checks, list_lost_boxes])
 }
@@ -57,12 +60,12 @@ pub fn routes() -> Routes {
 ///
 /// # Errors
 /// While the node is locked, or its store can't be read.
-pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
+pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
     let mut checks = Vec::new();
 
     let markets = own_markets::clients(api).await?;
     for (market, client) in &markets {
-        if client.answered_within(LAST_CALL_COUNTS_FOR) == Some(false) {
+        if client.answered_within(LAST_CALL_AGE_MAX) == Some(false) {
             checks.push(
                 Check::problem("markets", "doctor-market-silent")
                     .with_text("market", market.url.as_str()),
@@ -71,67 +74,80 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
     }
 
     give_up_silent_markets(api).await?;
-    checks.extend(lost_boxes(
-        &api.output(ListLostBoxesTask {
-            after: None,
-            limit: NAMED_MAX + 1,
-        })
-        .await?,
-    ));
+    let first_lost = ListLostBoxesTask {
+        after: None,
+        limit: NAMED_CUSTOMERS_MAX + 1,
+    };
+    let lost = api.output(first_lost).await?;
+    checks.extend(check_lost_boxes(&lost));
 
-    if let [(only, _)] = markets.as_slice() {
-        let customers = api
-            .output(command::SomePeers {
-                after: None,
-                limit: SAMPLE,
-            })
-            .await?;
-        if customers
-            .iter()
-            .any(|customer| customer.markets == [only.url.clone()])
-        {
-            checks.push(
-                Check::problem("redundancy", "doctor-market-single")
-                    .with_text("market", only.url.as_str()),
-            );
-        }
+    if let [(only_market, _)] = markets.as_slice() {
+        checks.extend(check_redundancy(api, &only_market.url).await?);
     }
 
-    let dead = api
-        .output(command::Codes {})
-        .await?
-        .iter()
-        .filter(|code| code.is_unusable_for_phones())
-        .count();
-    if dead > 0 {
-        checks.push(Check::problem("codes", "doctor-codes-dead").with_number("count", dead as u64));
-    }
-
+    checks.extend(check_codes(api).await?);
     checks.extend(daily_backups::routes::check_backups(api).await);
-    checks.extend(
-        api.state::<GatewayCertificate>()
-            .0
-            .get()
-            .and_then(|in_use| certificate(in_use)),
-    );
+
+    if let Some(in_use) = api.state::<GatewayCertificate>().0.get() {
+        checks.extend(check_certificate(in_use));
+    }
     Ok(checks)
 }
 
-/// A market may end after its removal, and the other shards did not see it fail when it was
-/// removed.
+/// Reports a problem if customers can be reached only through the company's single market.
+async fn check_redundancy(api: &Api, only_market: &MarketUrl) -> Reply<Option<Check>> {
+    let sample = command::SomePeers {
+        after: None,
+        limit: CUSTOMER_SAMPLE_SIZE,
+    };
+    let customers = api.output(sample).await?;
+    let is_relied_on = customers
+        .iter()
+        .any(|customer| customer.markets == [only_market.clone()]);
+    if !is_relied_on {
+        return Ok(None);
+    }
+
+    let check = Check::problem("redundancy", "doctor-market-single");
+    Ok(Some(check.with_text("market", only_market.as_str())))
+}
+
+/// Reports a problem if phones can't use some of the counter codes.
+async fn check_codes(api: &Api) -> Reply<Option<Check>> {
+    let codes = api.output(command::Codes {}).await?;
+    let unusable = codes
+        .iter()
+        .filter(|code| code.is_unusable_for_phones())
+        .count();
+    if unusable == 0 {
+        return Ok(None);
+    }
+
+    let check = Check::problem("codes", "doctor-codes-dead");
+    Ok(Some(check.with_number("count", unusable as u64)))
+}
+
+/// Gives up the boxes at each removed market that no longer answers.
+///
+/// A market may shut down after its removal, and only the shard that removed it checked it then.
 async fn give_up_silent_markets(api: &Api) -> Reply<()> {
-    for market in api.output(RemovedMarkets).await? {
-        if api.markets().is_silent(&market, LAST_CALL_COUNTS_FOR) {
+    for market in api.output(ListRemovedMarkets).await? {
+        if api.markets().is_silent(&market, LAST_CALL_AGE_MAX) {
             own_markets::give_up(api, &market).await?;
         }
     }
     Ok(())
 }
 
-fn lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
+/// Reports the customers whose boxes are lost, if there are any.
+fn check_lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
     let first = lost.first()?;
-    let mut names = Vec::from_iter(lost.iter().take(NAMED_MAX).map(|one| one.peer.as_str()));
-    if lost.len() > NAMED_MAX {
+    let mut names: Vec<_> = lost
+        .iter()
+        .take(NAMED_CUSTOMERS_MAX)
+        .map(|view| view.peer.as_str())
+        .collect();
+    if lost.len() > NAMED_CUSTOMERS_MAX {
         names.push("…");
     }
 
@@ -140,7 +156,8 @@ fn lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
     Some(check.with_text("peers", names.join(", ")))
 }
 
-fn certificate(in_use: &Certificate) -> Option<Check> {
+/// Reports a certificate whose renewal was refused, or that expires soon.
+fn check_certificate(in_use: &Certificate) -> Option<Check> {
     const NAME: &str = "certificate";
     if in_use.is_renewal_refused() {
         Some(Check::problem(NAME, "doctor-certificate-refused"))
@@ -156,27 +173,22 @@ fn certificate(in_use: &Certificate) -> Option<Check> {
 
 async fn list_checks(api: Api, others: OtherShards, _: ListChecks) -> Reply<Items<CheckJson>> {
     let own = if api.is_company() {
-        examine(&api).await?
+        run_checks(&api).await?
     } else {
         Vec::new()
     };
-    let mut all = report(own).checks;
+    let mut checks = report(own).checks;
 
-    for theirs in others
-        .forward_request::<Items<CheckJson>>()
-        .await
-        .into_iter()
-        .flat_map(|(_, listed)| listed.items)
-    {
-        if !theirs.ok
-            && all
-                .iter()
-                .all(|known| known.id != theirs.id || known.facts != theirs.facts)
-        {
-            all.push(theirs);
+    let remote_lists = others.forward_request::<Items<CheckJson>>().await;
+    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
+        let is_duplicate = checks
+            .iter()
+            .any(|known| known.id == remote.id && known.facts == remote.facts);
+        if !remote.ok && !is_duplicate {
+            checks.push(remote);
         }
     }
-    Ok(Items::single_page(all))
+    Ok(Items::single_page(checks))
 }
 
 async fn list_lost_boxes(
@@ -186,39 +198,33 @@ async fn list_lost_boxes(
 ) -> Reply<Items<LostBoxJson>> {
     give_up_silent_markets(&api).await?;
 
-    let mut all = Vec::new();
+    let mut boxes = Vec::new();
     let mut after = None;
     loop {
-        let page = api
-            .output(ListLostBoxesTask {
-                after,
-                limit: LOST_PER_STEP,
-            })
-            .await?;
-        after = page.get(LOST_PER_STEP - 1).map(|last| last.id);
-        all.extend(
-            page.into_iter()
-                .map(|LostBoxView { id, peer, lost }| LostBoxJson {
-                    id: id.long(),
-                    peer,
-                    market: lost.market.to_string(),
-                    found: Time(lost.found_at),
-                }),
-        );
+        let limit = LOST_BOXES_PER_STEP;
+        let page = api.output(ListLostBoxesTask { after, limit }).await?;
+        // Only a full page can have another after it.
+        after = page.get(limit - 1).map(|last| last.id);
+        boxes.extend(page.into_iter().map(lost_box_json));
 
         if after.is_none() {
             break;
         }
     }
 
-    all.extend(
-        others
-            .forward_request::<Items<LostBoxJson>>()
-            .await
-            .into_iter()
-            .flat_map(|(_, listed)| listed.items),
-    );
-    Ok(Items::single_page(all))
+    for (_, list) in others.forward_request::<Items<LostBoxJson>>().await {
+        boxes.extend(list.items);
+    }
+    Ok(Items::single_page(boxes))
+}
+
+fn lost_box_json(view: LostBoxView) -> LostBoxJson {
+    LostBoxJson {
+        id: view.id.to_full_string(),
+        peer: view.peer,
+        market: view.lost.market.to_string(),
+        found: Time(view.lost.found_at),
+    }
 }
 
 #[cfg(test)]
@@ -233,7 +239,7 @@ mod tests {
     #[test]
     fn the_customers_of_lost_boxes_are_named_and_a_longer_list_says_that_it_goes_on() {
         let market = MarketUrl::parse("market.example").unwrap();
-        let lost = Vec::from_iter((0..=NAMED_MAX).map(|number| LostBoxView {
+        let lost = Vec::from_iter((0..=NAMED_CUSTOMERS_MAX).map(|number| LostBoxView {
             id: RelationshipId::from_bytes([7; 16]),
             peer: format!("c{number}"),
             lost: LostBox {
@@ -242,13 +248,13 @@ mod tests {
             },
         }));
 
-        assert_eq!(lost_boxes(&[]), None);
+        assert_eq!(check_lost_boxes(&[]), None);
         assert_eq!(
-            lost_boxes(&lost[..2]).unwrap().facts[1],
+            check_lost_boxes(&lost[..2]).unwrap().facts[1],
             ("peers", Fact::Text("c0, c1".to_owned()))
         );
         assert!(
-            matches!(&lost_boxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …"))
+            matches!(&check_lost_boxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …"))
         );
     }
 }

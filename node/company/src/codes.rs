@@ -1,5 +1,5 @@
-//! Routes under `/v1/codes`, which make, list and withdraw counter codes, and the task that sets
-//! the counter's rate.
+//! Routes under `/v1/codes`, which make, list and withdraw counter codes (PROTOCOL.md §5.1), and
+//! the task that sets how many customers may pair by them in a day.
 
 use std::time::Duration;
 
@@ -27,73 +27,30 @@ use allod_protocol::{
     step::command::{self, CodeAddresses, CodeView},
 };
 use allod_store::postgres::Member;
-use futures::future::join_all;
+use futures::future::{join, join_all};
 
-/// How often the markets are asked for their limits, so that an operator's change soon counts.
-const LIMITS_READ_EVERY: Duration = Duration::from_secs(600);
+/// How often the markets are asked for their limits, so that an operator's change soon takes
+/// effect.
+const LIMITS_REFRESH_INTERVAL: Duration = Duration::from_secs(600);
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("codes", [add_code, codes, replace_codes, remove_code])
 }
 
-/// `members` are the company's shards, if it has any.
-fn described(code: CodeView, members: &[Member]) -> CodeJson {
-    let gives_out =
-        |member: &Member, address: &String| member.row.notice.addresses.contains(address);
-    let is_ours = |address: &String| {
-        code.is_front
-            || code.still_ours.contains(address)
-            || members.iter().any(|one| gives_out(one, address))
-    };
-    let is_named = |member: &&Member| {
-        !code.is_front && code.addresses.iter().any(|one| gives_out(member, one))
-    };
-    let named = Vec::from_iter(members.iter().filter(is_named));
-
-    let reach = match &Vec::from_iter(
-        code.addresses
-            .iter()
-            .filter(|address| is_ours(address))
-            .cloned(),
-    )[..]
-    {
-        ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => {
-            // A computer ignores the box beside a public address, even if that is no longer ours.
-            if any_is_open_to_all(&code.addresses) {
-                CodeReach::Nowhere
-            } else {
-                CodeReach::Market
-            }
-        }
-        [] => CodeReach::Nowhere,
-        ours if any_public(ours) => CodeReach::Internet,
-        ours if is_unreachable_from_outside(ours) => CodeReach::Computer,
-        _ => CodeReach::Network,
-    };
-
-    let is_lacking =
-        |place: &Vec<String>| !place.iter().any(|address| code.addresses.contains(address));
-    let risk = match named[..] {
-        _ if reach == CodeReach::Market && members.len() > 1 => Some(CodeRisk::Market),
-        [] => None,
-        _ if named.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
-        [_] if members.len() > 1 => Some(CodeRisk::OneShard),
-        [only]
-            if group_by_host_and_port(&only.row.notice.addresses)
-                .iter()
-                .any(is_lacking) =>
-        {
-            Some(CodeRisk::OneComputer)
-        }
-        _ => None,
-    };
+/// Describes a code, with its reach and its risk. `members` are the company's shards, if it has
+/// any.
+fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
+    let named_shards = shards_named_in(&code, members);
+    let reach = code_reach(&code, members);
+    let risk = code_risk(&code, &reach, &named_shards, members.len());
 
     CodeJson {
-        id: code.id.long(),
+        id: code.id.to_full_string(),
         front: code.is_front,
         dead_for_phones: code.is_unusable_for_phones(),
         replaces: None,
-        shards: named.iter().map(|member| member.row.shard).collect(),
+        shards: named_shards.iter().map(|member| member.row.shard).collect(),
         risk: risk.map(Into::into),
         link: app_link(code.app.as_deref(), &code.text),
         code: code.text,
@@ -105,18 +62,102 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
     }
 }
 
+fn announces_address(member: &Member, address: &String) -> bool {
+    member.row.notice.addresses.contains(address)
+}
+
+/// The shards that announce one of a code's addresses. A code for a front address names none.
+fn shards_named_in<'m>(code: &CodeView, members: &'m [Member]) -> Vec<&'m Member> {
+    if code.is_front {
+        return Vec::new();
+    }
+
+    members
+        .iter()
+        .filter(|member| {
+            code.addresses
+                .iter()
+                .any(|address| announces_address(member, address))
+        })
+        .collect()
+}
+
+/// From where a customer who scans this code can reach the company.
+fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
+    let is_still_ours = |address: &&String| {
+        code.is_front
+            || code.still_ours.contains(address)
+            || members
+                .iter()
+                .any(|member| announces_address(member, address))
+    };
+    let addresses: Vec<String> = code
+        .addresses
+        .iter()
+        .filter(is_still_ours)
+        .cloned()
+        .collect();
+
+    if !code.markets.is_empty() && !any_is_open_to_all(&addresses) {
+        // A computer ignores the box beside a public address, even if that is no longer ours.
+        if any_is_open_to_all(&code.addresses) {
+            CodeReach::Nowhere
+        } else {
+            CodeReach::Market
+        }
+    } else if addresses.is_empty() {
+        CodeReach::Nowhere
+    } else if any_public(&addresses) {
+        CodeReach::Internet
+    } else if is_unreachable_from_outside(&addresses) {
+        CodeReach::Computer
+    } else {
+        CodeReach::Network
+    }
+}
+
+/// The single point of failure that a code depends on, if it has one.
+fn code_risk(
+    code: &CodeView,
+    reach: &CodeReach,
+    named_shards: &[&Member],
+    shard_count: usize,
+) -> Option<CodeRisk> {
+    match named_shards {
+        _ if *reach == CodeReach::Market && shard_count > 1 => Some(CodeRisk::Market),
+        [] => None,
+        _ if named_shards.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
+        [_] if shard_count > 1 => Some(CodeRisk::OneShard),
+        [only] if omits_an_endpoint(code, only) => Some(CodeRisk::OneComputer),
+        _ => None,
+    }
+}
+
+/// Whether the shard announces a host and port for which the code has no address.
+fn omits_an_endpoint(code: &CodeView, shard: &Member) -> bool {
+    group_by_host_and_port(&shard.row.notice.addresses)
+        .iter()
+        .any(|endpoint| {
+            !endpoint
+                .iter()
+                .any(|address| code.addresses.contains(address))
+        })
+}
+
+/// Makes a new counter code.
 pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     let ask = request.ask.map(parse_planned_ask).transpose()?;
     let app = request.app.as_deref().map(parse_app_url).transpose()?;
     let members = api.node().shards_with_addresses()?;
-    let at = code_at(&request.front, members.clone())?;
-    Ok(described(
-        api.output(command::AddCode { ask, at, app }).await?,
-        &members,
-    ))
+    let at = choose_addresses(&request.front, members.clone())?;
+
+    let code = api.output(command::AddCode { ask, at, app }).await?;
+    Ok(code_json(code, &members))
 }
 
-fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
+/// Chooses the addresses of a new code: `front` if given, or else those of this node or of all
+/// shards.
+fn choose_addresses(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
     // A code holds few addresses, and a scanner of an earlier release takes the first that answers.
     members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
     Ok(match (front, members.len()) {
@@ -126,65 +167,72 @@ fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
     })
 }
 
+/// Lists the counter codes.
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
     let members = api.node().shards_with_addresses()?;
     let codes = api.output(command::Codes {}).await?;
     Ok(codes
         .into_iter()
-        .map(|code| described(code, &members))
+        .map(|code| code_json(code, &members))
         .collect())
 }
 
 async fn replace_codes(api: Api, _: ReplaceCodes) -> Reply<Items<CodeJson>> {
     let replaced = api.output(code::ReplaceCodes).await?;
     let mut listed = codes(api, ListCodes::new()).await?;
+
     for code in &mut listed.items {
-        let pair = replaced
+        let replacement = replaced
             .iter()
-            .find(|(_, new)| new.is_some_and(|new| new.long() == code.id));
-        code.replaces = pair.map(|(old, _)| old.long());
+            .find(|(_, new)| new.is_some_and(|new| new.to_full_string() == code.id));
+        code.replaces = replacement.map(|(old, _)| old.to_full_string());
     }
     Ok(listed)
 }
 
+/// Withdraws a counter code.
 pub async fn remove_code(
     api: Api,
     RemoveCode { id: code }: RemoveCode,
 ) -> Reply<WithdrawnCodeJson> {
+    let withdrawn = api.output(code::RemoveCode { code }).await?;
     Ok(WithdrawnCodeJson {
-        id: api.output(code::RemoveCode { code }).await?.long(),
+        id: withdrawn.to_full_string(),
     })
 }
 
-/// Lets the counter take as many customers as all of the company's markets have boxes for, until
-/// the node stops.
-pub async fn follow_limits(api: Api) {
+/// Limits the daily pairings by counter code to the boxes that each of the company's markets
+/// allows. It runs until the node stops.
+pub async fn follow_market_limits(api: Api) {
     let mut changes = own_markets::changes(&api);
     let following = async {
         while api.is_company() {
             changes.mark_unchanged();
+            let refresh_and_wait = join(
+                refresh_daily_limit(&api),
+                tokio::time::sleep(LIMITS_REFRESH_INTERVAL),
+            );
             tokio::select! {
-                _ = async { tokio::join!(read_limits(&api), tokio::time::sleep(LIMITS_READ_EVERY)) } => {}
-                _ = changes.changed() => {}
-            }
+            _ = refresh_and_wait => {}
+                        _ = changes.changed() => {}
+                    }
         }
     };
     api.until_stopped(following).await;
 }
 
-/// A market that does not answer counts as an ordinary one.
-async fn read_limits(api: &Api) -> Reply<()> {
-    let asked = own_markets::clients(api)
-        .await?
-        .into_iter()
-        .map(|(_, client)| async move {
-            let about = client.fetch_info_within(own_markets::WAIT_MAX).await.ok();
-            about
-                .and_then(|about| about.limits.get("boxes_a_day").copied())
-                .unwrap_or(BOXES_A_DAY)
-        });
-    match join_all(asked).await.into_iter().min() {
-        Some(fewest) => api.output(BoxesADay(fewest)).await,
+/// Gives the engine the lowest daily limit of boxes among the company's markets. A market that does
+/// not answer is assumed to have the default limit.
+async fn refresh_daily_limit(api: &Api) -> Reply<()> {
+    let markets = own_markets::clients(api).await?;
+    let limits = markets.into_iter().map(|(_, client)| async move {
+        let info = client.fetch_info_within(own_markets::WAIT_MAX).await.ok();
+        info.and_then(|info| info.limits.get("boxes_a_day").copied())
+            .unwrap_or(BOXES_A_DAY)
+    });
+
+    match join_all(limits).await.into_iter().min() {
+        Some(lowest) => api.output(BoxesADay(lowest)).await,
         None => Ok(()),
     }
 }

@@ -1,5 +1,4 @@
-//! A company's customers as a table, what they did last, and the files that they were downloaded
-//! into.
+//! A company's customers: their table, their recent activity, and downloads of them as CSV files.
 
 mod downloads;
 mod merge;

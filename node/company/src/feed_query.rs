@@ -7,7 +7,7 @@ use allod_app::server::{bad_parameter, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::sharing::feed::{PAGE_MAX, positions::Positions};
 
-/// The longest wait for news. Proxies rarely allow more.
+/// The longest wait for changes, in seconds. Proxies rarely allow more.
 pub const WAIT_MAX_S: u64 = 60;
 
 /// The parameters of `GET /v1/feed`.
@@ -18,7 +18,8 @@ pub struct FeedQuery {
 }
 
 impl FeedQuery {
-    pub fn read(request: GatewayReadFeed) -> Result<Self, Failure> {
+    /// Checks the request's parameters, and fills in their defaults.
+    pub fn parse(request: GatewayReadFeed) -> Result<Self, Failure> {
         let after = request.after.map(|text| text.parse()).transpose()?;
         let limit = if request.limit.is_none() {
             PAGE_MAX
@@ -28,13 +29,13 @@ impl FeedQuery {
         Ok(Self {
             after,
             limit,
-            wait: waiting_time(request.wait)?,
+            wait: parse_wait(request.wait)?,
         })
     }
 }
 
-/// How long a call wants to wait for news.
-pub fn waiting_time(seconds: Option<u64>) -> Result<Duration, Failure> {
+/// Parses the parameter `wait`, which may be at most [`WAIT_MAX_S`].
+pub fn parse_wait(seconds: Option<u64>) -> Result<Duration, Failure> {
     match seconds.unwrap_or(0) {
         seconds @ ..=WAIT_MAX_S => Ok(Duration::from_secs(seconds)),
         _ => Err(bad_parameter(

@@ -18,67 +18,33 @@ use axum::{
 };
 
 /// The seconds after which a caller should try again.
-const RETRY_AFTER: &str = "5";
+const RETRY_AFTER_S: &str = "5";
 
 /// The response for a failure that concerns no single customer.
-pub fn refusal(failure: impl Into<Failure>) -> Response {
-    about(failure.into(), None)
+pub fn error_response(failure: impl Into<Failure>) -> Response {
+    build_error_response(failure.into(), None)
 }
 
-/// Rewrites an error response for gateway clients.
-pub fn rewritten(mut response: Response, uri: &Uri) -> Response {
+/// Rewrites an error response for a program. Any other response is returned as it is.
+pub fn rewrite_error(mut response: Response, uri: &Uri) -> Response {
     let Some(failure) = response.extensions_mut().remove::<Failure>() else {
         return response;
     };
 
-    let mut rewritten = about(
-        failure,
-        uri.path().split('/').find_map(RelationshipId::parse),
-    );
+    let customer = uri.path().split('/').find_map(RelationshipId::parse);
+    let mut replacement = build_error_response(failure, customer);
     for name in [header::CONNECTION, header::ALLOW] {
-        rewritten.headers_mut().extend(
-            response
-                .headers_mut()
-                .remove(&name)
-                .map(|value| (name, value)),
-        );
+        if let Some(value) = response.headers_mut().remove(&name) {
+            replacement.headers_mut().insert(name, value);
+        }
     }
-    rewritten
+    replacement
 }
 
-/// `person` is the customer that the call's path names.
-fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
-    let is_idle = [
-        Refusal::Locked {}.id(),
-        Refusal::Busy {}.id(),
-        NodeRefusal::Stopping {}.id(),
-    ]
-    .contains(&failure.id);
-    let lacks_shared_rows =
-        failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
-    let is_away = is_idle
-        || lacks_shared_rows
-        || lease::is_lease_refusal(&failure)
-        || failure.id == "node-gateway-shard-away";
-
-    if is_idle {
-        failure = NodeRefusal::GatewayAway {
-            cause: failure.id.to_owned(),
-        }
-        .into();
-    } else if failure.id == "node-no-route" {
-        failure.id = "node-gateway-no-route";
-    } else if let Some(person) = person {
-        if failure.id == "no-peer" {
-            // The relationship was erased, and the refusal would suggest the name of another
-            // customer.
-            failure = Refusal::PeerClosed {
-                peer: String::new(),
-            }
-            .into();
-        }
-        replace_peer(&mut failure, &person.long());
-    }
+/// Builds the response for a failure. `customer` is the one that the call's path names.
+fn build_error_response(failure: Failure, customer: Option<RelationshipId>) -> Response {
+    let may_retry = is_temporary(&failure);
+    let failure = adapt_for_programs(failure, customer);
 
     let id = failure.id;
     let code = failure.code;
@@ -94,25 +60,65 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
 
     // The failure is not attached, so it is rewritten only once.
     let mut response = (status, Json(body)).into_response();
-    if is_away {
+    if may_retry {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
-        response
-            .headers_mut()
-            .insert(header::RETRY_AFTER, HeaderValue::from_static(RETRY_AFTER));
+    }
+
+    let headers = response.headers_mut();
+    if may_retry {
+        headers.insert(header::RETRY_AFTER, HeaderValue::from_static(RETRY_AFTER_S));
     } else if id == "node-gateway-call-under-way" {
-        response
-            .headers_mut()
-            .insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
+        headers.insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
     } else if code == Code::Unauthorized {
-        response
-            .headers_mut()
-            .insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+        headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
     }
     response
 }
 
-/// Puts this text in the place of a customer's name.
+/// Whether the node serves no call now, because it is locked, busy or stopping.
+fn is_node_unavailable(failure: &Failure) -> bool {
+    let ids = [
+        Refusal::Locked {}.id(),
+        Refusal::Busy {}.id(),
+        NodeRefusal::Stopping {}.id(),
+    ];
+    ids.contains(&failure.id)
+}
+
+/// Whether the same call may succeed later.
+fn is_temporary(failure: &Failure) -> bool {
+    let lacks_shared_rows =
+        failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
+    is_node_unavailable(failure)
+        || lacks_shared_rows
+        || lease::is_lease_refusal(failure)
+        || failure.id == "node-gateway-shard-away"
+}
+
+/// Replaces a failure by the gateway's own version of it, and a customer's name by the id.
+fn adapt_for_programs(mut failure: Failure, customer: Option<RelationshipId>) -> Failure {
+    if is_node_unavailable(&failure) {
+        let cause = failure.id.to_owned();
+        failure = NodeRefusal::GatewayAway { cause }.into();
+    } else if failure.id == "node-no-route" {
+        failure.id = "node-gateway-no-route";
+    } else if let Some(customer) = customer {
+        if failure.id == "no-peer" {
+            // The relationship was erased, and the refusal would suggest the name of another
+            // customer.
+            let peer = String::new();
+            failure = Refusal::PeerClosed { peer }.into();
+        }
+        replace_peer(&mut failure, &customer.to_full_string());
+    }
+    failure
+}
+
+/// Replaces the customer's name in a failure by this text.
 pub fn replace_peer(failure: &mut Failure, text: &str) {
-    let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
-    names.for_each(|(_, name)| *name = Fact::Text(text.to_owned()));
+    for (name, fact) in &mut failure.facts {
+        if *name == "peer" {
+            *fact = Fact::Text(text.to_owned());
+        }
+    }
 }

@@ -1,5 +1,5 @@
-//! The routes with which a company writes an invoice or another record about a customer, and gives
-//! it for good.
+//! The routes with which a company writes an invoice or another record about a customer, and sends
+//! it as a gift (PROTOCOL.md §10.5).
 
 use allod_api::{CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, deliveries_json};
 use allod_app::{
@@ -29,21 +29,30 @@ use axum::http::HeaderMap;
 use serde_json::{Map, Value};
 
 /// What the customer reads as the purpose of such a gift.
-const PURPOSE: &str = "RequestedServiceProvision";
+const GIFT_PURPOSE: &str = "RequestedServiceProvision";
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("records", [give_to_peer, send_invoice])
 }
 
 async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
+    let deliveries = give_invoice(&api, request.name, &request.body).await?;
     Ok(GivenJson {
-        told: deliveries_json(invoice(&api, request.name, &request.body).await?),
+        told: deliveries_json(deliveries),
     })
 }
 
-/// Gives an invoice, unless another has its number. A mistyped number must not change one that a
-/// customer has.
-pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
+/// Gives an invoice to a customer. Giving the same invoice again is allowed.
+///
+/// # Errors
+/// If the invoice is invalid, or if a different one has its number: a mistyped number must not
+/// change an invoice that a customer has.
+pub async fn give_invoice(
+    api: &Api,
+    peer: String,
+    invoice: &Invoice,
+) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice
         .to_fields()
         .map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
@@ -59,42 +68,33 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
     }
 
     let record = parse_record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
-    let turn = api.state::<Numbering>();
-    let number = compact_reference(record.id.as_str());
-    let _turn = turn.0
-        [allod_app::server::rows::short_digest(number.as_bytes()) as usize % turn.0.len()]
-    .lock()
-    .await;
-    let known = match api
-        .output(command::Get::new(vec![Path::Record(record.clone())], None))
-        .await
-    {
-        Err(failure) if failure.id == "no-record" => Vec::new(),
-        known => known?,
+    let locks = api.state::<InvoiceNumberLocks>();
+    let _guard = locks.for_record(&record).lock().await;
+
+    let number_taken = || NodeRefusal::InvoiceExists {
+        number: invoice.number.clone(),
     };
+    let get_record = command::Get::new(vec![Path::Record(record.clone())], None);
+    let stored = match api.output(get_record).await {
+        Err(failure) if failure.id == "no-record" => Vec::new(),
+        stored => stored?,
+    };
+    let is_new = stored.is_empty();
     // This lists all invoices, which is too slow for a program that sends thousands.
-    if known.is_empty() && api.login().is_some() && has_similar_number(api, &record).await? {
-        return Err(NodeRefusal::InvoiceExists {
-            number: invoice.number.clone(),
-        }
-        .into());
+    if is_new && api.login().is_some() && has_similar_number(api, &record).await? {
+        return Err(number_taken().into());
     }
 
+    let has_same_field_count = stored.len() == fields.len();
     let mut items = Vec::new();
-    let is_other = !known.is_empty() && known.len() != fields.len();
-
     for (name, value) in fields {
         let path = format!("{record}/{name}");
-        if is_other
-            || !known.is_empty()
-                && !known
-                    .iter()
-                    .any(|field| field.path == path && field.value == value)
-        {
-            return Err(NodeRefusal::InvoiceExists {
-                number: invoice.number.clone(),
-            }
-            .into());
+        let is_unchanged = has_same_field_count
+            && stored
+                .iter()
+                .any(|field| field.path == path && field.value == value);
+        if !is_new && !is_unchanged {
+            return Err(number_taken().into());
         }
 
         items.push(SetItem {
@@ -105,14 +105,20 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         });
     }
 
-    Ok(api
+    send_gift(api, peer, items).await
+}
+
+/// Stores these fields and gives them to a customer. Returns how far their delivery has come.
+async fn send_gift(api: &Api, peer: String, items: Vec<SetItem>) -> Reply<Vec<DeliveryStatus>> {
+    let purpose = parse_purpose(GIFT_PURPOSE)?;
+    let (_, deliveries) = api
         .run(command::Give {
             peer,
             items,
-            purpose: parse_purpose(PURPOSE)?,
+            purpose,
         })
-        .await?
-        .1)
+        .await?;
+    Ok(deliveries)
 }
 
 /// Whether an invoice has a number that a customer's payments and credit notes can't tell from this
@@ -122,24 +128,32 @@ async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
         return Ok(false);
     }
 
-    let own = compact_reference(&record.to_string());
-    let list = |page| command::List {
+    let reference = compact_reference(&record.to_string());
+    let list_page = |page| command::List {
         kind: Some(record.kind.clone()),
         record: None,
         from: None,
         page,
     };
-    Ok(api
-        .list_all(list)
-        .await?
+    let invoices = api.list_all(list_page).await?;
+    Ok(invoices
         .iter()
-        .any(|other| compact_reference(&other.id) == own))
+        .any(|other| compact_reference(&other.id) == reference))
 }
 
-/// Keeps two calls with one number from both finding it free. Calls wait for customers, so there
-/// are several locks.
+/// Prevents two calls with one invoice number from both finding it free. A call waits for its
+/// customer while it holds a lock, so there are several.
 #[derive(Default)]
-struct Numbering([tokio::sync::Mutex<()>; 32]);
+struct InvoiceNumberLocks([tokio::sync::Mutex<()>; 32]);
+
+impl InvoiceNumberLocks {
+    /// The lock for this invoice. Numbers that look alike share one.
+    fn for_record(&self, record: &RecordPath) -> &tokio::sync::Mutex<()> {
+        let number = compact_reference(record.id.as_str());
+        let digest = allod_app::server::rows::short_digest(number.as_bytes());
+        &self.0[digest as usize % self.0.len()]
+    }
+}
 
 async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Reply<GivenJson> {
     let GiveToPeer {
@@ -147,14 +161,14 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
         record,
         fields,
     } = request;
+    let deliveries = give_fields(&api, name, &record, fields, language_of(&headers)).await?;
     Ok(GivenJson {
-        told: deliveries_json(give(&api, name, &record, fields, language_of(&headers)).await?),
+        told: deliveries_json(deliveries),
     })
 }
 
-/// Runs [`command::Give`]. A field has the type that its kind's schema names, or else that of its
-/// JSON.
-pub async fn give(
+/// Gives the fields of a record to a customer. Texts are parsed as `lang` writes them.
+pub async fn give_fields(
     api: &Api,
     peer: String,
     record: &str,
@@ -164,53 +178,50 @@ pub async fn give(
     let record = parse_record_path(record)?;
     let mut items = Vec::new();
     for (name, value) in fields {
-        let path = parse_field_path(&format!("{record}/{name}"))?;
-        let schema = Schema::for_kind(&record.kind).and_then(|schema| schema.type_of(&path.field));
-        // Other kinds read any JSON as the type of their schema, which would let a whole proof pass
-        // for a text.
-        let is_strict = schema.is_some_and(|of| {
-            if of == Type::Boolean {
-                value.is_boolean()
-            } else {
-                value.is_string()
-            }
-        });
-        if record.kind.as_str() == CHECK_KIND && !is_strict {
-            return Err(Refusal::BadCheck {}.into());
-        }
-
-        let (own, text, lang) = match value {
-            Value::Null => {
-                return Err(bad_parameter(
-                    &name,
-                    "is null, and what was given can't be removed",
-                ));
-            }
-            Value::String(text) => (None, text, lang),
-            Value::Array(_) => (Some(Type::List), value.to_string(), Lang::English),
-            Value::Object(_) => (Some(Type::Map), value.to_string(), Lang::English),
-            _ => (
-                json::infer_scalar(&value).map(|scalar| scalar.value_type()),
-                value.to_string(),
-                Lang::English,
-            ),
-        };
-        let explicit = schema.or(own);
-
-        items.push(SetItem {
-            input: input_from_text(&path, explicit, text, lang)?,
-            path,
-            explicit_type: explicit,
-            schema_type: schema,
-        });
+        items.push(parse_field(&record, &name, value, lang)?);
     }
 
-    Ok(api
-        .run(command::Give {
-            peer,
-            items,
-            purpose: parse_purpose(PURPOSE)?,
-        })
-        .await?
-        .1)
+    send_gift(api, peer, items).await
+}
+
+/// Parses one field of a gift. It has the type that its kind's schema names, or else that of its
+/// JSON.
+fn parse_field(record: &RecordPath, name: &str, value: Value, lang: Lang) -> Reply<SetItem> {
+    let path = parse_field_path(&format!("{record}/{name}"))?;
+    let schema_type = Schema::for_kind(&record.kind).and_then(|schema| schema.type_of(&path.field));
+
+    // Other kinds read any JSON as the type of their schema. In a check, that would let a whole
+    // proof pass for a text.
+    let has_exact_type = match schema_type {
+        Some(Type::Boolean) => value.is_boolean(),
+        Some(_) => value.is_string(),
+        None => false,
+    };
+    if record.kind.as_str() == CHECK_KIND && !has_exact_type {
+        return Err(Refusal::BadCheck {}.into());
+    }
+
+    let (json_type, text, lang) = match value {
+        Value::Null => {
+            return Err(bad_parameter(
+                name,
+                "is null, and what was given can't be removed",
+            ));
+        }
+        Value::String(text) => (None, text, lang),
+        Value::Array(_) => (Some(Type::List), value.to_string(), Lang::English),
+        Value::Object(_) => (Some(Type::Map), value.to_string(), Lang::English),
+        _ => {
+            let scalar_type = json::infer_scalar(&value).map(|scalar| scalar.value_type());
+            (scalar_type, value.to_string(), Lang::English)
+        }
+    };
+    let explicit_type = schema_type.or(json_type);
+
+    Ok(SetItem {
+        input: input_from_text(&path, explicit_type, text, lang)?,
+        path,
+        explicit_type,
+        schema_type,
+    })
 }

@@ -1,5 +1,16 @@
-//! The logic of a company's node: its customers, counter codes, selling, the gateway, the mirror
-//! and shards.
+//! The logic of a company's node: its customers, counter codes, selling, logins, the gateway, the
+//! mirror and shards.
+//!
+//! [`routes()`] is this crate's part of the control API. The node also starts these:
+//!
+//! [`gateway::server::serve`] answers the company's own programs at a
+//! [`gateway::listener::Listener`], and [`staff::port`] serves the page to its employees.
+//!
+//! [`customers::roster::Roster`] follows the feed in memory, and [`mirror`] copies what customers
+//! lend into the company's PostgreSQL database. [`selling::background`] works at its markets.
+//!
+//! If the store is in PostgreSQL, [`shards::Shards`] reaches the company's other nodes, and
+//! [`shards::router`] decides which of them answer a request.
 
 #[macro_use]
 extern crate allod_app;

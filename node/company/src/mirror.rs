@@ -1,12 +1,11 @@
-//! The mirror, which keeps what customers lend in a company's own PostgreSQL database.
+//! The mirror, which stores what customers lend in a company's own PostgreSQL database.
 //!
 //! It is a system like any other: it follows the feed, makes each person's rows equal to what they
-//! lend, and confirms that after the database has committed. Until then nobody is told that their
-//! copies were dropped. This module starts and stops the worker, and changes its settings while it
-//! stands still.
+//! lend, and confirms that after the database has committed. Until then no purge is confirmed to a
+//! customer. This module starts and stops the worker, and changes its settings while it is stopped.
 //!
-//! Each shard of a company writes and removes only its own customers' rows. The others learn of a
-//! new setting as of any shared item, and their workers follow it.
+//! Each shard of a company writes and removes only its own customers' rows. A new setting reaches
+//! the other shards like any shared item, and their workers follow it.
 
 mod database;
 mod reader;
@@ -32,26 +31,27 @@ use allod_store::postgres::{DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
 use self::{
-    database::{Database, is_same, leave},
+    database::{Database, OldCopies, is_same_database, leave_database},
     worker::Health,
 };
 
-/// How long [`check`] waits for the database.
-const CHECK_WITHIN: Duration = Duration::from_secs(5);
+/// How long [`probe_status`] waits for the database.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The worker's task. Whoever changes the settings holds the lock.
 #[derive(Default)]
-struct Worker(Mutex<Option<JoinHandle<()>>>);
+struct WorkerTask(Mutex<Option<JoinHandle<()>>>);
 
 /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror
 /// is set and no other shard could set one.
 pub async fn start(api: Api) {
     if api.is_company() {
-        api.state::<Worker>()
+        let worker = api.state::<WorkerTask>();
+        worker
             .0
             .lock()
             .await
-            .get_or_insert_with(|| spawn(&api));
+            .get_or_insert_with(|| spawn_worker(&api));
     }
 }
 
@@ -62,33 +62,36 @@ pub async fn start(api: Api) {
 ///
 /// # Errors
 /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied
-/// and `are_gone` does not declare its copies gone. Nothing has changed then.
-async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
+/// and its copies are not declared gone. Nothing has changed then.
+async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Result<bool, Failure> {
     let node = api.node();
-    let worker = api.state::<Worker>();
+    let worker = api.state::<WorkerTask>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
     let target = DatabaseTarget::parse(&url).map_err(|fault| NodeRefusal::MirrorBadUrl {
         fault: fault.as_str().to_owned(),
     })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
-    database.try_out().await?;
-    let other = before.url.clone().filter(|old| !is_same(old, &url));
+    database.dry_run().await?;
+    let former_url = before
+        .url
+        .clone()
+        .filter(|old| !is_same_database(old, &url));
 
     let setting = async {
-        let may_be_left = match &other {
-            Some(old) => empty(api, old, &before, are_gone).await?,
+        let may_be_left = match &former_url {
+            Some(old) => empty_former_database(api, old, &before, old_copies).await?,
             None => false,
         };
-        database.create().await?;
+        database.create_schema().await?;
         api.run(SetMirror {
             url,
-            old_copies_are_gone: are_gone,
+            old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
         })
         .await?;
         Ok(may_be_left)
     };
-    paused(api, &mut task, setting).await
+    with_worker_stopped(api, &mut task, setting).await
 }
 
 /// Empties the database of this node's rows, and removes the mirror.
@@ -96,42 +99,42 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
 /// Returns whether copies may be left there. The caller must let this run to its end.
 ///
 /// # Errors
-/// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies
-/// gone.
-async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
-    let worker = api.state::<Worker>();
+/// If there is no mirror, or if it can't be emptied and its copies are not declared gone.
+async fn remove_database(api: &Api, old_copies: OldCopies) -> Result<bool, Failure> {
+    let worker = api.state::<WorkerTask>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
     let url = before.url.as_ref().ok_or(Refusal::NoMirror {})?;
+
     let removing = async {
-        let may_be_left = empty(api, url, &before, are_gone).await?;
+        let may_be_left = empty_former_database(api, url, &before, old_copies).await?;
         api.run(RemoveMirror {
-            old_copies_are_gone: are_gone,
+            old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
         })
         .await?;
         Ok(may_be_left)
     };
-    paused(api, &mut task, removing).await
+    with_worker_stopped(api, &mut task, removing).await
 }
 
 /// Empties the database that the mirror leaves. Returns whether copies may be left there.
-async fn empty(
+async fn empty_former_database(
     api: &Api,
     url: &DatabaseUrl,
     mirror: &MirrorView,
-    are_gone: bool,
+    old_copies: OldCopies,
 ) -> Result<bool, Failure> {
     if mirror.is_unreviewed {
         // The rows may be those of the home that made the backup, which has the same name there.
-        return if are_gone {
-            Ok(true)
-        } else {
-            Err(Refusal::MirrorUnreviewed {}.into())
+        return match old_copies {
+            OldCopies::DeclaredGone => Ok(true),
+            OldCopies::MustBeRemoved => Err(Refusal::MirrorUnreviewed {}.into()),
         };
     }
-    leave(url, &mirror.node, api.node(), are_gone)
+
+    leave_database(url, &mirror.node, api.node(), old_copies)
         .await
-        .map_err(not_emptied)
+        .map_err(not_emptied_failure)
 }
 
 /// The state as the worker last saw it, or `None` if there is no mirror. It does not call the
@@ -139,7 +142,7 @@ async fn empty(
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
-pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let node = api.node();
     let mirror = node.engine.output(ReadMirror).await?;
     let Some(url) = &mirror.url else {
@@ -154,9 +157,10 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let due = system.behind;
     let locked = system.system.except.len() as u64;
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
+    let has_pending_setting = node.shard.is_some() && mirror.next.is_some();
     let state = if mirror.is_unreviewed {
         MirrorState::Unreviewed
-    } else if !is_filled || node.shard.is_some() && mirror.next.is_some() {
+    } else if !is_filled || has_pending_setting {
         MirrorState::Filling
     } else if due + locked > 0 {
         MirrorState::Behind
@@ -187,13 +191,13 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     Ok(Some(status))
 }
 
-/// Like [`status`], but has the worker look at the database first, and waits up to five seconds for
+/// Like [`last_status`], but has the worker look at the database first, and waits up to five seconds for
 /// that.
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
-async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
-    let Some(before) = status(api).await? else {
+async fn probe_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+    let Some(before) = last_status(api).await? else {
         return Ok(None);
     };
     if before.state == MirrorState::Unreviewed {
@@ -201,10 +205,10 @@ async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     }
 
     let health = api.state::<Health>();
-    let mut looked = health.fault.subscribe();
-    health.asked.notify_one();
-    let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
-    let mut status = status(api).await?;
+    let mut attempts = health.fault.subscribe();
+    health.probe_requested.notify_one();
+    let is_silent = timeout(CHECK_TIMEOUT, attempts.changed()).await.is_err();
+    let mut status = last_status(api).await?;
 
     // A worker that has work may only be busy with it.
     if is_silent
@@ -216,8 +220,9 @@ async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     Ok(status)
 }
 
-/// Does work that the worker must not race with, and starts the worker anew whatever comes of it.
-async fn paused(
+/// Stops the worker, does work that must not race with it, and starts it again whatever the
+/// outcome.
+async fn with_worker_stopped(
     api: &Api,
     task: &mut Option<JoinHandle<()>>,
     work: impl Future<Output = Result<bool, Failure>>,
@@ -226,19 +231,21 @@ async fn paused(
         running.abort();
         let _ = running.await;
     }
+
     let outcome = work.await;
     if outcome.is_ok() {
-        api.state::<Health>().forget();
+        api.state::<Health>().reset();
     }
-    *task = Some(spawn(api));
+
+    *task = Some(spawn_worker(api));
     outcome
 }
 
-fn spawn(api: &Api) -> JoinHandle<()> {
+fn spawn_worker(api: &Api) -> JoinHandle<()> {
     tokio::spawn(worker::run(Arc::clone(api.node()), api.state()))
 }
 
-fn not_emptied(fault: Fault) -> Failure {
+fn not_emptied_failure(fault: Fault) -> Failure {
     NodeRefusal::MirrorNotEmptied {
         fault: fault.kind().to_owned(),
         sqlstate: fault.sqlstate().to_owned(),

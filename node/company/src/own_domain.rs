@@ -17,31 +17,40 @@ use allod_protocol::{
     step::command,
 };
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("domain", [prove_domain, show_domain, remove_domain])
 }
 
-async fn own(api: &Api, task: ManageDomain, fetches: bool) -> Reply<OwnDomainJson> {
+/// Whether the domain's file is fetched, to see if it is published.
+#[derive(Clone, Copy)]
+enum FileCheck {
+    Fetch,
+    Skip,
+}
+
+/// Runs a task on the company's domain, and describes the file to publish and whether it is.
+async fn run_domain_task(api: &Api, task: ManageDomain, check: FileCheck) -> Reply<OwnDomainJson> {
     let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
     let status = api.output(command::Status {}).await?;
     let mut restores = api.output(ListRecentKeys).await?;
-    let keys = Vec::from_iter(restores.iter().map(|restore| restore.key));
-    let (found, listed, named) = if fetches {
-        domain_file::fetch_with_restores(COMPUTER, &claim).await
-    } else {
-        (
+    let restore_keys: Vec<_> = restores.iter().map(|restore| restore.key).collect();
+
+    let (result, published_addresses, published_keys) = match check {
+        FileCheck::Fetch => domain_file::fetch_with_restores(COMPUTER, &claim).await,
+        FileCheck::Skip => (
             CheckResult::NoAnswer,
             ListedAddresses::default(),
             Vec::new(),
-        )
+        ),
     };
 
-    if found != CheckResult::NoAnswer && !keys.is_empty() {
-        let seen = keys
+    if result != CheckResult::NoAnswer && !restore_keys.is_empty() {
+        let published = restore_keys
             .iter()
             .copied()
-            .filter(|key| named.contains(&format_key(key)));
-        restores = api.output(MarkPublished(seen.collect())).await?;
+            .filter(|key| published_keys.contains(&format_key(key)));
+        restores = api.output(MarkPublished(published.collect())).await?;
     }
 
     let is_published = restores.iter().all(|restore| restore.is_published);
@@ -49,10 +58,12 @@ async fn own(api: &Api, task: ManageDomain, fetches: bool) -> Reply<OwnDomainJso
         at: Time(newest.at),
         is_published,
     });
-    let (file, wanted) =
-        domain_file::render(&claim.key, &keys, to_list(api, &status.addresses).await?);
-    let is_outdated = found == CheckResult::Named && !domain_file::covers(&listed, &wanted);
-    let state = match found {
+
+    let addresses = addresses_to_publish(api, &status.addresses).await?;
+    let (file, required_addresses) = domain_file::render(&claim.key, &restore_keys, addresses);
+    let is_outdated = result == CheckResult::Named
+        && !domain_file::covers(&published_addresses, &required_addresses);
+    let state = match result {
         CheckResult::Named => DomainState::Proven,
         CheckResult::NotNamed => DomainState::Denied,
         CheckResult::NoAnswer => DomainState::Unchecked,
@@ -73,11 +84,11 @@ async fn own(api: &Api, task: ManageDomain, fetches: bool) -> Reply<OwnDomainJso
 
 /// What the file is to list: this node's addresses and counter, or the addresses of each shard if
 /// there are several.
-async fn to_list(api: &Api, own: &[String]) -> Reply<ListedAddresses> {
+async fn addresses_to_publish(api: &Api, own_addresses: &[String]) -> Reply<ListedAddresses> {
     let members = api.node().shards_with_addresses()?;
     let [_, .., last] = &members[..] else {
         return Ok(ListedAddresses {
-            addresses: usable_addresses(own),
+            addresses: usable_addresses(own_addresses),
             shards: Vec::new(),
             counter: api.output(ListCounterBoxes).await?,
         });
@@ -85,9 +96,8 @@ async fn to_list(api: &Api, own: &[String]) -> Reply<ListedAddresses> {
 
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
     for member in &members {
-        shards[usize::from(member.row.shard)] = usable_addresses(
-            &shard_addresses::one_per_endpoint(&member.row.notice.addresses),
-        );
+        let addresses = shard_addresses::one_per_endpoint(&member.row.notice.addresses);
+        shards[usize::from(member.row.shard)] = usable_addresses(&addresses);
     }
 
     Ok(ListedAddresses {
@@ -103,11 +113,16 @@ async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
     } else {
         ManageDomain::Prove(request.domain)
     };
-    own(&api, task, true).await
+    run_domain_task(&api, task, FileCheck::Fetch).await
 }
 
 async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {
-    own(&api, ManageDomain::Show, !request.unchecked).await
+    let check = if request.unchecked {
+        FileCheck::Skip
+    } else {
+        FileCheck::Fetch
+    };
+    run_domain_task(&api, ManageDomain::Show, check).await
 }
 
 async fn remove_domain(api: Api, _: RemoveDomain) -> Reply<DoneJson> {

@@ -1,31 +1,32 @@
-//! The routes with which a company lists those to whom it hands lent values.
+//! The routes with which a company lists the recipients to whom it passes lent values (PROTOCOL.md
+//! §10.7).
 
 use allod_api::{AddRecipient, ListRecipients, RemoveRecipient};
 use allod_app::server::{
-    Routes,
+    Reply, Routes,
     input::{parse_selectors, require_purpose},
 };
 use allod_protocol::{sharing::recipients::RecipientsTask, step::command::Recipient};
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!(
         "recipients",
         [
             list_recipients = |_: ListRecipients| Ok(RecipientsTask::List),
-            add_recipient = |AddRecipient {
-                                 name,
-                                 site,
-                                 purpose,
-                                 gets,
-                             }| Ok(RecipientsTask::Add(
-                require_purpose(&purpose)?,
-                Recipient::new(
-                    name.trim().to_owned(),
-                    site.trim().to_ascii_lowercase(),
-                    parse_selectors(&gets)?
-                )
-            )),
+            add_recipient = parse_new_recipient,
             remove_recipient = |RemoveRecipient { name }| Ok(RecipientsTask::Remove(name))
         ]
     )
+}
+
+fn parse_new_recipient(request: AddRecipient) -> Reply<RecipientsTask> {
+    let purpose = require_purpose(&request.purpose)?;
+    let name = request.name.trim().to_owned();
+    let site = request.site.trim().to_ascii_lowercase();
+    let selectors = parse_selectors(&request.gets)?;
+    Ok(RecipientsTask::Add(
+        purpose,
+        Recipient::new(name, site, selectors),
+    ))
 }

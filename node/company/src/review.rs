@@ -1,4 +1,5 @@
-//! Routes under `/v1/review`. No key of the gateway reaches them.
+//! Routes under `/v1/review`, which show and approve what waits for the owner after a restore. No
+//! key of the gateway reaches them.
 
 use std::time::Duration;
 
@@ -14,16 +15,18 @@ use allod_protocol::{
     step::command::Status,
 };
 
-const COUNTED_FOR: Duration = Duration::from_secs(30 * 86_400);
+/// How long after a restore the review counts the customers who are back.
+const COUNTING_PERIOD: Duration = Duration::from_secs(30 * 86_400);
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("node", [review_show, review_approve])
 }
 
 async fn review_show(api: Api, others: OtherShards, _: ShowReview) -> Reply<ReviewJson> {
-    Ok(counted(&api, api.output(List).await?)
-        .await?
-        .merge_shards(others.forward_request().await))
+    let pending = api.output(List).await?;
+    let review = review_json(&api, pending).await?;
+    Ok(review.merge_shards(others.forward_request().await))
 }
 
 async fn review_approve(
@@ -31,26 +34,27 @@ async fn review_approve(
     others: OtherShards,
     ApproveReview { id }: ApproveReview,
 ) -> Reply<ReviewJson> {
-    let ours = api.output(Approve(id)).await;
-    let theirs = others.forward_request().await;
-    let ours = match ours {
+    let local = api.output(Approve(id)).await;
+    let remote = others.forward_request().await;
+    let local = match local {
         // Only another shard was restored.
-        Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => {
+        Err(failure) if failure.code == Code::NotFound && !remote.is_empty() => {
             api.output(List).await?
         }
-        ours => ours?,
+        local => local?,
     };
-    Ok(counted(&api, ours).await?.merge_shards(theirs))
+    Ok(review_json(&api, local).await?.merge_shards(remote))
 }
 
-/// Adds how many customers are back. The engine keeps these counts, but a large company waits some
-/// seconds for them after a start. So they are left out once the restore is long past.
-async fn counted(api: &Api, waiting: PendingReview) -> Reply<ReviewJson> {
-    let restored = waiting
+/// Describes a review, with how many customers are back. The engine maintains these counts, but a
+/// large company waits some seconds for them after a start. So they are left out once the restore
+/// is long past.
+async fn review_json(api: &Api, pending: PendingReview) -> Reply<ReviewJson> {
+    let restored = pending
         .restored
-        .filter(|at| api.now().since(*at) < COUNTED_FOR);
+        .filter(|at| api.now().since(*at) < COUNTING_PERIOD);
     let Some(restored) = restored else {
-        return Ok(waiting.into());
+        return Ok(pending.into());
     };
 
     let status = api.output(Status {}).await?;
@@ -61,11 +65,12 @@ async fn counted(api: &Api, waiting: PendingReview) -> Reply<ReviewJson> {
     };
     Ok(ReviewJson {
         customers: Some(customers),
-        ..waiting.into()
+        ..pending.into()
     })
 }
 
-pub async fn examine(api: &Api) -> Option<Check> {
-    let waiting = ReviewJson::from(api.output(List).await.ok()?);
-    (!waiting.is_empty()).then(|| Check::problem("review", "review-waits"))
+/// The review's line in `doctor`, if anything waits for one.
+pub async fn check_review(api: &Api) -> Option<Check> {
+    let pending = ReviewJson::from(api.output(List).await.ok()?);
+    (!pending.is_empty()).then(|| Check::problem("review", "review-waits"))
 }

@@ -5,7 +5,7 @@ pub mod background;
 mod board_sync;
 mod boards;
 mod choices;
-pub(crate) mod intents;
 pub(crate) mod offers;
 mod outbox;
 pub(crate) mod routes;
+pub(crate) mod wishes;

@@ -30,8 +30,9 @@ use crate::shards::HasShards;
 
 /// Lets one password be hashed at a time, since each takes 64 MiB and a processor.
 #[derive(Default)]
-struct Hashing(Arc<tokio::sync::Mutex<()>>);
+struct HashingLock(Arc<tokio::sync::Mutex<()>>);
 
+/// The routes of this module, and those of [`port`].
 pub(crate) fn routes() -> Routes {
     routes!(
         "staff",
@@ -47,20 +48,20 @@ pub(crate) fn routes() -> Routes {
     .merge(port::routes())
 }
 
-async fn hashed(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply<[u8; 32]> {
-    let turn = Arc::clone(&api.state::<Hashing>().0).lock_owned().await;
-    // The turn ends with the work, also if its caller has hung up.
+/// Hashes a password on a blocking thread, one at a time.
+async fn hash_in_turn(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply<[u8; 32]> {
+    let guard = Arc::clone(&api.state::<HashingLock>().0).lock_owned().await;
+    // The lock is held until the hashing ends, even if the caller has disconnected.
     blocking(move || {
-        let _turn = turn;
+        let _guard = guard;
         hash_password(password.as_bytes(), &salt).ok_or_else(|| internal_failure("password"))
     })
     .await
 }
 
 async fn list_staff(api: Api, _: ListStaff) -> Reply<Items<LoginJson>> {
-    Ok(api
-        .output(staff::ListLogins)
-        .await?
+    let logins = api.output(staff::ListLogins).await?;
+    Ok(logins
         .into_iter()
         .map(|(off, login)| LoginJson {
             off,
@@ -73,10 +74,12 @@ async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLo
     let role = role
         .known()
         .ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
+
     let password = passphrase::generate_suggestion();
     let mut salt = [0; 32];
     allod_platform::rng().fill_bytes(&mut salt);
-    let hash = hashed(&api, Zeroizing::new(password.clone()), salt).await?;
+    let hash = hash_in_turn(&api, Zeroizing::new(password.clone()), salt).await?;
+
     let login = api
         .output(staff::AddLogin {
             name,
@@ -94,43 +97,37 @@ async fn remove_login(api: Api, RemoveLogin { name }: RemoveLogin) -> Reply<Logi
     Ok(api.output(staff::RemoveLogin(name)).await?.into())
 }
 
-async fn check_login(
-    api: Api,
-    CheckLogin {
-        name,
-        password,
-        proxy_secret,
-    }: CheckLogin,
-) -> Reply<LoginJson> {
-    let found = match (password, proxy_secret) {
+async fn check_login(api: Api, request: CheckLogin) -> Reply<LoginJson> {
+    let name = request.name;
+    let login = match (request.password, request.proxy_secret) {
         (Some(password), None) => {
             let login = api.output(FindLogin { name, proxy: None }).await?;
-            // An unknown name takes as long as a known one.
-            let PasswordHash { salt, hash } = login
-                .as_ref()
-                .map(|login| login.password.clone())
-                .unwrap_or_default();
+            // An unknown name is hashed too, so that it takes as long as a known one.
+            let stored = login.as_ref().map(|login| login.password.clone());
+            let PasswordHash { salt, hash } = stored.unwrap_or_default();
 
-            // A tablet's keyboard adds capitals and spaces of its own.
-            let typed = Zeroizing::new(password.into_zeroizing().to_lowercase());
-            let typed = hashed(
-                &api,
-                Zeroizing::new(Vec::from_iter(typed.split_whitespace()).join(" ")),
-                salt,
-            )
-            .await?;
-            if ct_eq(&typed, &hash) { login } else { None }
+            let typed = normalize_password(&password.into_zeroizing());
+            let typed_hash = hash_in_turn(&api, typed, salt).await?;
+            if ct_eq(&typed_hash, &hash) {
+                login
+            } else {
+                None
+            }
         }
         (None, Some(secret)) => {
-            api.output(FindLogin {
-                name,
-                proxy: Some(ProxySecret::from_secret(secret.into_zeroizing().as_bytes())),
-            })
-            .await?
+            let proxy = Some(ProxySecret::from_secret(secret.into_zeroizing().as_bytes()));
+            api.output(FindLogin { name, proxy }).await?
         }
         _ => None,
     };
-    Ok(found.ok_or(Refusal::LoginRefused {})?.into())
+    Ok(login.ok_or(Refusal::LoginRefused {})?.into())
+}
+
+/// Removes the capitals and extra spaces that a tablet's keyboard adds.
+fn normalize_password(typed: &str) -> Zeroizing<String> {
+    let lowercase = Zeroizing::new(typed.to_lowercase());
+    let words: Vec<_> = lowercase.split_whitespace().collect();
+    Zeroizing::new(words.join(" "))
 }
 
 async fn list_audit(api: Api, others: OtherShards, request: ListAudit) -> Reply<Items<AuditJson>> {
@@ -140,15 +137,16 @@ async fn list_audit(api: Api, others: OtherShards, request: ListAudit) -> Reply<
         by: request.by,
         page: others.own_page(&page),
     };
-    let own = match api.output(read).await {
+    let own_page = match api.output(read).await {
         // Another shard may have this customer.
         Err(failure) if failure.code == Code::NotFound && api.shards().is_some() => {
             Items::from_iter([])
         }
         listing => Items::from_listing(listing?),
     };
+
     Ok(others
-        .merge_pages(&page, own, |one: &AuditJson| one.line.clone())
+        .merge_pages(&page, own_page, |entry: &AuditJson| entry.line.clone())
         .await)
 }
 

@@ -179,6 +179,10 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as
     /// damaged.
     ///
+    /// # Errors
+    /// If the row does not open with the vault, if its value is longer than a backup holds, or if
+    /// the output can't be written.
+    ///
     /// # Panics
     /// If the key is longer than 255 bytes.
     pub fn write_row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
@@ -194,6 +198,9 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     }
 
     /// Writes the last part, and returns the writer and the backup's size in bytes.
+    ///
+    /// # Errors
+    /// If the output can't be written.
     pub fn finish(mut self) -> io::Result<(W, u64)> {
         self.push(&[END_TAG])?;
         self.push(&self.row_count.to_le_bytes())?;
@@ -252,6 +259,10 @@ pub enum WriteError {
 }
 
 /// Writes a whole backup, and returns the writer and the backup's size in bytes.
+///
+/// # Errors
+/// [`WriteError::Store`] if the rows can't be read, and [`WriteError::File`] if one can't be
+/// exported or the output can't be written.
 pub fn write<W: Write>(
     out: W,
     metadata: &BackupMetadata,
@@ -314,6 +325,10 @@ pub struct ClosedBackup<R> {
 
 impl<R: Read> ClosedBackup<R> {
     /// Reads the header, so that a wrong file is refused before the user types 24 words.
+    ///
+    /// # Errors
+    /// [`ReadError::NotABackup`], [`ReadError::Newer`] or [`ReadError::Damaged`] for a header that
+    /// this program does not accept, and [`ReadError::File`] if the input can't be read.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
         let bytes = read_up_to(&mut input, BACKUP_HEADER_BYTES)?;
         let header = BackupHeader::parse(&bytes).map_err(|error| match error {
@@ -377,6 +392,10 @@ pub struct RowReader<R> {
 
 impl<R: Read> RowReader<R> {
     /// The next row, or `None` once the backup has been read and found complete.
+    ///
+    /// # Errors
+    /// [`ReadError::Damaged`] if the backup is truncated or altered, or its rows are out of order.
+    /// [`ReadError::File`] if the input can't be read.
     pub fn next_row(&mut self) -> Result<Option<Row>, ReadError> {
         match self.read_array()? {
             [END_TAG] => {

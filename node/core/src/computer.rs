@@ -18,11 +18,11 @@ use crate::{
 };
 
 /// This computer. Its timers and tasks belong to the caller's tokio runtime.
-pub const COMPUTER: &dyn Environment = &Computer;
+pub const COMPUTER: &dyn Environment = &NativeEnvironment;
 
-struct Computer;
+struct NativeEnvironment;
 
-impl Environment for Computer {
+impl Environment for NativeEnvironment {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
         Box::pin(tokio::time::sleep(time))
     }
@@ -58,6 +58,9 @@ impl Environment for Computer {
 }
 
 /// Runs slow work on the blocking thread pool.
+///
+/// # Errors
+/// The error of `work`, or `NodeRefusal::Internal` if it ends without a result.
 pub async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {

@@ -54,11 +54,13 @@ impl Check {
         }
     }
 
+    /// Adds a named text, which the check's message can quote.
     pub fn with_text(mut self, name: &'static str, text: impl Into<String>) -> Self {
         self.facts.push((name, Fact::Text(text.into())));
         self
     }
 
+    /// Adds a named number, which the check's message can quote.
     pub fn with_number(mut self, name: &'static str, number: u64) -> Self {
         self.facts.push((name, Fact::Number(number)));
         self

@@ -30,6 +30,9 @@ pub struct Gate {
 
 impl Gate {
     /// Reloads the assistants from the store. After a commit, call this before any reply is sent.
+    ///
+    /// # Errors
+    /// If the store fails.
     pub fn reload(&self, store: &dyn View) -> Result<(), StoreFault> {
         self.agents.send_replace(AgentId::load_all(store)?);
         Ok(())

@@ -224,6 +224,9 @@ impl Lease {
     }
 
     /// Blocks the engine's thread until the lease is held, even before [`Lease::mark_writer`].
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node can never hold the lease again.
     pub fn renew(&self) -> Result<(), ShardEnd> {
         match &self.0 {
             Some(shared) => shared.shard.confirm_lease(),
@@ -249,6 +252,9 @@ pub trait LeasedShard: Send + Sync {
     /// Why this node is done with the shard, if it is.
     fn end_reason(&self) -> Option<ShardEnd>;
     /// Blocks until the lease is held.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node can never hold the lease again.
     fn confirm_lease(&self) -> Result<(), ShardEnd>;
     /// Gives the shard up, and blocks until the database answers.
     fn release(&self);

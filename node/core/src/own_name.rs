@@ -17,6 +17,9 @@ pub fn normalize_own_name(text: &str) -> Option<String> {
 }
 
 /// Like [`normalize_own_name`], but also rejects a name that peers could not use as our petname.
+///
+/// # Errors
+/// `NodeRefusal::BadName` if the name is rejected.
 pub fn validate_node_name(name: &str) -> Result<String, Failure> {
     let name = normalize_own_name(name).filter(|name| is_valid_node_name(name));
     Ok(name.ok_or(NodeRefusal::BadName {

@@ -49,6 +49,10 @@ pub fn generate_suggestion() -> String {
 
 /// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which
 /// nobody could type. Nor may it be easy to guess.
+///
+/// # Errors
+/// `NodeRefusal::BadPassphrase` for its length or a line break. `NodeRefusal::WeakPassphrase`, with
+/// a suggestion, if it is easy to guess.
 pub fn validate(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
     if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
         Err(malformed_failure(&passphrase))

@@ -38,12 +38,19 @@ pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
 const DROPPED_ROWS: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
 
 /// Reads a backup's header. `path` names the input in error messages.
+///
+/// # Errors
+/// If the input can't be read, is not a backup, is damaged, or comes from a newer program.
 pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Failure> {
     ClosedBackup::read(input).map_err(|error| read_failure(path, error))
 }
 
 /// Fetches the backup that a market stores for this recovery phrase. Returns it with that market's
 /// address.
+///
+/// # Errors
+/// If the address or the phrase is malformed, or the call fails. `NodeRefusal::NoMarketBackup` if
+/// the market has no backup for this phrase.
 pub async fn fetch_backup(
     environment: &'static dyn Environment,
     market: &str,
@@ -82,6 +89,10 @@ pub struct UnlockedBackup<R> {
 
 impl<R: Read> UnlockedBackup<R> {
     /// Opens a backup and its vault with the recovery phrase as it was typed.
+    ///
+    /// # Errors
+    /// If the phrase is malformed or belongs to another backup, if the backup is unreadable,
+    /// damaged or of an unsupported version, or if there is too little memory.
     pub fn new(backup: ClosedBackup<R>, path: String, words: &str) -> Result<Self, Failure> {
         let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
         let to_failure = |error: ReadError| read_failure(&path, error);
@@ -110,6 +121,9 @@ impl<R: Read> UnlockedBackup<R> {
 
     /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a
     /// company has to review. After a failure the store must be discarded.
+    ///
+    /// # Errors
+    /// If the backup's rows are unreadable, damaged or of an earlier layout, or if the store fails.
     pub fn restore_into(
         &mut self,
         store: &mut dyn Store,
@@ -157,6 +171,9 @@ impl<R: Read> UnlockedBackup<R> {
 }
 
 /// Commits one step after another, until a step returns no cursor.
+///
+/// # Errors
+/// The first fault of `step` or of a commit. Earlier steps stay committed.
 pub fn commit_steps<Cursor>(
     store: &mut dyn Store,
     mut step: impl FnMut(&dyn View, Option<Cursor>) -> Result<(Batch, Option<Cursor>), StoreFault>,

@@ -45,6 +45,9 @@ pub trait System: Send + Sync {
 
 impl dyn System {
     /// Runs a command of the engine.
+    ///
+    /// # Errors
+    /// The command's refusal, or the reason why the node could not run it.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         downcast_answer(self.run_erased(command.into_any()).await?)
     }
@@ -109,6 +112,9 @@ impl dyn Environment {
     }
 
     /// Runs slow work where it holds up no other task.
+    ///
+    /// # Errors
+    /// The error of `work`, or `NodeRefusal::Internal` if it ends without a result.
     pub async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
@@ -120,6 +126,9 @@ impl dyn Environment {
 
     /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
     /// race with the next request.
+    ///
+    /// # Errors
+    /// The error of `work`, or `NodeRefusal::Internal` if it ends without a result.
     pub async fn run_to_completion<T: Send + 'static>(
         &self,
         work: impl Future<Output = Result<T, Failure>> + Send + 'static,
@@ -136,6 +145,9 @@ pub async fn wait_for_flag(mut flag: watch::Receiver<bool>) {
 }
 
 /// Restores the type of a command's output.
+///
+/// # Errors
+/// `NodeRefusal::Internal` if the output has another type, which is a bug.
 pub fn downcast_answer<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
     Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal {
         what: "an answer of another type".into(),

@@ -57,6 +57,9 @@ impl VaultSecret {
 }
 
 /// Reads a vault's bytes without unlocking it.
+///
+/// # Errors
+/// `NodeRefusal::VaultDamaged`, or `NodeRefusal::VaultNewer` if a newer program wrote it.
 pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
     Vault::read(bytes).map_err(|error| match error {
         VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),

@@ -15,6 +15,9 @@ pub struct Background(Option<Runtime>);
 
 impl Background {
     /// Starts the threads.
+    ///
+    /// # Errors
+    /// If the system can't create the runtime.
     pub fn start() -> io::Result<Self> {
         let runtime = Builder::new_multi_thread()
             .worker_threads(THREADS)

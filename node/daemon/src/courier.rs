@@ -24,6 +24,7 @@ pub struct Couriers {
 }
 
 impl Couriers {
+    /// Prepares to run couriers on this runtime. None runs yet.
     #[must_use]
     pub fn new(runtime: Handle, clients: ClientPool) -> Self {
         Self {

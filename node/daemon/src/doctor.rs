@@ -278,7 +278,10 @@ async fn check_logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     // `None` stands for all peers at once.
     let peer_ids = match sample {
-        Some(sample) => sample.iter().map(|peer| Some(peer.id.long())).collect(),
+        Some(sample) => sample
+            .iter()
+            .map(|peer| Some(peer.id.to_full_string()))
+            .collect(),
         None => vec![None],
     };
 

@@ -18,6 +18,9 @@ use rand_core::CryptoRng;
 /// The state machine that the thread runs: the engine, or a fake in tests.
 pub trait Machine: Send {
     /// Handles one event. An error stops the process.
+    ///
+    /// # Errors
+    /// If the store can't be read, or a row is damaged.
     fn handle(
         &mut self,
         event: Event,
@@ -28,6 +31,9 @@ pub trait Machine: Send {
 
     /// Encodes a message once everything it depends on is durable. Returns `None` if nothing is
     /// left to send.
+    ///
+    /// # Errors
+    /// If the store can't be read, or a row is damaged.
     fn message_bytes(
         &mut self,
         message: Message,

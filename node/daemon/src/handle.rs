@@ -80,11 +80,19 @@ pub struct EngineHandle {
 
 impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
+    ///
+    /// # Errors
+    /// The command's refusal, `Refusal::Busy` if the queue is full, or `NodeRefusal::Stopping` if
+    /// the engine's thread has ended. If the shard's lease is lost while the command runs, it is
+    /// `NodeRefusal::OutcomeUnknown`.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         downcast_answer(self.run_erased(command.into_any()).await?)
     }
 
     /// Runs a command, and returns only its output.
+    ///
+    /// # Errors
+    /// As [`EngineHandle::run`].
     pub async fn output<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
         Ok(self.run(command).await?.0)
     }
@@ -112,16 +120,25 @@ impl EngineHandle {
     }
 
     /// Locks the node, and returns when the keys are wiped.
+    ///
+    /// # Errors
+    /// If the engine's thread has ended, or fails while it locks.
     pub async fn lock(&self) -> Result<(), Failure> {
         self.try_request(|done| Order::Lock { done }).await
     }
 
     /// Unlocks the node, and returns when the engine runs.
+    ///
+    /// # Errors
+    /// If `open` fails, the engine can't start from the store, or its thread has ended.
     pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
         self.try_request(|done| Order::Unlock { open, done }).await
     }
 
-    /// Changes the passphrase. Fails while the node is locked.
+    /// Changes the passphrase.
+    ///
+    /// # Errors
+    /// If the node is locked or stopping, or the vault can't be replaced.
     pub async fn change_passphrase(
         &self,
         passphrase: Option<Zeroizing<String>>,
@@ -147,7 +164,11 @@ impl EngineHandle {
         self.request(|reply| Order::CheckStore { reply }).await
     }
 
-    /// Writes a backup into an empty file. Fails if the node is locked before its end.
+    /// Writes a backup into an empty file.
+    ///
+    /// # Errors
+    /// If the node is locked or stops before the end, if the store or the file fails, or if the
+    /// shard's lease is lost.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<BackupFile, Failure> {
         // The first count of a large company takes seconds. Others are served meanwhile only if it
         // is awaited here.

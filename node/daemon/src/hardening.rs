@@ -15,8 +15,11 @@ use allod_platform::process::{allow_files, lock_memory, map_large_buffers, prote
 /// TLS libraries write the secrets of every connection to the file that this variable names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";
 
-/// Hardens the process, and must be called first. Fails if TLS key logging is on or too few files
-/// may be opened.
+/// Hardens the process, and must be called first.
+///
+/// # Errors
+/// `NodeRefusal::SecretsWouldBeLogged` if TLS key logging is on, and `NodeRefusal::TooFewFiles` if
+/// too few files may be opened. It also fails if the system won't protect the process's memory.
 pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
     protect_memory().map_err(|what| NodeRefusal::Internal {

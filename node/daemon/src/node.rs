@@ -96,8 +96,10 @@ impl Node {
         self.shutdown.closing.subscribe()
     }
 
-    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not
-    /// clean.
+    /// Asks the node to stop, and returns when its store is closed.
+    ///
+    /// # Errors
+    /// The failure that ended the engine, if the shutdown was not clean.
     pub async fn stop(&self) -> Result<(), Failure> {
         self.shutdown.requested.send_replace(true);
         let mut stopped = self.shutdown.engine_stopped.subscribe();
@@ -109,6 +111,10 @@ impl Node {
     }
 
     /// Wipes all keys from memory.
+    ///
+    /// # Errors
+    /// `NodeRefusal::VaultInDatabase` on PostgreSQL, where a node can't be locked. Otherwise as
+    /// [`EngineHandle::lock`].
     pub async fn lock(&self) -> Result<(), Failure> {
         self.require_local_vault()?;
         let _guard = self.vault_lock.lock().await;
@@ -119,6 +125,10 @@ impl Node {
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
+    ///
+    /// # Errors
+    /// If the key is wrong, the vault can't be read, or the engine can't start.
+    /// `NodeRefusal::VaultSwapped` if the vault is not that of the first unlock.
     pub async fn unlock(&self, key: VaultSecret) -> Result<(), Failure> {
         let _guard = self.vault_lock.lock().await;
         let mut vault = self.open_vault(key).await?;
@@ -136,6 +146,10 @@ impl Node {
     }
 
     /// Checks that this is the passphrase of the vault that the engine was opened with.
+    ///
+    /// # Errors
+    /// If the passphrase is wrong, the node was never unlocked, or the vault is unreadable, swapped
+    /// or in the database.
     pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
         self.require_local_vault()?;
         let _guard = self.gate.passphrase_check.lock().await;
@@ -151,6 +165,10 @@ impl Node {
 
     /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so
     /// that is refused while an assistant is connected.
+    ///
+    /// # Errors
+    /// If `old` is wrong, `new` is rejected, the vault is in the database or can't be replaced, or
+    /// the node is stopping. `NodeRefusal::AgentKeepsPassphrase` for `None` with an assistant.
     pub async fn change_passphrase(
         &self,
         old: VaultSecret,
@@ -192,6 +210,10 @@ impl Node {
 
     /// Listens on all interfaces, now and after restarts, and returns the addresses. After a
     /// failure the setting may already be saved.
+    ///
+    /// # Errors
+    /// If the settings can't be read or changed, the network can't listen at the addresses, or the
+    /// node is stopping.
     pub async fn listen_on_all_interfaces(&self) -> Result<Vec<String>, Failure> {
         let _guard = self.vault_lock.lock().await;
         if self.is_reachable() {
@@ -226,6 +248,10 @@ impl Node {
     }
 
     /// Tells the network to listen at these addresses, and returns its answer.
+    ///
+    /// # Errors
+    /// [`NodeRefusal::Stopping`] if the network has ended. The inner error says why it can't
+    /// listen.
     pub async fn listen(
         &self,
         addresses: Vec<String>,
@@ -249,6 +275,9 @@ impl Node {
     }
 
     /// Makes a backup in an anonymous file.
+    ///
+    /// # Errors
+    /// If the file can't be created in the home. Otherwise as [`EngineHandle::backup`].
     pub async fn backup(&self) -> Result<BackupFile, Failure> {
         let home = self.home.clone();
         let file = blocking(move || {
@@ -262,6 +291,9 @@ impl Node {
 
     /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
     /// race with the next request.
+    ///
+    /// # Errors
+    /// The error of `work`, or `NodeRefusal::Internal` if it ends without a result.
     pub async fn run_to_completion<T, F>(
         self: &Arc<Self>,
         work: impl FnOnce(Arc<Self>) -> F,
@@ -274,6 +306,9 @@ impl Node {
     }
 
     /// Refuses what concerns a passphrase, if the vault is in the database.
+    ///
+    /// # Errors
+    /// `NodeRefusal::VaultInDatabase`.
     pub fn require_local_vault(&self) -> Result<(), Failure> {
         if self.shard.is_some() {
             Err(NodeRefusal::VaultInDatabase {}.into())
@@ -324,6 +359,9 @@ fn has_remote_address(addresses: &[String], transport: &str) -> bool {
 
 /// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads
 /// outlive a lock.
+///
+/// # Errors
+/// The error of `work`, or `NodeRefusal::Internal` if it ends without a result.
 pub async fn blocking_with_keys<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {

@@ -65,7 +65,7 @@ pub struct Books {
     pub skipped: u64,
     /// Who was paid and how. It comes from the person's own statements only, since what a company
     /// lists proves nothing.
-    pub dealings: MeansByPayee,
+    pub means_by_payee: MeansByPayee,
     /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing
     /// or unreadable.
     pub off_peak: Vec<HourRange>,
@@ -180,7 +180,7 @@ impl Books {
             && !payment.is_from_company
             && matches!(role, Role::Spent | Role::Income | Role::Repayment)
         {
-            self.dealings.add(payee, means, payment.day);
+            self.means_by_payee.add(payee, means, payment.day);
         }
 
         match role {
@@ -232,6 +232,9 @@ impl Books {
     }
 
     /// What a price would cost the person in its first year.
+    ///
+    /// # Errors
+    /// As [`tariff::compute_cost`].
     pub fn cost(&self, price: &Price) -> Result<Cost, PricingError> {
         tariff::compute_cost(price, self.newest_year(), &self.off_peak)
     }

@@ -210,6 +210,7 @@ impl<'b> Totals<'b> {
         self.0.entry((period, currency, group)).or_insert(zero)
     }
 
+    /// The totals, in the order of their period, currency and group.
     pub fn into_vec(self) -> Vec<Total<'b>> {
         self.0.into_values().collect()
     }

@@ -50,6 +50,8 @@ pub struct Cost {
 }
 
 impl Cost {
+    /// Whether the cost is an estimate, since readings were scaled up, spread over their day, or
+    /// cut by a rate.
     #[must_use]
     pub const fn is_estimated(&self) -> bool {
         self.scaled_from_days.is_some() || self.is_spread || self.has_cut_readings

@@ -99,6 +99,9 @@ impl ExportFormat {
 
 /// An export that is being written. Except as CSV, it holds one record at a time and may be larger
 /// than memory.
+///
+/// # Errors
+/// Its methods fail only if the output can't be written.
 pub struct ExportWriter<W> {
     out: W,
     format: ExportFormat,

@@ -85,6 +85,9 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
 
 /// Parses a value that a person typed. Lists and maps are JSON, bytes are Base64, and other types
 /// have their written form.
+///
+/// # Errors
+/// A [`ValueError`] if the text is not a value of this type, or exceeds a limit.
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {
@@ -160,6 +163,9 @@ fn wrong_type_error(expected: Type, json: &Json) -> ValueError {
 pub(crate) type Members = Map<String, Json>;
 
 /// Deserialises an integer as JSON Schema defines it, which includes `30.0`.
+///
+/// # Errors
+/// If the value does not deserialise as a `T`, such as a fraction or a number out of range.
 pub fn integer<'de, D: Deserializer<'de>, T: DeserializeOwned>(from: D) -> Result<T, D::Error> {
     let json = Json::deserialize(from)?;
     let whole = match json.as_f64() {

@@ -75,6 +75,10 @@ pub fn read(bytes: &[u8], now: Timestamp, defaults: &Defaults) -> Result<Offer, 
 }
 
 /// Parses a file's bytes as JSON, for a command that passes them to a route.
+///
+/// # Errors
+/// [`Fault::TooLarge`] beyond `FILE_MAX_BYTES`, and [`Fault::Json`] with the line of a syntax
+/// error.
 pub fn parse(bytes: &[u8]) -> Result<Json, OfferError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(OfferError::for_whole_file(Fault::TooLarge, String::new()));
@@ -84,6 +88,10 @@ pub fn parse(bytes: &[u8]) -> Result<Json, OfferError> {
 }
 
 /// As [`read`], from JSON that is already parsed. A member that is `null` counts as missing.
+///
+/// # Errors
+/// An [`OfferError`] that names the first member that is wrong, or [`Fault::TooLarge`] if the offer
+/// exceeds the limits of the wire.
 pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
     let file = Member::root(json).require_object(&MEMBERS)?;
     let name = file.required("name")?.read_name()?;

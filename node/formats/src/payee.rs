@@ -47,11 +47,13 @@ pub enum Kind {
 }
 
 impl Payee {
+    /// Whether there is evidence that the payee is a company.
     #[must_use]
     pub fn is_company(&self) -> bool {
         self.kind == Kind::Company
     }
 
+    /// Whether the label names what was paid, such as a fee or the rent, and not who was paid.
     #[must_use]
     pub fn is_charge(&self) -> bool {
         self.kind == Kind::Charge

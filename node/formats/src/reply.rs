@@ -66,11 +66,17 @@ pub struct Attachment {
 
 /// Reads a mail in the sandbox, and looks in it for the `search_terms` words, which are in lower
 /// case. This blocks.
+///
+/// # Errors
+/// A [`Stopped`] if the child can't start, crashes or exceeds a limit.
 pub fn read(mail: &[u8], search_terms: &[String]) -> Result<MailContents, Stopped> {
     receive(REPLY_JOB.run(&search_terms, Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
 /// Reads and validates what a child sends about one mail.
+///
+/// # Errors
+/// A [`Stopped`] if the child ends early, exceeds a limit, or sends invalid data.
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<MailContents, Stopped> {
     let mut contents = stream
         .require_json::<MailContents>(SUMMARY_MAX_BYTES)?

@@ -89,6 +89,9 @@ pub struct BackupInProgress {
 
 impl BackupInProgress {
     /// Begins a backup of this moment in an empty file.
+    ///
+    /// # Errors
+    /// If the file can't be written, or the metadata is longer than a backup holds.
     pub fn begin(file: File, about: BackupMetadata, vault: &Vault) -> io::Result<Self> {
         let random: Box<dyn CryptoRng + Send> = Box::new(rng());
         let writer = BackupWriter::begin(file, &about, vault, random)?;
@@ -102,6 +105,9 @@ impl BackupInProgress {
     }
 
     /// Preserves the rows that a batch is about to change. It must be called before each commit.
+    ///
+    /// # Errors
+    /// If the store can't be read.
     pub fn before_commit(&mut self, view: &dyn View, batch: &Batch) -> StoreResult<()> {
         let keys: Vec<Vec<u8>> = batch
             .writes()
@@ -122,6 +128,10 @@ impl BackupInProgress {
     }
 
     /// Copies the next chunk, and returns whether that was the last.
+    ///
+    /// # Errors
+    /// [`WriteError::Store`] if the rows can't be read, and [`WriteError::File`] if one can't be
+    /// exported or the file can't be written.
     pub fn copy_chunk(&mut self, view: &dyn View) -> Result<bool, WriteError> {
         let limit = if view.is_remote() {
             REMOTE_PAGE_ROWS
@@ -172,6 +182,9 @@ impl BackupInProgress {
     }
 
     /// Ends the file after the last chunk, and rewinds it.
+    ///
+    /// # Errors
+    /// If the output can't be written.
     pub fn finish(self) -> io::Result<BackupFile> {
         let (mut file, size_bytes) = self.writer.finish()?;
         file.rewind()?;

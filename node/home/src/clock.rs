@@ -6,6 +6,9 @@ use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::time::{Now, Timestamp};
 
 /// Fails if the wall clock is before 1970, because TLS, libp2p and sled panic then.
+///
+/// # Errors
+/// `NodeRefusal::ClockBefore1970`.
 pub fn require_after_1970() -> Result<(), Failure> {
     if SystemTime::now() < UNIX_EPOCH {
         Err(NodeRefusal::ClockBefore1970 {}.into())

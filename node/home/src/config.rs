@@ -175,6 +175,10 @@ fn read_name<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Er
 
 /// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a
 /// log with too many or too long ones.
+///
+/// # Errors
+/// [`NodeRefusal::BadAnnounce`] for an address that is malformed, too long or can't be dialled.
+/// [`NodeRefusal::TooManyAnnounced`] for more than `ADDRESSES_MAX` different ones.
 pub fn normalize_announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
     let mut unique = Vec::new();
     for address in addresses {
@@ -261,6 +265,9 @@ impl Settings {
 
     /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote
     /// it.
+    ///
+    /// # Errors
+    /// If the settings file can't be read, parsed or replaced.
     pub fn listen_on_all_interfaces(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
         /// The position of the addresses in the file.
         #[derive(Deserialize)]
@@ -278,6 +285,9 @@ impl Settings {
     }
 
     /// Sets `announce`. The rest of the file stays as its owner wrote it.
+    ///
+    /// # Errors
+    /// If the settings file can't be read, parsed or replaced.
     pub fn set_announce(home: &Path, announce: &[String]) -> Result<(), Failure> {
         #[derive(Deserialize)]
         struct Spans {
@@ -300,6 +310,9 @@ impl Settings {
     }
 
     /// Refuses a home whose store was written by another engine than these settings name.
+    ///
+    /// # Errors
+    /// `NodeRefusal::OtherStore`, which names both engines.
     pub fn require_matching_engine(&self, home: &Path) -> Result<(), Failure> {
         let wanted = self.store.engine;
         let Some(found) = allod_store::detect_other_engine(wanted, &home.join(STORE)) else {
@@ -416,6 +429,9 @@ impl Settings {
     }
 
     /// Writes the settings file of a new home.
+    ///
+    /// # Errors
+    /// If the file can't be written.
     pub fn write(&self, home: &Path) -> io::Result<()> {
         replace_file(&home.join(FILE), self.to_text().as_bytes())
     }

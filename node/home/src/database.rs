@@ -57,6 +57,10 @@ impl ShardSettings {
 
 /// Checks that this is the shard which the home with this `node` id was made for. Another company
 /// may use the same secret, and a number is given out again if the database has lost it.
+///
+/// # Errors
+/// `NodeRefusal::ShardOfAnother` if it was made for another node, and `NodeRefusal::ShardLost` if
+/// it is missing. It also fails if the database does.
 pub fn require_own_shard(database: &Database, shard: u8, node: &str) -> Result<(), Failure> {
     match ShardSettings::load(database, shard) {
         Ok(found) if found.node == node => Ok(()),
@@ -82,6 +86,10 @@ pub(super) fn open_vault(bytes: &[u8]) -> Result<Vault, DatabaseError> {
 }
 
 /// The settings for two files that the owner named, and that every later start must find again.
+///
+/// # Errors
+/// As [`read_credentials`]. `NodeRefusal::DatabaseFileTemporary` if a later start would not find
+/// one of the files.
 pub fn settings_for_files(
     home: &Path,
     url_file: &Path,
@@ -123,6 +131,9 @@ pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
 }
 
 /// Reads both files, without connecting.
+///
+/// # Errors
+/// If a file can't be read, the URL is invalid, or the secret is too short or too long.
 pub fn read_credentials(
     url_file: &Path,
     secret_file: &Path,

@@ -61,6 +61,9 @@ pub struct Initialised {
 
 /// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home,
 /// which the next `init` deletes.
+///
+/// # Errors
+/// As [`begin`], or with the error of `show`.
 pub fn init<E: From<Failure>>(
     options: InitOptions,
     show: impl FnOnce(&Initialised) -> Result<(), E>,
@@ -71,6 +74,10 @@ pub fn init<E: From<Failure>>(
 }
 
 /// Makes a home, but leaves it marked as unfinished.
+///
+/// # Errors
+/// If the name or the passphrase is rejected, or the directory is taken, belongs to another user,
+/// has too long a path or can't be written.
 pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure> {
     let InitOptions {
         home: dir,
@@ -131,6 +138,9 @@ impl Unfinished {
     }
 
     /// Removes the marker.
+    ///
+    /// # Errors
+    /// If the marker can't be removed durably.
     pub fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
         fs::remove_file(dir.join(MARKER)).with_path(dir)?;
@@ -181,6 +191,10 @@ fn create_home(
 }
 
 /// Checks that the directory is missing, is empty, or holds an unfinished home.
+///
+/// # Errors
+/// `NodeRefusal::HomeExists` if it holds a home, and `NodeRefusal::HomeNotEmpty` if it holds
+/// anything else. It also fails if the directory can't be listed.
 pub fn require_available(dir: &Path) -> Result<(), Failure> {
     if is_unfinished(dir) {
         return Ok(());
@@ -244,6 +258,9 @@ fn new_home_paths(dir: &Path) -> Vec<PathBuf> {
 }
 
 /// Checks that the path is short enough for a socket.
+///
+/// # Errors
+/// `NodeRefusal::SocketPathTooLong`, with this system's limit in bytes.
 pub fn check_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());

@@ -37,6 +37,10 @@ const FILE_MAX_BYTES: usize = 2 * PASSPHRASE_MAX_BYTES + 8;
 
 impl PassphraseSources {
     /// Gets the key from the first available source: the file, the credential, or the prompt.
+    ///
+    /// # Errors
+    /// `NodeRefusal::NoPassphrase` if the vault needs one and no source gives it. A file fails as
+    /// in [`read_file`].
     pub fn obtain_key(self, protection: ProtectionKind) -> Result<VaultSecret, Failure> {
         self.obtain_key_with(protection, service::credentials_directory())
     }
@@ -71,6 +75,10 @@ impl PassphraseSources {
 }
 
 /// Sets or removes the passphrase of a stopped node, using its recovery phrase.
+///
+/// # Errors
+/// If the new passphrase is rejected, the home is in use, the phrase is wrong, or the vault can't
+/// be read or replaced.
 pub fn reset_with_phrase(
     home: &Path,
     phrase: Zeroizing<String>,
@@ -93,6 +101,10 @@ pub fn reset_with_phrase(
 
 /// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault,
 /// but can't be set as a new one.
+///
+/// # Errors
+/// `NodeRefusal::PassphraseFile` if it can't be read as text, and `NodeRefusal::BadPassphrase` if
+/// it is empty or too long.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let refused = |detail: String| NodeRefusal::PassphraseFile {
         path: display_path(path),

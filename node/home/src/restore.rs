@@ -46,6 +46,10 @@ pub struct RestoreOptions {
 
 /// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it
 /// fails.
+///
+/// # Errors
+/// If the passphrase is rejected, the phrase is wrong, the backup is damaged or of an unsupported
+/// version, or the directory is taken or can't be written.
 pub fn restore(
     backup: ClosedBackup<impl Read>,
     options: RestoreOptions,

@@ -99,6 +99,10 @@ impl VaultFile {
     }
 
     /// Reads the file without unlocking it.
+    ///
+    /// # Errors
+    /// If the vault is missing, unreadable, damaged or from a newer program. `NodeRefusal::Standby`
+    /// if it is in the database and this node has not taken over its shard.
     pub fn read(&self) -> Result<LockedVault, Failure> {
         let bytes = match &self.in_database {
             Some(database) => locked(&database.bytes)
@@ -140,11 +144,18 @@ impl VaultFile {
     }
 
     /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
+    ///
+    /// # Errors
+    /// As [`VaultFile::read`] and [`VaultSecret::unlock`].
     pub fn unlock(&self, key: &VaultSecret) -> Result<Vault, Failure> {
         key.unlock(&self.read()?)
     }
 
     /// Replaces the file atomically and durably.
+    ///
+    /// # Errors
+    /// If the file can't be written, or this node can no longer write the shard that holds the
+    /// vault.
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
         if let Some(database) = &self.in_database {
             let bytes = vault.to_bytes(rng);
@@ -160,6 +171,9 @@ impl VaultFile {
 
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be
     /// called again.
+    ///
+    /// # Errors
+    /// If the file can't be opened, or can't be written again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
         let mut current = locked(&self.current);
         if self.in_database.is_some() || current.as_ref().is_some_and(Pinned::is_in_place) {

@@ -47,6 +47,10 @@ use crate::{
 const TRY_LATER_CODES: [&str; 4] = ["[UNAVAILABLE]", "[INUSE]", "[LIMIT]", "[SERVERBUG]"];
 
 /// A connection that is logged in.
+///
+/// # Errors
+/// Each command fails with [`Error::Rejected`] if the server refuses it. After
+/// [`Error::Unreachable`] or [`Error::Misbehaved`], the connection must be dropped.
 pub struct Imap(Connection<Box<dyn Stream>>);
 
 trait Stream: AsyncRead + AsyncWrite + Send + Sync + Unpin {}

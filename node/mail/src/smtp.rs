@@ -35,6 +35,9 @@ pub struct Smtp {
 }
 
 /// Logs in, and sends a whole message to one recipient.
+///
+/// # Errors
+/// As [`Smtp::connect`] and [`Smtp::send`].
 pub async fn send(account: &Account, to: &str, mail: &[u8]) -> Result<(), Error> {
     Smtp::connect(account).await?.send(to, mail).await
 }
@@ -55,6 +58,10 @@ impl Smtp {
 
     /// Sends a whole message. After any error but [`Error::OutcomeUnknown`], it was surely not
     /// sent.
+    ///
+    /// # Errors
+    /// [`Error::OutcomeUnknown`] if the mail was transmitted and no answer came. Any other if the
+    /// server refused the mail, or the connection failed earlier.
     pub async fn send(mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
         timeout(SILENCE_MAX, self.send_envelope(to, mail)).await??;
 

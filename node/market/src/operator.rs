@@ -51,6 +51,9 @@ impl From<Refusal> for MarketError {
 }
 
 /// A market's home, opened beside the market. A running market follows each change within a second.
+///
+/// # Errors
+/// Each method fails with [`MarketError::Database`] if the database can't be read or written.
 pub struct Operator(Ledger);
 
 impl Operator {
@@ -68,6 +71,9 @@ impl Operator {
     }
 
     /// Removes what is banned, and refuses it from now on. Returns how many messages were removed.
+    ///
+    /// # Errors
+    /// [`MarketError::Itself`] for a ban of this market's own address.
     pub fn ban(&mut self, ban: &Ban) -> Result<usize, MarketError> {
         if *ban == Ban::Origin(self.0.url.clone()) {
             return Err(MarketError::Itself);

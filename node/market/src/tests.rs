@@ -3,8 +3,8 @@
 mod backups;
 mod boards;
 mod boxes;
-mod crowds;
-mod linked;
+mod capacity;
+mod linked_markets;
 pub(crate) mod posts;
 mod restores;
 mod vectors;

@@ -351,8 +351,8 @@ mod tests {
         include_str!("tests/hints.rs"),
         include_str!("tests/links.rs"),
         include_str!("tests/muxer.rs"),
-        include_str!("tests/seats.rs"),
-        include_str!("tests/windows.rs"),
+        include_str!("tests/connection_limits.rs"),
+        include_str!("tests/request_limits.rs"),
         include_str!("watch.rs"),
     ];
 

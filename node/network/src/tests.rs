@@ -8,14 +8,14 @@ use tokio::sync::{mpsc, oneshot};
 use super::*;
 use crate::admission::ConnectionLimits;
 
+mod connection_limits;
 mod exchanges;
 mod hints;
 mod links;
 mod muxer;
-mod raw;
-mod seats;
-mod windows;
-mod wire;
+mod proxy;
+mod raw_peer;
+mod request_limits;
 
 /// A timeout that suffices even on a busy machine.
 const DEADLINE: Duration = Duration::from_secs(30);

@@ -18,12 +18,12 @@ use maud::{Markup, Render, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section,
-        Select, Tab, TextArea, back_to_company, bdi, company_path, marked, mention_own, mentioned,
-        news, own_details,
+        Choice, Field, FormData, NewsItem, PageContext, PageResult, Rank, ReplaceableScreen,
+        Routes, Section, Select, Tab, TextArea, back_to_company, bdi, company_path,
+        field_writing::{ambiguous_date_notes, write_fields},
+        list_own_details, load_own_details, marked, news,
         parts::*,
-        tally, timestamp_of,
-        writing::{dates_read, write},
+        peer_mention, tally_marks, timestamp_of,
     },
     terms,
 };
@@ -46,7 +46,7 @@ pub fn routes() -> Routes {
 /// Returns the things asked for, with their values and whether they are required. Required and
 /// optional fields are never grouped into one thing.
 #[must_use]
-pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(FieldGroup, bool)> {
+pub fn requested_groups(ask: &AskJson, values: &[FieldJson]) -> Vec<(FieldGroup, bool)> {
     let value = |selector: &str| {
         let mut found = values
             .iter()
@@ -82,14 +82,14 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(FieldGroup, bool)> {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let asks = context.open_asks().await?;
+    let asks = context.load_open_asks().await?;
     let title = msg!("page-asks-title", count = asks.len());
     context.screen(Tab::Companies, &title).show(html! {
-        (back("/", "page-place-today"))
+        (back_link("/", "page-place-today"))
         (headline(title))
         (context.one_shard_note("page-shards-asks"))
-        (ledger(context.paged(&asks), |ask| {
-            let end = html! { (tally(things(ask, &[]).len())) (locale().moment(ask.at.0)) };
+        (ledger(context.current_page(&asks), |ask| {
+            let end = html! { (tally_marks(requested_groups(ask, &[]).len())) (locale().moment(ask.at.0)) };
             titled_row(link_to(format!("/asks/{}", ask.ask), asks_title(ask)), end)
         }))
         (context.pager(asks.len()))
@@ -105,24 +105,26 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
     let detail = context.call(ShowAsk::new(&id)).await?;
     let ask = &detail.ask;
     let peer = &detail.ask.peer;
-    let view = context.peer(peer).await?;
-    let context = context.about(peer).await;
+    let view = context.load_peer(peer).await?;
+    let context = context.with_wording_for(peer).await;
     if ask.state != AskState::Open {
         return context
-            .question(Tab::Companies, "page-ask-over")
+            .question_screen(Tab::Companies, "page-ask-over")
             .show(html! {
                 (back_to_company(peer))
                 (headline("page-ask-over"))
-                (action_to("/", "page-back-today"))
+                (action_row_to("/", "page-back-today"))
             });
     }
 
-    context.hand_over(Handover::Ask(&detail)).await?;
+    context
+        .allow_replacement(ReplaceableScreen::Ask(&detail))
+        .await?;
     if let Some(terms_first) = terms::before_ask(&detail) {
         return Ok(terms_first);
     }
 
-    let things = things(ask, &detail.values);
+    let things = requested_groups(ask, &detail.values);
     let is_answer = |selector: &str| split_path(selector).0 == "answer";
     let mut uncomputed = selectors_of(
         things
@@ -134,16 +136,16 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
 
     // A phone is not there to be asked.
     let is_impossible = ask.mode == Mode::Reference && context.is_phone();
-    let mine = own_details(&context).await?;
+    let mine = load_own_details(&context).await?;
     let how_connected = if view.by_code {
         "page-ask-by-code"
     } else {
         "page-ask-words"
     };
-    context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
-        (back("/", "page-ask-later"))
+    context.question_screen(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
+        (back_link("/", "page-ask-later"))
         div.top.request {
-            h1 { (msg!("page-company-asks", peer = mentioned(peer), count = self::things(ask, &[]).len())) }
+            h1 { (msg!("page-company-asks", peer = peer_mention(peer), count = self::requested_groups(ask, &[]).len())) }
             p.lead {
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 // A reason must not be able to end its own quotation.
@@ -163,16 +165,16 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
                     }
                 }
                 @let own = Vec::from_iter(ask.selectors.iter().map(|one| &one.selector).filter(|one| is_only_for(one)));
-                @if !own.is_empty() { (aside(msg!("page-ask-only-for", peer, things = mention_own(&own)))) }
+                @if !own.is_empty() { (muted_paragraph(msg!("page-ask-only-for", peer, things = list_own_details(&own)))) }
                 @if detail.values.iter().any(|value| is_answer(&value.path)) {
-                    (aside("answers-leaving"))
+                    (muted_paragraph("answers-leaving"))
                 }
             }
-            @if is_impossible { (remark("reference-on-phone")) } @else { (until(ask, sent)) }
+            @if is_impossible { (untitled_note("reference-on-phone")) } @else { (until(ask, sent)) }
             (crate::recipients::asked(peer, &ask.recipients))
-            (context.section(Section::Lending(&view)).await?)
+            (context.section(Section::BeforeLending(&view)).await?)
             @if let Some(under) = &detail.under { (terms::going_with(under, peer, &ask.recipients)) }
-            (remark(say_about("page-ask-may-remember", peer)))
+            (untitled_note(say_about("page-ask-may-remember", peer)))
             div.actions {
                 button.counts disabled[is_impossible] { (say("page-ask-lend")) }
                 (refusal(&context, &id, peer))
@@ -188,8 +190,8 @@ fn refusal(context: &PageContext, id: &str, peer: &str) -> Markup {
             summary.button.second { (say("page-ask-no")) }
             div.opened {
                 p { (say_about("page-no-learns", peer)) }
-                (TextArea::new("why", hinted("page-no-why", msg!("page-no-why-how", peer)), "").max_length(1000))
-                button formnovalidate formaction=(context.to(format!("/asks/{id}/why"))) { (say("page-no-do")) }
+                (TextArea::new("why", with_hint("page-no-why", msg!("page-no-why-how", peer)), "").max_length(1000))
+                button formnovalidate formaction=(context.form_action(format!("/asks/{id}/why"))) { (say("page-no-do")) }
             }
         }
     }
@@ -237,12 +239,12 @@ fn item(
 
     html! {
         (Choice::checkbox("lend", &format!("thing{place}"), &selectors)
-            .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
-            .thing(name, value, unticked))
+            .checked(sent.map_or(starts_ticked, |sent| sent.values("lend").contains(&selectors.as_str())))
+            .lendable_item(name, value, unticked))
         @if !missing.is_empty() {
             div.missing {
                 @for field in missing {
-                    @let typed = sent.map_or_else(|| similar(detail, mine, field), |sent| sent.one(field));
+                    @let typed = sent.map_or_else(|| similar(detail, mine, field), |sent| sent.value(field));
                     (Field::for_path(field, bdi(&selector_label(&locale(), field)), typed))
                 }
             }
@@ -278,7 +280,7 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
     let shorter = locale().day_ahead(SHORTER_DAYS).to_string();
     let shorter_at = locale().end_of_day(&shorter);
     let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
-    let typed = |name| sent.map_or("", |sent| sent.one(name));
+    let typed = |name| sent.map_or("", |sent| sent.value(name));
     let ends = Select::new("until", "page-ask-ends")
         .option(
             "",
@@ -298,7 +300,7 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
             @if ask.mode == Mode::Follow {
                 (follow_choice(peer, sent.is_none_or(|sent| sent.has("follow"))))
             } @else {
-                (aside(if ask.mode == Mode::Once { "page-ask-once" } else { "page-ask-reference" }))
+                (muted_paragraph(if ask.mode == Mode::Once { "page-ask-once" } else { "page-ask-reference" }))
             }
         }
     }
@@ -308,11 +310,11 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
 pub fn follow_choice(peer: &str, is_checked: bool) -> Markup {
     Choice::checkbox("follow", "follow", "yes")
         .checked(is_checked)
-        .titled("page-ask-follow", say_about("page-ask-follow-how", peer))
+        .label_with_title("page-ask-follow", say_about("page-ask-follow-how", peer))
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let mut only = sent.words("lend");
+    let mut only = sent.split_values("lend");
     if only.is_empty() {
         return ask_again(context, id, &sent, say("page-ask-nothing-ticked")).await;
     }
@@ -320,54 +322,58 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let detail = context.call(ShowAsk::new(&id)).await?;
     let is_blank = |selector: &str| is_missing(&detail, selector) && !sent.has(selector);
     if let Some(blank) = sent
-        .all("lend")
+        .values("lend")
         .into_iter()
         .find(|thing| thing.split(' ').all(is_blank))
     {
-        let things = mention_own(&Vec::from_iter(blank.split(' ')));
+        let things = list_own_details(&Vec::from_iter(blank.split(' ')));
         return ask_again(context, id, &sent, say(msg!("page-ask-blank", things))).await;
     }
 
     // A part of an address may stay empty. What is typed for a thing that is not ticked is not
     // saved either.
     only.retain(|selector| !is_blank(selector));
-    let asker = context.peer(&detail.ask.peer).await?.id;
+    let asker = context.load_peer(&detail.ask.peer).await?.id;
     let typed = only.iter().filter(|selector| is_missing(&detail, selector));
-    let typed =
-        Vec::from_iter(typed.map(|selector| (filled_in_at(selector, &asker), sent.one(selector))));
+    let typed = Vec::from_iter(
+        typed.map(|selector| (filled_in_at(selector, &asker), sent.value(selector))),
+    );
     if !typed.is_empty() {
-        write(&context, &typed, &format!("/asks/{id}")).await?;
+        write_fields(&context, &typed, &format!("/asks/{id}")).await?;
     }
 
     // A day that could be taken for its month is shown as it was read, before it leaves.
-    let dates = dates_read(&typed);
+    let dates = ambiguous_date_notes(&typed);
     if !dates.0.is_empty() {
-        context.said = Some(html! { (say("page-ask-check-date")) (dates) });
+        context.flash = Some(html! { (say("page-ask-check-date")) (dates) });
         return question(context, id, Some(&sent)).await;
     }
 
     let ask = detail.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
-    let day = sent.one(if sent.one("until") == "day" {
+    let day = sent.value(if sent.value("until") == "day" {
         "day"
     } else {
         "until"
     });
     if let Some(until) = locale().end_of_day(day) {
         answer = answer.until(until);
-    } else if sent.one("until") == "day" {
+    } else if sent.value("until") == "day" {
         return ask_again(context, id, &sent, say("page-ask-no-day")).await;
     }
     if ask.mode == Mode::Follow && !sent.has("follow") {
         answer = answer.mode(Mode::Once);
     }
-    let Err(error) = context.try_call(answer.terms(sent.some("terms"))).await else {
-        return lent(context.about(&ask.peer).await, &id).await;
+    let Err(error) = context
+        .try_call(answer.terms(sent.non_empty("terms")))
+        .await
+    else {
+        return lent(context.with_wording_for(&ask.peer).await, &id).await;
     };
 
-    let why = bdi(&context.refusal(&error)?);
+    let why = bdi(&context.refusal_text(&error)?);
     if !sent.has("terms") && terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
-        return Ok(context.tell(
+        return Ok(context.redirect_with_message(
             format!("/asks/{id}"),
             say_about("terms-page-held", &ask.peer),
         ));
@@ -381,7 +387,7 @@ async fn ask_again(
     sent: &FormData,
     why: Markup,
 ) -> PageResult {
-    context.said = Some(failed(why));
+    context.flash = Some(failure_text(why));
     question(context, id, Some(sent)).await
 }
 
@@ -402,24 +408,24 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
         None
     };
     let peer = &ask.peer;
-    let things = marked(mention_own(&selectors));
+    let things = marked(list_own_details(&selectors));
     let said = html! {
-        (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
+        (success_text(msg!("page-lent-done", peer, things, until = locale().until(until))))
         @if let Some(progress) = undelivered { " " (progress.change_message(peer)) }
     };
-    Ok(context.tell(company_path(peer), said))
+    Ok(context.redirect_with_message(company_path(peer), said))
 }
 
 async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
-        .call(DeclineAsk::new(id).reason(sent.some("why")))
+        .call(DeclineAsk::new(id).reason(sent.non_empty("why")))
         .await?;
-    Ok(context.done("/", "page-no-done"))
+    Ok(context.redirect_with_success("/", "page-no-done"))
 }
 
 /// The first asks, and a link to all of them.
 pub fn needs(asks: &[AskJson]) -> Markup {
-    html! { (news::list(&ask_items(asks)[..asks.len().min(NEEDS_SHOWN)])) (all_asks(asks)) }
+    html! { (news::render_list(&ask_items(asks)[..asks.len().min(NEEDS_SHOWN)])) (all_asks(asks)) }
 }
 
 pub fn all_asks(asks: &[AskJson]) -> Markup {
@@ -430,10 +436,10 @@ pub fn all_asks(asks: &[AskJson]) -> Markup {
     }
 }
 
-pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
+pub fn ask_items(asks: &[AskJson]) -> Vec<NewsItem> {
     let item = |ask: &AskJson| {
         let path = format!("/asks/{}", ask.ask);
-        let needed = things(ask, &[])
+        let needed = requested_groups(ask, &[])
             .iter()
             .filter(|(_, needed)| *needed)
             .count();
@@ -444,12 +450,12 @@ pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
         );
 
         // The asker chose its dates, so none of them is a deadline.
-        Item::new(Rank::Asks, asks_title(ask), &path, why)
+        NewsItem::new(Rank::Asks, asks_title(ask), &path, why)
             .action(path, "page-ask-see")
             .cause(&ask.ask)
-            .done_as("page-today-ignore")
+            .done_label("page-today-ignore")
     };
-    news::in_turns(asks, |ask| &ask.peer)
+    news::interleave_by_sender(asks, |ask| &ask.peer)
         .into_iter()
         .take(ITEMS_MAX)
         .map(item)
@@ -461,6 +467,6 @@ fn asks_title(ask: &AskJson) -> Markup {
     say(msg!(
         "page-company-asks",
         peer = &ask.peer,
-        count = things(ask, &[]).len()
+        count = requested_groups(ask, &[]).len()
     ))
 }

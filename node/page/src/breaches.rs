@@ -11,11 +11,11 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go,
-        mention_own, mentioned, news::in_turns, nothing_there, parts::*, take_back_path,
-        timestamp_of,
+        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, company_path,
+        list_own_details, news::interleave_by_sender, not_found_screen, parts::*, peer_mention,
+        redirect, revoke_path, timestamp_of,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 pub fn routes() -> Routes {
@@ -24,27 +24,32 @@ pub fn routes() -> Routes {
         .post("/companies/{peer}/why", ask_why)
 }
 
-fn things(breach: &BreachJson) -> Markup {
+fn describe_leaked_details(breach: &BreachJson) -> Markup {
     say(msg!(
         "watching-things",
-        things = mention_own(&breach.selectors)
+        things = list_own_details(&breach.selectors)
     ))
 }
 
 /// Returns a news item for each notice that the person has not dealt with.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let all = reader.items(ListBreaches::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let all = reader.list_first_page(ListBreaches::new()).await?;
     let item = |breach: &BreachJson| {
         let title = msg!("page-leak-title", peer = &breach.peer);
         let path = format!("/leaks/{}", breach.breach);
-        Item::new(Rank::Breach, title.clone(), &path, things(breach))
-            .action(path, "page-leak-see")
-            .cause(breach.at)
-            .notice(title, "page-leak-see")
+        NewsItem::new(
+            Rank::Breach,
+            title.clone(),
+            &path,
+            describe_leaked_details(breach),
+        )
+        .action(path, "page-leak-see")
+        .cause(breach.at)
+        .notification(title, "page-leak-see")
     };
 
     Ok(
-        in_turns(all.iter().filter(|breach| !breach.done), |breach| {
+        interleave_by_sender(all.iter().filter(|breach| !breach.done), |breach| {
             &breach.peer
         })
         .into_iter()
@@ -54,28 +59,28 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
-    let all = context.items(ListBreaches::new()).await?;
+    let all = context.list_first_page(ListBreaches::new()).await?;
     let Some(breach) = all.iter().find(|breach| breach.breach == id) else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
 
     let name = &breach.peer;
-    let peer = context.peer(name).await?;
-    let mut loans = context.given(Some(name)).await?;
+    let peer = context.load_peer(name).await?;
+    let mut loans = context.load_given_grants(Some(name)).await?;
     loans.retain(|loan| breach.grants.contains(&loan.grant));
     let about = |id: &str| msg!(id, peer = name);
     context.screen(Tab::Today, about("page-leak-title")).show(html! {
-        (back("/", "page-place-today"))
+        (back_link("/", "page-place-today"))
         div.top {
-            h1 { (msg!("page-leak-title", peer = mentioned(name))) }
+            h1 { (msg!("page-leak-title", peer = peer_mention(name))) }
             p.lead {
-                (things(breach))
+                (describe_leaked_details(breach))
                 @if breach.since.is_some() {
                     " " (msg!("watching-since", day = breach.since))
                 }
             }
             p { (msg!("page-leak-wrote", day = breach.at)) " " (quoted(&breach.text)) }
-            (aside(identity(&peer)))
+            (muted_paragraph(identity(&peer)))
         }
         section.part {
             (subheading("page-leak-loans"))
@@ -88,7 +93,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 @if !breach.still_lent.is_empty() {
                     li {
                         span {
-                            (link_to(take_back_path(name, &breach.still_lent), about("page-leak-take-back"))) " "
+                            (link_to(revoke_path(name, &breach.still_lent), about("page-leak-take-back"))) " "
                             (about("page-leak-stays"))
                         }
                     }
@@ -121,7 +126,7 @@ fn loan_row(loan: &GrantJson) -> Markup {
 
 async fn done(context: PageContext, id: String) -> PageResult {
     context.call(CloseBreach::new(&id)).await?;
-    Ok(context.done("/", "watching-done"))
+    Ok(context.redirect_with_success("/", "watching-done"))
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
@@ -149,12 +154,12 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
 
     let fields = html! {
         div.field {
-            label for="why" { (hinted("page-why-text", "page-why-how")) }
+            label for="why" { (with_hint("page-why-text", "page-why-how")) }
             textarea #why name="text" maxlength="500" required { (say_text(question)) }
         }
     };
     let summary = html! { span { (say_about("page-why", peer)) } };
-    context.drawer(
+    context.drawer_form(
         summary,
         format!("{}/why", company_path(peer)),
         "page-why-send",
@@ -163,8 +168,10 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
 }
 
 async fn ask_why(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let request =
-        RequestRight::new(context.peer(&name).await?.id, RightWord::Access).text(sent.one("text"));
+    let request = RequestRight::new(context.load_peer(&name).await?.id, RightWord::Access)
+        .text(sent.value("text"));
     let answer = context.call(request).await?;
-    Ok(go(Url::new("/requests").segment(&answer.request.request)))
+    Ok(redirect(
+        Url::new("/requests").segment(&answer.request.request),
+    ))
 }

@@ -7,16 +7,16 @@ mod bills;
 mod buying;
 mod checks;
 mod codes;
-mod collect;
+mod collected_folders;
 mod companies;
+mod company_discovery;
+mod company_today;
 mod corrections;
 mod customer;
-mod customer_list;
+mod customer_links;
 mod customers;
 mod daily_backups;
-mod files;
-mod finding;
-mod first;
+mod file_downloads;
 mod importing;
 mod insights;
 mod letters;
@@ -26,16 +26,16 @@ mod moving;
 mod offer_file;
 mod offer_form;
 mod payments;
-mod places;
-mod reach;
+mod reachability;
 mod restart;
-mod review;
+mod restore_review;
 mod search;
 mod selling;
 mod settings;
-mod shop;
+mod setup;
 mod staff;
-mod systems;
+mod tabs;
+mod webhooks;
 
 use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups,
@@ -47,24 +47,25 @@ use allod_protocol::{
     model::time::Timestamp,
     step::command::{NodeKind, PeerState},
 };
+use axum::response::Response;
 use futures::FutureExt;
 use maud::{Markup, html};
 
 use crate::{
     framework::{
-        Features, Handover, PageContext, Reader, Routes, Section,
-        features::{Added, CompanySections, OtherCompanies},
+        Features, NewsContext, PageContext, PageError, ReplaceableScreen, Routes, Section,
+        features::{CompanySections, FeatureFuture, OtherCompanies},
         frame::TabLink,
-        go,
-        news::Source,
+        news::NewsSource,
         parts::*,
-        timestamp_of,
+        redirect, timestamp_of,
     },
     screens::{self, today::way},
     terms,
 };
 
-/// All features. They need a page that [`Page::select`] made.
+/// The features of a computer, which are all of them. They need a page that
+/// [`Page::for_home`](crate::framework::Page::of) made.
 pub struct Computer;
 
 impl Features for Computer {
@@ -76,48 +77,48 @@ impl Features for Computer {
             buying::routes,
             checks::routes,
             codes::routes,
-            collect::routes,
+            collected_folders::routes,
             companies::routes,
             customer::routes,
-            customer_list::routes,
+            customer_links::routes,
             customers::routes,
             daily_backups::routes,
-            files::routes,
-            finding::routes,
-            first::routes,
+            file_downloads::routes,
+            company_discovery::routes,
+            setup::routes,
             importing::routes,
             insights::routes,
             letters::routes,
             mailboxes::routes,
             moving::routes,
             payments::routes,
-            reach::routes,
+            reachability::routes,
             restart::routes,
-            review::routes,
+            restore_review::routes,
             selling::routes,
             staff::routes,
-            systems::routes,
+            webhooks::routes,
         ])
     }
 
     fn tabs(&self, is_company: bool) -> &'static [TabLink] {
         if is_company {
-            places::OF_A_COMPANY
+            tabs::OF_A_COMPANY
         } else {
-            places::OF_A_PERSON
+            tabs::OF_A_PERSON
         }
     }
 
-    fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>> {
+    fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>> {
         if locale().for_company {
             // The other sources are about a person, and read all relationships.
             return vec![
                 customers::news::news(reader).boxed(),
-                collect::news(reader).boxed(),
+                collected_folders::news(reader).boxed(),
                 daily_backups::news(reader).boxed(),
                 selling::news::news(reader).boxed(),
                 limits::news(reader).boxed(),
-                review::news(reader).boxed(),
+                restore_review::news(reader).boxed(),
             ];
         }
 
@@ -130,168 +131,214 @@ impl Features for Computer {
             buying::news::news(reader).boxed(),
             terms::news(reader).boxed(),
             mailboxes::news(reader).boxed(),
-            collect::news(reader).boxed(),
+            collected_folders::news(reader).boxed(),
             daily_backups::news(reader).boxed(),
             limits::news(reader).boxed(),
             companies::news(reader).boxed(),
             companies::newsletters::news(reader).boxed(),
             corrections::news(reader).boxed(),
-            companies::choices::news(reader).boxed(),
+            companies::disambiguation::news(reader).boxed(),
         ]);
         sources
     }
 
-    fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
-        let named = |one: CompanyJson| (one.who.handle.clone(), companies::told_apart(&one.who));
+    fn addressees<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<(String, String)>> {
         Box::pin(async move {
-            Ok(context
-                .items(ListCompanies::new())
-                .await?
-                .into_iter()
-                .map(named)
-                .collect())
+            let mut addressees = Vec::new();
+            for company in context.list_first_page(ListCompanies::new()).await? {
+                let name = companies::told_apart(&company.who);
+                addressees.push((company.who.handle, name));
+            }
+            Ok(addressees)
         })
     }
 
-    fn section<'c>(&self, context: &'c PageContext, section: Section<'c>) -> Added<'c, Markup> {
+    fn section<'c>(
+        &self,
+        context: &'c PageContext,
+        section: Section<'c>,
+    ) -> FeatureFuture<'c, Markup> {
+        Box::pin(render_section(context, section))
+    }
+
+    fn replace_screen<'c>(
+        &self,
+        context: &'c PageContext,
+        screen: ReplaceableScreen<'c>,
+    ) -> FeatureFuture<'c, ()> {
         Box::pin(async move {
-            Ok(match section {
-                Section::WaysToBegin => html! {
-                    (way("/import", "page-now-import", "page-now-import-how"))
-                    @if context.items(ListMailboxes::new()).await?.is_empty() {
-                        (way("/mail", "page-mailbox-title", "page-mailbox-lead"))
-                    }
-                },
-                Section::BelowNews => daily_backups::reminder(context).await,
-                Section::Uncomputed(selectors) => answers::not_computed(selectors),
-                Section::FollowUps(id) => letters::follow_ups(id, None),
-                Section::DataPlaces => places::data_places("/data"),
-                Section::AboveRecords => search::search_box(""),
-                Section::AboveFields {
-                    path,
-                    title,
-                    is_empty,
-                } => html! {
-                    @if context.is_company() && path != ME && !is_empty {
-                        (customer_list::section(context, path, title).await?)
-                    }
-                    (companies::correct::payment(context, path).await?)
-                    (bills::of_record(context, path).await?)
-                },
-                Section::BelowFields(path) => html! {
-                    @if path == ME && !context.is_company() { (moving::below_details(context).await?) }
-                },
-                Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
-                Section::Settings => settings::sections(context),
-                Section::Unlocking if context.page.host().is_demo() => Markup::default(),
-                Section::Unlocking => restart::setting(context),
-                Section::Exports => settings::export_link(),
-                Section::Agreeing(_) | Section::Lending(_) => Markup::default(),
-            })
+            match find_replacement(context, screen).await? {
+                Some(replacement) => Err(replacement.into()),
+                None => Ok(()),
+            }
         })
     }
 
-    fn take_over<'c>(&self, context: &'c PageContext, screen: Handover<'c>) -> Added<'c, ()> {
-        Box::pin(async move {
-            let replacement = match screen {
-                Handover::Today if context.is_company() => shop::today(context).await?,
-                Handover::Having(what) => companies::having(context, what).await?,
-                Handover::Company(name) => match customer::instead_of_company(context, name).await?
-                {
-                    Some(customer) => customer,
-                    None if context
-                        .items(ListAgents::new())
-                        .await?
-                        .iter()
-                        .any(|agent| agent.agent == name) =>
-                    {
-                        go(assistants::shown::path(name, ""))
-                    }
-                    None => return Ok(()),
-                },
-                Handover::Unconnected(name) => companies::one::unconnected(context, name).await?,
-                Handover::Ask(detail) if detail.agent.is_some() => {
-                    assistants::question::screen(context, detail, None)?
-                }
-                Handover::Request(letter) => letters::one(context, letter),
-                Handover::Found(words) => search::found(context, words).await?,
-                Handover::Kind("transaction", records) if !context.is_company() => {
-                    search::money(context, records).await?
-                }
-                Handover::Kind(kind, _) if !context.is_company() => {
-                    return insights::readings::instead_of_list(context, kind);
-                }
-                Handover::Export(ZIP_FORMAT) => settings::with_originals(context).await?,
-                _ => return Ok(()),
-            };
-            Err(replacement.into())
-        })
-    }
-
-    fn other_holders<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<CompanyJson>> {
+    fn other_holders<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<CompanyJson>> {
         companies::without_allod(context).boxed()
     }
 
-    /// Lists the assistants, and the companies without Allod.
     fn other_companies<'c>(
         &self,
         context: &'c PageContext,
-        searched: &'c str,
-    ) -> Added<'c, OtherCompanies> {
-        Box::pin(async move {
-            let agents = context.items(ListAgents::new()).await?;
-            let assistants = assistants::section(context, &agents).await?;
-            let mut others = companies::without_allod(context).await?;
-            let known = others.len();
-            let sought = name_key(&searched.to_lowercase());
-            others.retain(|other| {
-                sought.is_empty() || name_key(&other.who.company).contains(&sought)
-            });
-            let requests = if others.is_empty() {
-                Vec::new()
-            } else {
-                companies::open_requests(context).await?
-            };
-            let register = companies::section(context, &others, &requests, searched);
-
-            Ok(OtherCompanies {
-                known,
-                found: others.len(),
-                // The register can be many screens long.
-                above_pager: html! { @if !agents.is_empty() { (assistants) } (register) },
-                last: html! { @if agents.is_empty() { (assistants) } },
-                peers: agents.into_iter().map(|agent| agent.agent).collect(),
-            })
-        })
+        search: &'c str,
+    ) -> FeatureFuture<'c, OtherCompanies> {
+        Box::pin(load_other_companies(context, search))
     }
 
     fn company_sections<'c>(
         &self,
         context: &'c PageContext,
         peer: &'c PeerJson,
-    ) -> Added<'c, CompanySections> {
-        Box::pin(async move {
-            let entry = companies::read(context, &peer.id).await?;
-            let is_company = peer.kind.is(NodeKind::Company);
-            let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
-            let mut sections = companies::one::connected(context, entry).await?;
-            if may_offer {
-                let follow = buying::sources::of_company(context, peer).await?;
-                sections.below_requests = html! { (sections.below_requests) (follow) };
-            }
-            if !is_company {
-                // A person is never merged with a company.
-                (sections.notes, sections.below_events) = Default::default();
-            }
-            Ok(sections)
-        })
+    ) -> FeatureFuture<'c, CompanySections> {
+        Box::pin(load_company_sections(context, peer))
     }
 
-    fn backups<'c>(&self, context: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
+    fn backups<'c>(
+        &self,
+        context: &'c PageContext,
+    ) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
         Box::pin(async {
             let backups = context.call(ShowBackups::new()).await?;
-            let last = timestamp_of(&backups.last);
-            Ok((last, daily_backups::setting(context, &backups)))
+            let last_backup_at = timestamp_of(&backups.last);
+            Ok((last_backup_at, daily_backups::setting(context, &backups)))
         })
     }
+}
+
+/// Renders what a computer adds at this point of a shared screen.
+async fn render_section(context: &PageContext, section: Section<'_>) -> Result<Markup, PageError> {
+    let markup = match section {
+        Section::GettingStarted => html! {
+            (way("/import", "page-now-import", "page-now-import-how"))
+            @if context.list_first_page(ListMailboxes::new()).await?.is_empty() {
+                (way("/mail", "page-mailbox-title", "page-mailbox-lead"))
+            }
+        },
+        Section::BelowNews => daily_backups::reminder(context).await,
+        Section::Uncomputed(selectors) => answers::not_computed(selectors),
+        Section::FollowUps(id) => letters::follow_ups(id, None),
+        Section::DataNavigation => tabs::data_places("/data"),
+        Section::AboveRecords => search::search_box(""),
+        Section::AboveFields {
+            path,
+            title,
+            is_empty,
+        } => html! {
+            @if context.is_company() && path != ME && !is_empty {
+                (customer_links::section(context, path, title).await?)
+            }
+            (companies::correction_forms::payment(context, path).await?)
+            (bills::of_record(context, path).await?)
+        },
+        Section::BelowFields(path) if path == ME && !context.is_company() => {
+            moving::below_details(context).await?
+        }
+        Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
+        Section::Settings => settings::sections(context),
+        Section::Unlocking if context.page.host().is_demo() => Markup::default(),
+        Section::Unlocking => restart::setting(context),
+        Section::Exports => settings::export_link(),
+        Section::BelowFields(_) | Section::MarketConsent(_) | Section::BeforeLending(_) => {
+            Markup::default()
+        }
+    };
+    Ok(markup)
+}
+
+/// Renders the screen that a computer shows in place of a shared one, if it has one.
+async fn find_replacement(
+    context: &PageContext,
+    screen: ReplaceableScreen<'_>,
+) -> Result<Option<Response>, PageError> {
+    let replacement = match screen {
+        ReplaceableScreen::Today if context.is_company() => company_today::today(context).await?,
+        ReplaceableScreen::HoldersOf(detail) => companies::having(context, detail).await?,
+        ReplaceableScreen::Company(name) => return find_customer_or_assistant(context, name).await,
+        ReplaceableScreen::Unconnected(name) => {
+            companies::company_screen::unconnected(context, name).await?
+        }
+        ReplaceableScreen::Ask(ask) if ask.agent.is_some() => {
+            assistants::question::screen(context, ask, None)?
+        }
+        ReplaceableScreen::Request(letter) => letters::one(context, letter),
+        ReplaceableScreen::SearchResults(words) => search::found(context, words).await?,
+        ReplaceableScreen::Kind("transaction", records) if !context.is_company() => {
+            search::money(context, records).await?
+        }
+        ReplaceableScreen::Kind(kind, _) if !context.is_company() => {
+            // For meter and health readings, this returns the replacement as its error.
+            insights::readings::instead_of_list(context, kind)?;
+            return Ok(None);
+        }
+        ReplaceableScreen::Export(ZIP_FORMAT) => settings::with_originals(context).await?,
+        _ => return Ok(None),
+    };
+    Ok(Some(replacement))
+}
+
+/// Returns the response for a peer that is a customer or an assistant, which have screens of their
+/// own.
+async fn find_customer_or_assistant(
+    context: &PageContext,
+    name: &str,
+) -> Result<Option<Response>, PageError> {
+    if let Some(response) = customer::instead_of_company(context, name).await? {
+        return Ok(Some(response));
+    }
+
+    let agents = context.list_first_page(ListAgents::new()).await?;
+    let is_assistant = agents.iter().any(|agent| agent.agent == name);
+    Ok(is_assistant.then(|| redirect(assistants::shared_markup::path(name, ""))))
+}
+
+/// Lists the assistants, and the companies without Allod whose name contains `search`.
+async fn load_other_companies(
+    context: &PageContext,
+    search: &str,
+) -> Result<OtherCompanies, PageError> {
+    let agents = context.list_first_page(ListAgents::new()).await?;
+    let assistants = assistants::section(context, &agents).await?;
+
+    let mut others = companies::without_allod(context).await?;
+    let known_count = others.len();
+    let search_key = name_key(&search.to_lowercase());
+    if !search_key.is_empty() {
+        others.retain(|other| name_key(&other.who.company).contains(&search_key));
+    }
+
+    let requests = if others.is_empty() {
+        Vec::new()
+    } else {
+        companies::open_requests(context).await?
+    };
+    let register = companies::section(context, &others, &requests, search);
+
+    Ok(OtherCompanies {
+        known_count,
+        matching_count: others.len(),
+        // The register can be many screens long, so connected assistants come before it.
+        above_pager: html! { @if !agents.is_empty() { (assistants) } (register) },
+        at_end: html! { @if agents.is_empty() { (assistants) } },
+        peers: agents.into_iter().map(|agent| agent.agent).collect(),
+    })
+}
+
+/// Renders the parts of a peer's screen that come from the register and from buying.
+async fn load_company_sections(
+    context: &PageContext,
+    peer: &PeerJson,
+) -> Result<CompanySections, PageError> {
+    let entry = companies::read(context, &peer.id).await?;
+    let mut sections = companies::company_screen::connected(context, entry).await?;
+
+    if !peer.kind.is(NodeKind::Company) {
+        // A person is never merged with a company.
+        sections.notes = Markup::default();
+        sections.below_events = Markup::default();
+    } else if !context.is_company() && peer.state == PeerState::Paired {
+        let follow_offers = buying::sources::of_company(context, peer).await?;
+        sections.below_requests = html! { (sections.below_requests) (follow_offers) };
+    }
+    Ok(sections)
 }

@@ -14,8 +14,9 @@ use maud::{Markup, Render, html};
 pub use crate::pairing::DEVICES as HERE;
 use crate::{
     framework::{
-        Choice, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-        Tab, bdi, mention, mention_own, nothing_there, parts::*, timestamp_of,
+        Choice, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
+        PageResult, Rank, Routes, Tab, bdi, list_held_details, list_own_details, not_found_screen,
+        parts::*, timestamp_of,
     },
     pairing::{Aim, code_fields, show_form},
 };
@@ -39,16 +40,16 @@ pub fn setting() -> Markup {
 }
 
 async fn list(context: PageContext) -> PageResult {
-    let devices = context.items(ListDevices::new()).await?;
+    let devices = context.list_first_page(ListDevices::new()).await?;
     context.screen(Tab::Settings, "devices-page").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         (heading("devices-page", "devices-page-lead"))
         @for (number, device) in devices.iter().enumerate() { (one(&context, number, device)) }
         section.part { (subheading("devices-page-link")) (paragraph("devices-page-how")) }
         div.sides.even {
             section.part {
                 h3 { (say("devices-page-theirs")) }
-                form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) {
+                form.part method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) {
                     (hidden_field("device", "yes"))
                     (code_fields(""))
                     (submit("page-go-on"))
@@ -75,15 +76,15 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
                                 .checked(true)
                                 .label(difference(detail)))
                         }
-                        (aside("devices-page-adopt-how"))
-                        (second_submit("devices-page-adopt"))
+                        (muted_paragraph("devices-page-adopt-how"))
+                        (secondary_submit("devices-page-adopt"))
                     }))
                 }
             }
-            @if is_blocked && !device.loans.is_empty() { (remark("devices-blocked-loans")) }
+            @if is_blocked && !device.loans.is_empty() { (untitled_note("devices-blocked-loans")) }
             (loans(device))
             @if !is_blocked {
-                (second_action_to(Url::new("/devices/block").with_param("device", peer), "devices-page-block"))
+                (secondary_action_row_to(Url::new("/devices/block").with_param("device", peer), "devices-page-block"))
             }
         }
     }
@@ -91,32 +92,32 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
 
 fn loans(device: &DeviceJson) -> Markup {
     let line = |loan: &allod_api::DeviceLoanJson| {
-        let things = mention(&loan.selectors);
+        let things = list_held_details(&loan.selectors);
         let until = locale().until(timestamp_of(&loan.until));
         html! {
             @if loan.taken_back {
-                p { (msg!("devices-loan-taken-back", peer = &loan.peer, things = mention_own(&loan.selectors))) }
+                p { (msg!("devices-loan-taken-back", peer = &loan.peer, things = list_own_details(&loan.selectors))) }
             } @else {
                 p { (msg!("devices-page-loan", peer = &loan.peer, things, until)) }
             }
-            @if let Some(status) = delivery::device_grant_id(loan) { (aside(status)) }
+            @if let Some(status) = delivery::device_grant_id(loan) { (muted_paragraph(status)) }
             @if loan.taken_back {
                 // There is nothing left to ask of the device.
             } @else if device.state == LinkState::Linked {
                 @if loan.requested {
-                    (aside(say_about("devices-request-waits", &device.device)))
+                    (muted_paragraph(say_about("devices-request-waits", &device.device)))
                 } @else {
                     @let path = Url::new("/devices/take-back").with_param("loan", &loan.grant);
-                    p { a href=(path.as_str()) { (with_unseen("devices-page-take-back", bdi(&loan.peer))) } }
+                    p { a href=(path.as_str()) { (with_screen_reader_text("devices-page-take-back", bdi(&loan.peer))) } }
                 }
             } @else if loan.requested {
-                (aside("devices-page-requested-before"))
+                (muted_paragraph("devices-page-requested-before"))
             }
         }
     };
     html! {
         @if !device.loans.is_empty() { (ledger(&device.loans, line)) }
-        @if device.unlisted > 0 { (aside(msg!("devices-unlisted", count = device.unlisted))) }
+        @if device.unlisted > 0 { (muted_paragraph(msg!("devices-unlisted", count = device.unlisted))) }
     }
 }
 
@@ -126,7 +127,7 @@ async fn own(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
     if context.is_company() {
         Ok(Vec::new())
     } else {
-        context.items(ListDevices::new()).await
+        context.list_first_page(ListDevices::new()).await
     }
 }
 
@@ -165,8 +166,8 @@ pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, 
     Ok(html! {
         @for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
             @for loan in device.loans.iter().filter(|loan| !loan.taken_back && !loan.covering(paths).is_empty()) {
-                @let things = mention_own(&loan.covering(paths));
-                (remark(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer)))
+                @let things = list_own_details(&loan.covering(paths));
+                (untitled_note(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer)))
             }
         }
     })
@@ -179,62 +180,62 @@ pub async fn keeping(context: &PageContext, path: &str) -> Result<Markup, PageEr
 }
 
 async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
-    let devices = context.items(ListDevices::new()).await?;
-    let id = wanted.one("loan");
+    let devices = context.list_first_page(ListDevices::new()).await?;
+    let id = wanted.value("loan");
     let found = devices
         .iter()
         .find_map(|device| Some((device, device.loans.iter().find(|loan| loan.grant == id)?)));
     let Some((device, loan)) = found else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
 
     let title = msg!(
         "devices-page-take-back-title",
         peer = &loan.peer,
-        things = mention_own(&loan.selectors)
+        things = list_own_details(&loan.selectors)
     );
     let hidden = [("loan", loan.grant.as_str())];
-    context.question(Tab::Companies, "devices-page-take-back").show(html! {
-        (back("/companies", "page-place-companies"))
+    context.question_screen(Tab::Companies, "devices-page-take-back").show(html! {
+        (back_link("/companies", "page-place-companies"))
         (heading(title, msg!("page-lend-purpose", purpose = purpose(&locale(), &loan.purpose))))
         p { (say_about("devices-page-take-back-how", &device.device)) }
-        (remark(say_about("page-ask-may-remember", &loan.peer)))
-        (context.confirm("/devices/take-back", &hidden, "devices-page-take-back", "/companies", "page-not-now"))
+        (untitled_note(say_about("page-ask-may-remember", &loan.peer)))
+        (context.confirmation_form("/devices/take-back", &hidden, "devices-page-take-back", "/companies", "page-not-now"))
     })
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let asked = context
-        .call_or_back(RevokeOnDevice::new(sent.one("loan")), "/companies")
+        .call_or_redirect(RevokeOnDevice::new(sent.value("loan")), "/companies")
         .await?;
-    Ok(context.tell("/companies", say_about(asked.message_id(), &asked.device)))
+    Ok(context.redirect_with_message("/companies", say_about(asked.message_id(), &asked.device)))
 }
 
 async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
-    let peer = wanted.one("device");
+    let peer = wanted.value("device");
     let Some(device) = context
-        .items(ListDevices::new())
+        .list_first_page(ListDevices::new())
         .await?
         .into_iter()
         .find(|device| device.device == peer)
     else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
 
-    context.question(Tab::Settings, "devices-page-block").show(html! {
-        (back(HERE, "devices-page"))
+    context.question_screen(Tab::Settings, "devices-page-block").show(html! {
+        (back_link(HERE, "devices-page"))
         (headline(say_about("devices-page-block-title", peer)))
         ul.terms { (term_item("devices-page-block-what")) (term_item("devices-blocked-loans")) }
-        @if device.loans.iter().any(|loan| !loan.requested && !loan.taken_back) { (remark("devices-page-block-first")) }
-        (context.confirm("/devices/block", &[("device", peer)], "devices-page-block", HERE, "page-not-now"))
+        @if device.loans.iter().any(|loan| !loan.requested && !loan.taken_back) { (untitled_note("devices-page-block-first")) }
+        (context.confirmation_form("/devices/block", &[("device", peer)], "devices-page-block", HERE, "page-not-now"))
     })
 }
 
 async fn block(context: PageContext, sent: FormData) -> PageResult {
     let blocked = context
-        .call_or_back(BlockDevice::new(sent.one("device")), HERE)
+        .call_or_redirect(BlockDevice::new(sent.value("device")), HERE)
         .await?;
-    Ok(context.done(HERE, say_about("devices-blocked", &blocked.device)))
+    Ok(context.redirect_with_success(HERE, say_about("devices-blocked", &blocked.device)))
 }
 
 /// Renders a new value beside the one that it would replace.
@@ -256,32 +257,32 @@ fn adoption(action: String, newer: &[DeviceDetailJson]) -> Markup {
     html! {
         form method="post" action=(action) {
             @for detail in newer { (hidden_field(&detail.path, detail.value.render())) }
-            (second_button("devices-page-adopt"))
+            (secondary_button("devices-page-adopt"))
         }
     }
 }
 
 /// Returns a news item for each device that has newer details, and for each of their revocations
 /// that is not delivered.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let item = |DeviceJson { device, newer, .. }: DeviceJson| {
         let values = Vec::from_iter(newer.iter().map(|detail| (&detail.path, &detail.value)));
         let lines = html! { @for detail in &newer { (difference(detail)) br; } (say("devices-page-adopt-how")) };
-        Item::new(
+        NewsItem::new(
             Rank::NewCompany,
             say_about("devices-page-newer", &device),
             HERE,
             lines,
         )
-        .action_form(adoption(reader.to(adoption_path("/")), &newer))
+        .action_control(adoption(reader.form_action(adoption_path("/")), &newer))
         .cause(format!("{values:?}"))
-        .done_as("page-today-ignore")
+        .done_label("page-today-ignore")
     };
-    let devices = reader.items(ListDevices::new()).await?;
+    let devices = reader.list_first_page(ListDevices::new()).await?;
     let linked = devices
         .iter()
         .filter(|device| device.state == LinkState::Linked);
-    let mut items = Vec::from_iter(linked.flat_map(endings).take(LINES));
+    let mut items = Vec::from_iter(linked.flat_map(endings).take(LINES_PER_PAGE));
 
     items.extend(
         devices
@@ -292,7 +293,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(items)
 }
 
-fn endings(device: &DeviceJson) -> impl Iterator<Item = Item> {
+fn endings(device: &DeviceJson) -> impl Iterator<Item = NewsItem> {
     device
         .loans
         .iter()
@@ -301,13 +302,13 @@ fn endings(device: &DeviceJson) -> impl Iterator<Item = Item> {
             let title = msg!(
                 "page-untold-title",
                 peer = &loan.peer,
-                things = mention(&loan.selectors)
+                things = list_held_details(&loan.selectors)
             );
             let status = delivery::device_grant_id(loan).map(say).unwrap_or_default();
             let line =
                 html! { (say_about("devices-page-lent-from", &device.device)) ". " (status) };
-            Item::new(Rank::Overdue, title, HERE, line)
+            NewsItem::new(Rank::Overdue, title, HERE, line)
                 .cause(&loan.grant)
-                .done_as("page-today-ignore")
+                .done_label("page-today-ignore")
         })
 }

@@ -7,7 +7,8 @@ use allod_protocol::peer::petname::strip_badges;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Item, PageContext, PageError, PageResult, Rank, Reader, Routes, company_path, go, parts::*,
+    NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, company_path,
+    parts::*, redirect,
 };
 
 pub fn routes() -> Routes {
@@ -38,7 +39,7 @@ fn sentence(domain: &DomainJson) -> Option<Markup> {
 
 /// Fetches a peer, and waits for the first check of its domain to end.
 pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, PageError> {
-    let peer = context.peer(name).await?;
+    let peer = context.load_peer(name).await?;
     let is_checking = peer
         .domain
         .as_ref()
@@ -52,26 +53,26 @@ pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, Page
 
 async fn check(context: PageContext, name: String) -> PageResult {
     context.call(CheckDomain::new(&name)).await?;
-    Ok(go(company_path(&name)))
+    Ok(redirect(company_path(&name)))
 }
 
 /// Returns a news item for each company whose proof is gone.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let lost = reader.items(ListLostDomains::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let lost = reader.list_first_page(ListLostDomains::new()).await?;
     let item = |LostDomainJson { peer, domain }| {
         let path = company_path(&peer);
-        let again = reader.button(format!("{path}/check"), "page-domain-again");
+        let again = reader.post_button(format!("{path}/check"), "page-domain-again");
         let title = msg!("page-domain-lost", peer = &peer);
-        Item::new(
+        NewsItem::new(
             Rank::Waits,
             title.clone(),
             path,
             sentence(&domain).unwrap_or_default(),
         )
         .cause(&domain.name)
-        .done_as("page-today-ignore")
-        .action_form(again)
-        .notice(title, "page-domain-notice")
+        .done_label("page-today-ignore")
+        .action_control(again)
+        .notification(title, "page-domain-notice")
     };
     Ok(lost.into_iter().map(item).collect())
 }

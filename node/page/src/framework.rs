@@ -12,23 +12,23 @@ pub mod context;
 pub mod document;
 pub mod employee;
 pub mod features;
+pub mod field_writing;
 mod form;
 mod form_data;
 pub mod frame;
-pub mod happened;
+pub mod history;
 mod host;
-pub mod lent;
-pub mod live;
+pub mod live_updates;
+mod navigation;
 pub mod news;
+pub mod open_grants;
 pub mod overview;
+mod own_records;
 mod paging;
 pub mod parts;
-mod places;
-mod records;
 mod route;
 mod shard_notes;
 pub mod shards;
-pub mod writing;
 
 use std::sync::{
     Arc, Mutex,
@@ -55,83 +55,91 @@ use tokio::sync::watch;
 
 pub use self::{
     context::PageContext,
-    features::{Features, Handover, Section},
+    features::{Features, ReplaceableScreen, Section},
     form::{Choice, Field, Select, TextArea, search_form},
-    form_data::{FormData, chosen},
+    form_data::{FormData, parse_choice},
     frame::{
-        PageError, PageResult, Tab, about_peers, back_to_company, company, go, is_refusal,
-        lent_row, mentioned, nothing_there, tally,
+        PageError, PageResult, Tab, back_to_company, company_page_link, is_refusal, lent_row,
+        not_found_screen, peer_mention, redirect, say_about_peers, tally_marks,
     },
-    happened::{mention, mention_own, mention_theirs},
-    host::{Browser, Host, PhoneHost, Visit},
-    lent::{Holding, Lent, covers},
-    news::{Item, NEAR, Rank, Reader},
-    paging::LINES,
-    places::{
-        company_path, company_places, customer_path, local, payee_page, record_path, take_back_path,
+    history::{list_held_details, list_own_details, list_peer_details},
+    host::{BrowserInfo, Host, PhoneHost, Visit},
+    navigation::{
+        companies_navigation, company_path, customer_path, payee_company_path, record_path,
+        revoke_path, sub_navigation,
     },
-    records::{indexed, own_detail, own_details, set_own_detail},
+    news::{NEAR_DEADLINE, NewsContext, NewsItem, Rank},
+    open_grants::{Holding, OpenGrants, selector_covers},
+    own_records::{call_with_index, load_own_details, own_detail, set_own_detail_request},
+    paging::LINES_PER_PAGE,
     route::{Routes, get},
-    shards::on_shard,
+    shards::address_on_shard,
 };
 
-/// The page of one home.
+/// The page of one home: its client for the node, its host, its features and its caches. Clones
+/// share the same state.
 #[derive(Clone)]
-pub struct Page(Arc<Inner>);
+pub struct Page(Arc<PageState>);
 
-struct Inner {
+struct PageState {
     client: Client,
     host: Box<dyn Host>,
     features: &'static dyn Features,
     is_company: AtomicBool,
-    kept: Mutex<Extensions>,
+    /// What screens hold in memory between requests, by type.
+    screen_state: Mutex<Extensions>,
     overview: overview::Cache,
     /// Wakes the open screens when the node is locked.
-    locks: watch::Sender<()>,
+    lock_signal: watch::Sender<()>,
 }
 
 impl Page {
     /// Creates the page of the node that this client calls.
     #[must_use]
     pub fn new(client: Client, host: Box<dyn Host>, features: &'static dyn Features) -> Self {
-        Self(Arc::new(Inner {
+        Self(Arc::new(PageState {
             client,
             host,
             features,
             is_company: AtomicBool::default(),
-            kept: Mutex::default(),
+            screen_state: Mutex::default(),
             overview: overview::Cache::default(),
-            locks: watch::Sender::default(),
+            lock_signal: watch::Sender::default(),
         }))
     }
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the
     /// security headers.
     pub fn router(&self) -> Router {
-        self.router_of(self.features().routes().router)
+        self.build_router(self.features().routes().router)
     }
 
-    pub(crate) fn router_of(&self, screens: Router<Self>) -> Router {
-        let screens: Router = screens.fallback(nothing_there).with_state(self.clone());
+    /// Completes these routes with the "not found" screen, the page's state and the request's
+    /// locale.
+    pub(crate) fn build_router(&self, screens: Router<Self>) -> Router {
+        let screens: Router = screens.fallback(not_found_screen).with_state(self.clone());
+
         // As one service, the screens share a single layer.
         Router::new()
             .fallback_service(screens)
-            .layer(from_fn_with_state(self.clone(), localised))
+            .layer(from_fn_with_state(self.clone(), with_page_locale))
     }
 
     /// Drops all personal data that the page keeps in memory, and has open screens refresh. The
     /// node calls it when it is locked.
-    pub async fn forget(&self) {
-        locked(&self.0.kept).clear();
-        self.host().forget();
+    pub async fn clear_personal_data(&self) {
+        locked(&self.0.screen_state).clear();
+        self.host().clear_session_state();
         *self.0.overview.lock().await = None;
-        self.0.locks.send_replace(());
+        self.0.lock_signal.send_replace(());
     }
 
+    /// The program that serves this page.
     pub fn host(&self) -> &dyn Host {
         &*self.0.host
     }
 
+    /// The features of the device on which this page runs.
     pub fn features(&self) -> &'static dyn Features {
         self.0.features
     }
@@ -142,14 +150,15 @@ impl Page {
         self.host().lang()
     }
 
+    /// The client that calls the node. A screen uses that of its [`PageContext`] instead.
     pub fn client(&self) -> &Client {
         &self.0.client
     }
 
     /// Returns a screen's in-memory state, which is looked up by its type and lasts until the node
     /// is locked.
-    pub fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
-        Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
+    pub fn screen_state<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
+        Arc::clone(locked(&self.0.screen_state).get_or_insert_default::<Arc<T>>())
     }
 
     /// Whether the home is a company's. During the first visit, this is what was answered so far.
@@ -157,7 +166,7 @@ impl Page {
         self.0.is_company.load(Ordering::Relaxed)
     }
 
-    pub fn set_company(&self, is_company: bool) {
+    pub fn set_is_company(&self, is_company: bool) {
         self.0.is_company.store(is_company, Ordering::Relaxed);
     }
 
@@ -170,12 +179,12 @@ impl Page {
     }
 }
 
-async fn localised(State(page): State<Page>, request: Request, next: Next) -> Response {
+async fn with_page_locale(State(page): State<Page>, request: Request, next: Next) -> Response {
     page.locale().scope(next.run(request)).await
 }
 
 /// Returns 160 random bits in lowercase Base32.
-pub fn letters() -> String {
+pub fn random_token() -> String {
     let mut bytes = [0; 20];
     allod_platform::rng().fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD

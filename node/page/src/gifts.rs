@@ -12,8 +12,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path,
-        indexed, mentioned, parts::*, record_path,
+        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi,
+        call_with_index, company_path, parts::*, peer_mention, record_path,
     },
 };
 
@@ -42,8 +42,8 @@ fn naming(peer: Markup, id: &str, gift: &GiftJson) -> Markup {
 }
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let mut waiting = reader.items(ListGifts::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let mut waiting = reader.list_first_page(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
     waiting.retain(|gift| gift.awaits_decision() && gift.kind != CHECK_KIND);
     waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
@@ -53,7 +53,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         } else {
             "page-gifts-gave"
         };
-        Item::new(
+        NewsItem::new(
             Rank::Waits,
             about_gift(title, gift),
             path(gift),
@@ -61,9 +61,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         )
         .caveat("page-gifts-apart")
         .cause(gift.records)
-        .done_as("page-today-ignore")
+        .done_label("page-today-ignore")
         .action(path(gift), "page-gifts-look")
-        .notice(
+        .notification(
             msg!("page-gifts-notice", peer = &gift.peer),
             "page-gifts-apart",
         )
@@ -77,11 +77,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 async fn question(context: PageContext, named: String) -> PageResult {
     let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
-    let gift = indexed(&context, ShowGift::new(peer, kind)).await?;
-    let giver = context.peer(&gift.id).await?;
+    let gift = call_with_index(&context, ShowGift::new(peer, kind)).await?;
+    let giver = context.load_peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
-        examples.push(example(record, &context.fields_or_none(record).await?));
+        examples.push(example(
+            record,
+            &context.load_fields_or_empty(record).await?,
+        ));
     }
 
     let title = match (gift.accepted, gift.awaits_decision()) {
@@ -97,12 +100,12 @@ async fn question(context: PageContext, named: String) -> PageResult {
     let may_accept = !gift.accepted && !gift.is_reserved();
     let may_refuse = !gift.refused;
 
-    context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
-        (back("/", "page-place-today"))
+    context.question_screen(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
+        (back_link("/", "page-place-today"))
         div.top {
-            h1 { (naming(mentioned(&gift.peer), title, &gift)) }
+            h1 { (naming(peer_mention(&gift.peer), title, &gift)) }
             p.lead { (about_gift("page-gifts-came", &gift)) }
-            (aside(identity(&giver)))
+            (muted_paragraph(identity(&giver)))
         }
         @if !examples.is_empty() {
             section.part {
@@ -138,7 +141,7 @@ fn example(record: &str, fields: &[FieldJson]) -> Markup {
 
 async fn decide(context: PageContext, named: String, sent: FormData) -> PageResult {
     let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
-    let (gift, done) = match sent.one("answer") {
+    let (gift, done) = match sent.value("answer") {
         "yes" => (
             context.call(AcceptGift::new(peer, kind)).await?,
             "page-gifts-accepted",
@@ -148,5 +151,5 @@ async fn decide(context: PageContext, named: String, sent: FormData) -> PageResu
             "page-gifts-refused",
         ),
     };
-    Ok(context.done("/", about_gift(done, &gift)))
+    Ok(context.redirect_with_success("/", about_gift(done, &gift)))
 }

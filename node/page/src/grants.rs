@@ -15,9 +15,9 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, as_strs,
-    back_to_company, company_path, concerns::unconfirmed, covers, go, mention, mention_own,
-    parts::*, take_back_path, timestamp_of, warning_span,
+    FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, Tab, as_strs,
+    back_to_company, company_path, concerns::describe_unconfirmed_purge, list_held_details,
+    list_own_details, parts::*, redirect, revoke_path, selector_covers, timestamp_of, warning_span,
 };
 
 pub fn routes() -> Routes {
@@ -41,7 +41,7 @@ pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
     let downloaded = msg!(
         "page-downloaded",
         peer,
-        things = mention_own(&paths),
+        things = list_own_details(&paths),
         day = locale().day(&last)
     );
     html! {
@@ -53,23 +53,24 @@ pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
 }
 
 async fn confirm(context: PageContext, asked: FormData) -> PageResult {
-    let peer = asked.one("from");
-    let what = asked.all("what");
-    let lent = Lent::to(&context, peer).await?;
+    let peer = asked.value("from");
+    let what = asked.values("what");
+    let lent = OpenGrants::load_for_peer(&context, peer).await?;
     let values = values(&context, &lent).await?;
-    let context = context.about(peer).await;
+    let context = context.with_wording_for(peer).await;
     let is_taken =
-        |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
+        |selector: &str| what.is_empty() || what.iter().any(|path| selector_covers(selector, path));
     let values = values
         .iter()
         .map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
     let taken = group_fields(&locale(), taken);
     let kept = group_fields(&locale(), kept);
-    let has_unlisted =
-        what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
+    let has_unlisted = what.is_empty()
+        && !context.is_company()
+        && context.load_peer(peer).await?.may_hold_unlisted;
     if taken.is_empty() && !has_unlisted {
-        return Ok(go(company_path(peer)));
+        return Ok(redirect(company_path(peer)));
     }
 
     let selectors = selectors_of(&taken);
@@ -79,7 +80,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     } else {
         "page-take-back-title"
     };
-    let title = msg!(title, things = mention_own(&selectors), peer);
+    let title = msg!(title, things = list_own_details(&selectors), peer);
     let mut hidden = vec![("from", peer)];
     if !what.is_empty() {
         hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
@@ -92,7 +93,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             .filter(|grant| grant.is_gift() == is_gift);
         grants.any(|grant| as_strs(&grant.selectors).into_iter().any(is_taken))
     };
-    context.question(Tab::Companies, "page-take-back").show(html! {
+    context.question_screen(Tab::Companies, "page-take-back").show(html! {
         (back_to_company(peer))
         div.top {
             h1 { (title) }
@@ -108,20 +109,20 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             (term_item("page-may-remember"))
         }
         (downloads(peer, &totals, &selectors))
-        (crate::recipients::reached(&context, peer, &context.given(Some(peer)).await?, &selectors))
+        (crate::recipients::reached(&context, peer, &context.load_given_grants(Some(peer)).await?, &selectors))
         (crate::devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
-            p { (msg!("page-take-back-keeps", peer, things = mention(&selectors_of(&kept)))) }
+            p { (msg!("page-take-back-keeps", peer, things = list_held_details(&selectors_of(&kept)))) }
         }
-        (context.confirm("/take-back", &hidden, "page-take-back-do", company_path(peer), "page-take-back-leave"))
+        (context.confirmation_form("/take-back", &hidden, "page-take-back-do", company_path(peer), "page-take-back-leave"))
     })
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
-    let peer = sent.one("from");
-    let what = sent.all("what");
+    let peer = sent.value("from");
+    let what = sent.values("what");
     let answer = context
-        .call_or_back(RevokePeer::new(peer).selectors(what), company_path(peer))
+        .call_or_redirect(RevokePeer::new(peer).selectors(what), company_path(peer))
         .await?;
     let until = answer.lease_until.map(|until| until.to_string());
     let mut url = Url::new("/taken-back")
@@ -137,22 +138,22 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
             .iter()
             .fold(url, |url, selector| url.with_param("what", selector));
     }
-    Ok(go(url))
+    Ok(redirect(url))
 }
 
 /// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the
 /// peer.
 async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
-    let peer = asked.one("from");
-    let what = asked.all("what");
+    let peer = asked.value("from");
+    let what = asked.values("what");
     let mut grants = Vec::new();
-    for id in asked.all("grant") {
+    for id in asked.values("grant") {
         grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
     }
 
-    let view = context.peer(peer).await?;
+    let view = context.load_peer(peer).await?;
     let totals = context.call(ShowUseTotals::new(peer)).await?;
-    let context = context.about(peer).await;
+    let context = context.with_wording_for(peer).await;
     let progress = Progress::from_revocations(&grants, &view);
     let heard = progress.delivery >= Delivery::Delivered;
     let dropped = heard
@@ -160,14 +161,16 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         && grants
             .iter()
             .all(|grant| grant.purge != PurgeState::Awaited);
-    let at = timestamp_of(asked.one("at"))
+    let at = timestamp_of(asked.value("at"))
         .map(|at| locale().moment(at))
         .unwrap_or_default();
-    let until = match timestamp_of(asked.one("until")) {
+    let until = match timestamp_of(asked.value("until")) {
         Some(day) if !dropped => Some(say(msg!("page-taken-until", day))),
         _ => None,
     };
-    let why = unconfirmed(&grants).or(until).unwrap_or_default();
+    let why = describe_unconfirmed_purge(&grants)
+        .or(until)
+        .unwrap_or_default();
     let when = if at.is_empty() {
         html! {}
     } else {
@@ -214,8 +217,8 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         "page-taken-title"
     };
 
-    context.question(Tab::Companies, "page-take-back").show(html! {
-        (headline(msg!(title, things = mention_own(&what))))
+    context.question_screen(Tab::Companies, "page-take-back").show(html! {
+        (headline(msg!(title, things = list_own_details(&what))))
         ol.way aria-live="polite" {
             @for (place, (_, id, more)) in steps.iter().enumerate() {
                 li.now[place + 1 == done && done < steps.len()].ahead[place >= done] {
@@ -226,13 +229,13 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         @if !heard { (crate::markets::offer(&context, &view)) }
         @if view.needs_sweep() && !what.is_empty() && !context.is_company() {
             p { (say_about("loans-unlisted", peer)) }
-            (link_line(take_back_path(peer, &[]), "page-take-back-all"))
+            (link_line(revoke_path(peer, &[]), "page-take-back-all"))
         }
         (downloads(peer, &totals, &what))
         (crate::recipients::reached(&context, peer, &grants, &what))
         div.actions {
             a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }
-            @if !dropped { (link_to(context.here.to_string(), "page-look-again")) }
+            @if !dropped { (link_to(context.current_uri.to_string(), "page-look-again")) }
         }
     })
 }
@@ -240,7 +243,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
 /// The values that a company has, with the selector under which it has them.
 pub async fn values(
     context: &PageContext,
-    lent: &Lent,
+    lent: &OpenGrants,
 ) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
     let selectors = lent
         .by_company()
@@ -254,8 +257,8 @@ pub async fn values(
         .filter(|selector| !is_column(selector))
         .collect_vec();
     let mut fields = Vec::new();
-    for some in single.chunks(LINES) {
-        fields.extend(context.preview(&lent.grants[0].peer, some).await?);
+    for some in single.chunks(LINES_PER_PAGE) {
+        fields.extend(context.preview_grant(&lent.grants[0].peer, some).await?);
     }
 
     // A paused loan follows too, once it is resumed.
@@ -268,7 +271,7 @@ pub async fn values(
             grant
                 .selectors
                 .iter()
-                .any(|selector| covers(selector, path))
+                .any(|selector| selector_covers(selector, path))
         })
     };
     let mut values = Vec::new();
@@ -286,7 +289,7 @@ pub async fn values(
             _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
-                let history = context.all(ReadHistory::new(&field.path)).await?;
+                let history = context.list_all(ReadHistory::new(&field.path)).await?;
                 let then = history
                     .into_iter()
                     .filter(|version| Some(version.at) <= lent_at);

@@ -1,19 +1,25 @@
 //! The page, which is Allod's interface in a browser. It reaches the logic only through the
 //! operations of `allod-api`.
 //!
-//! [`framework`] has the parts of screens, and [`framework::Page`], which makes a router of them.
-//! `screens` has those that combine several features. Each other module has the screens of one
-//! feature.
+//! The main types are:
 //!
-//! Two modules are not compiled for phones, and no other names them: `server` serves the page on a
-//! local port, and `computer` has the features that only computers run.
+//! - [`framework::Page`], the state of one home's page, which builds the router of its screens;
+//! - [`framework::PageContext`], which each screen receives to call the node and to respond;
+//! - [`framework::Features`], the screens of one kind of device: `Computer` or [`Phone`];
+//! - [`framework::Host`], the program that serves the page and manages its sessions.
+//!
+//! [`framework`] has the building blocks of screens, and `screens` has the screens that combine
+//! several features. Each other module has the screens of one feature.
+//!
+//! Two modules are not compiled for phones, and no other imports them: `server` serves the page on
+//! a local port, and `computer` has the features that only computers run.
 
 #[macro_use]
 extern crate allod_messages;
 
+mod age_checks;
 mod asks;
 mod breaches;
-mod checks;
 #[cfg(not(target_arch = "wasm32"))]
 mod computer;
 mod devices;

@@ -12,8 +12,8 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::framework::{
-    Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Reader, Routes, Tab,
-    parts::*, warning_span,
+    Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank,
+    ReplaceableScreen, Routes, Tab, parts::*, warning_span,
 };
 
 pub const HERE: &str = "/settings/backup";
@@ -30,19 +30,21 @@ pub fn state(kept: &MarketBackupJson) -> Markup {
         p { (msg!(kept.message_id(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
         @for market in &kept.also { (paragraph(msg!("market-backup-also", market))) }
         @if !kept.shortened.is_empty() {
-            (paragraph(msg!("market-backup-shortened", peers = some_names(kept.shortened.iter().collect_vec()))))
+            (paragraph(msg!("market-backup-shortened", peers = join_short_names(kept.shortened.iter().collect_vec()))))
         }
-        @for market in &kept.deleting { (late_line(msg!("market-backup-deleting", market))) }
+        @for market in &kept.deleting { (warning_line(msg!("market-backup-deleting", market))) }
     }
 }
 
 async fn choose(context: PageContext) -> PageResult {
-    context.hand_over(Handover::NeedsWords(HERE)).await?;
+    context
+        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
+        .await?;
     let kept = context.call(ShowMarketBackup::new()).await?;
-    let mut peers = context.items(ListPeers::new()).await?;
+    let mut peers = context.list_first_page(ListPeers::new()).await?;
     peers.retain(|peer| peer.state != PeerState::Closed);
     let ours = context
-        .items(ListMarkets::new())
+        .list_first_page(ListMarkets::new())
         .await?
         .into_iter()
         .map(|one| one.market)
@@ -68,25 +70,25 @@ async fn choose(context: PageContext) -> PageResult {
         let users = users.map(|peer| &peer.peer).collect_vec();
         let hint = html! {
             (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
-            @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = some_names(&users))) }
+            @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = join_short_names(&users))) }
         };
         Choice::checkbox("market", &format!("market{place}"), market)
             .checked(in_use.contains(&market) || in_use.is_empty() && known.len() <= 2)
-            .titled(market.render(), hint)
+            .label_with_title(market.render(), hint)
     };
 
-    context.question(Tab::Settings, "market-backup-title").show(html! {
-        (back("/settings", "page-place-settings"))
+    context.question_screen(Tab::Settings, "market-backup-title").show(html! {
+        (back_link("/settings", "page-place-settings"))
         (heading("market-backup-title", "market-backup-lead"))
         @if kept.state != MarketBackupState::Off || !kept.deleting.is_empty() { div.note { (state(&kept)) } }
-        @if kept.state == MarketBackupState::Restored { (late_line("market-backup-thief")) }
-        form.stack method="post" action=(context.to(HERE)) data-still {
+        @if kept.state == MarketBackupState::Restored { (warning_line("market-backup-thief")) }
+        form.stack method="post" action=(context.form_action(HERE)) data-still {
             fieldset.part {
                 (legend("market-backup-which"))
                 div.choices { @for known in known.iter().copied().enumerate() { (option(known)) } }
-                (Field::text("other", hinted("market-backup-other", "market-backup-other-who"), ""))
+                (Field::text("other", with_hint("market-backup-other", "market-backup-other-who"), ""))
             }
-            (remark("market-backup-words"))
+            (untitled_note("market-backup-words"))
             (submit_or("market-backup-do", "/", "page-not-now"))
         }
         @if kept.market.is_some() {
@@ -97,17 +99,24 @@ async fn choose(context: PageContext) -> PageResult {
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
-    context.hand_over(Handover::NeedsWords(HERE)).await?;
-    let mut chosen = sent.some("other").into_iter().chain(sent.all("market"));
+    context
+        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
+        .await?;
+    let mut chosen = sent
+        .non_empty("other")
+        .into_iter()
+        .chain(sent.values("market"));
     let Some(market) = chosen.next() else {
-        return Ok(context.tell(HERE, warning_span(say("market-backup-none-chosen"))));
+        return Ok(
+            context.redirect_with_message(HERE, warning_span(say("market-backup-none-chosen")))
+        );
     };
 
     let also = chosen.map(str::to_owned).collect_vec();
     let kept = context
-        .call_or_back(SetMarketBackup::new(market).also(also), HERE)
+        .call_or_redirect(SetMarketBackup::new(market).also(also), HERE)
         .await?;
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         "/",
         msg!("market-backup-restore-how", market = kept.market.as_text()),
     ))
@@ -115,7 +124,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
 
 async fn stop(context: PageContext) -> PageResult {
     let kept = context.call(StopMarketBackup::new()).await?;
-    Ok(context.tell(
+    Ok(context.redirect_with_message(
         "/settings",
         if kept.deleting.is_empty() {
             say("market-backup-stopped")
@@ -144,7 +153,7 @@ pub async fn holding(context: &PageContext) -> Markup {
 }
 
 /// Returns a news item while the market has a backup that differs from the home.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let kept = reader.call(ShowMarketBackup::new()).await?;
     let is_well = kept.deleting.is_empty() && (kept.is_healthy() || kept.market.is_none());
     let (path, action) = match kept.state.known() {
@@ -164,9 +173,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     };
 
     let item = || {
-        Item::new(Rank::Waits, "market-backup-news", path, line)
+        NewsItem::new(Rank::Waits, "market-backup-news", path, line)
             .action(path, action)
-            .lasting()
+            .without_done_button()
     };
     Ok(Vec::from_iter((!is_well).then(item)))
 }

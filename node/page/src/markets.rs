@@ -10,8 +10,8 @@ use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
 use crate::framework::{
-    Choice, Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-    Tab, company_path, parts::*, warning_span,
+    Choice, Field, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
+    PageResult, Rank, Routes, Tab, company_path, parts::*, warning_span,
 };
 
 const HERE: &str = "/settings/markets";
@@ -46,7 +46,7 @@ pub fn suggestion(why: impl Phrase) -> Markup {
 pub fn way(peer: &PeerJson) -> Markup {
     html! {
         @if let Some(via) = &peer.via {
-            (aside(say(format!("page-markets-via-{via}"))))
+            (muted_paragraph(say(format!("page-markets-via-{via}"))))
         } @else if peer.needs_market && peer.offered_markets.is_empty() {
             p.soft { (say("page-markets-between")) " " (link_to(HERE, "page-markets-link")) }
         }
@@ -60,38 +60,38 @@ pub fn offer(context: &PageContext, peer: &PeerJson) -> Markup {
             div.note #offered {
                 (bold_line(offer_title(peer)))
                 p { (say_about("markets-offered-why", &peer.peer)) }
-                (follow_button(context.to(follow_path(peer)), peer))
+                (follow_button(context.form_action(follow_path(peer)), peer))
             }
         }
     }
 }
 
 /// The same as items of Today.
-pub async fn offers(context: &PageContext) -> Result<Vec<Item>, PageError> {
-    let overview = context.overview().await?;
+pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
+    let overview = context.load_overview().await?;
     let naming = overview
         .companies
         .iter()
         .filter(|(_, company)| company.has_other_markets);
-    let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES));
+    let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES_PER_PAGE));
     let peers = crate::peers::views(context, &names).await?;
 
-    let reader = Reader::of(context);
+    let reader = NewsContext::for_screen(context);
     let item = |peer: &PeerJson| {
-        Item::new(
+        NewsItem::new(
             Rank::Waits,
             offer_title(peer),
             company_path(&peer.peer),
             say_about("markets-offered-why", &peer.peer),
         )
-        .action_form(follow_button(reader.to(follow_path(peer)), peer))
+        .action_control(follow_button(reader.form_action(follow_path(peer)), peer))
         // It comes back once a revocation depends on it.
         .cause(format!(
             "{:?} {}",
             peer.offered_markets,
             peer.untold.is_some()
         ))
-        .done_as("page-today-ignore")
+        .done_label("page-today-ignore")
     };
     Ok(peers
         .iter()
@@ -104,7 +104,7 @@ fn offer_title(peer: &PeerJson) -> Markup {
     say(msg!(
         "markets-offered",
         peer = &peer.peer,
-        market = all_names(&peer.offered_markets)
+        market = join_all_names(&peer.offered_markets)
     ))
 }
 
@@ -118,23 +118,23 @@ fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
     html! {
         form method="post" action=(action) {
             @for market in &peer.offered_markets { (hidden_field("market", market)) }
-            (second_button(html! { span { (say_about("markets-follow", &peer.peer)) } }))
+            (secondary_button(html! { span { (say_about("markets-follow", &peer.peer)) } }))
         }
     }
 }
 
 async fn follow(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let mut markets = sent.all("market");
+    let mut markets = sent.values("market");
     let peer = context
-        .call_or_back(
+        .call_or_redirect(
             FollowMarkets::new(&name, markets.clone()),
             company_path(&name),
         )
         .await?;
 
     markets.retain(|market| peer.other_markets.iter().all(|left_out| left_out != market));
-    let market = all_names(&markets);
-    Ok(context.done(
+    let market = join_all_names(&markets);
+    Ok(context.redirect_with_success(
         company_path(&name),
         msg!("markets-followed", peer = &name, market),
     ))
@@ -142,7 +142,7 @@ async fn follow(context: PageContext, name: String, sent: FormData) -> PageResul
 
 /// The query's `market` only fills the form.
 async fn list(context: PageContext, given: FormData) -> PageResult {
-    let markets = context.items(ListMarkets::new()).await?;
+    let markets = context.list_first_page(ListMarkets::new()).await?;
     // Finding the markets that others have named takes reading every relationship.
     let counts = if context.is_company() {
         context.call(allod_api::ShowStatus::new()).await?.peers
@@ -153,7 +153,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     let peers = if is_large {
         Vec::new()
     } else {
-        context.items(ListPeers::new()).await?
+        context.list_first_page(ListPeers::new()).await?
     };
     let by_invitation = markets::named_by_invitations(&markets, &peers);
     let none = if by_invitation.is_empty() && !is_large {
@@ -163,7 +163,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     };
 
     context.screen(Tab::Settings, "page-markets-title").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))
         @if markets.is_empty() {
             (paragraph(none))
@@ -175,14 +175,14 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
         }
         @if context.is_company() && markets.len() < 2 { (paragraph("markets-two")) }
         @for (market, names) in &by_invitation {
-            p { (msg!("page-markets-by-invitation", market, peers = some_of(names))) }
+            p { (msg!("page-markets-by-invitation", market, peers = join_short_list(names))) }
         }
         (form(&context, &given))
     })
 }
 
 fn row(context: &PageContext, one: &MarketJson) -> Markup {
-    let things = all_of(
+    let things = join_full_list(
         one.sells
             .iter()
             .map(|word| say(format!("wishes-category-{word}"))),
@@ -198,19 +198,19 @@ fn row(context: &PageContext, one: &MarketJson) -> Markup {
             h3 { (one.market) }
             (context.remove_button("/settings/markets/remove", "market", &one.market, "page-markets-remove"))
         }
-        @if one.online { (paragraph("page-markets-answers")) } @else { (late_line("page-markets-silent")) }
+        @if one.online { (paragraph("page-markets-answers")) } @else { (warning_line("page-markets-silent")) }
         @if !one.sells.is_empty() { p { (selling) } }
-        @if let Some(proxy) = &one.proxy { (aside(msg!("page-markets-through", proxy))) }
+        @if let Some(proxy) = &one.proxy { (muted_paragraph(msg!("page-markets-through", proxy))) }
     }
 }
 
 /// The proxy is never filled in again, since it may hold a password.
 fn form(context: &PageContext, given: &FormData) -> Markup {
-    let sells = given.all("sells");
+    let sells = given.values("sells");
     html! {
-        form.part method="post" action=(context.to(HERE)) data-still {
+        form.part method="post" action=(context.form_action(HERE)) data-still {
             (subheading("page-markets-add"))
-            (Field::text("market", "page-markets-address", given.one("market")))
+            (Field::text("market", "page-markets-address", given.value("market")))
             @if context.is_company() {
                 fieldset {
                     (legend("page-markets-what"))
@@ -222,12 +222,12 @@ fn form(context: &PageContext, given: &FormData) -> Markup {
                         }
                     }
                 }
-                (Field::text("areas", "page-markets-where", given.one("areas")))
+                (Field::text("areas", "page-markets-where", given.value("areas")))
             }
             @if !context.is_phone() {
-                (folded("page-markets-proxy", Field::text("proxy", "page-markets-proxy-address", "")))
+                (collapsible("page-markets-proxy", Field::text("proxy", "page-markets-proxy-address", "")))
             }
-            (remark("page-markets-sees"))
+            (untitled_note("page-markets-sees"))
             (submit("page-markets-do"))
         }
     }
@@ -235,13 +235,13 @@ fn form(context: &PageContext, given: &FormData) -> Markup {
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     let areas: Vec<_> = sent
-        .one("areas")
+        .value("areas")
         .split([',', ' '])
         .filter(|area| !area.is_empty())
         .collect();
-    let market = sent.one("market");
-    let sells = sent.all("sells");
-    let proxy = sent.some("proxy");
+    let market = sent.value("market");
+    let sells = sent.values("sells");
+    let proxy = sent.non_empty("proxy");
     if let Err(error) = context
         .try_call(
             AddMarket::new(market)
@@ -254,8 +254,8 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         let lost_proxy = proxy
             .map(|_| say("page-markets-proxy-again"))
             .unwrap_or_default();
-        context.said = Some(warning_span(
-            html! { (context.refusal(&error)?) " " (lost_proxy) },
+        context.flash = Some(warning_span(
+            html! { (context.refusal_text(&error)?) " " (lost_proxy) },
         ));
         return list(context, sent).await;
     }
@@ -263,39 +263,39 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     let market = MarketUrl::parse(market)
         .map(|url| url.to_string())
         .unwrap_or_default();
-    Ok(context.done(HERE, msg!("markets-added", market = &market)))
+    Ok(context.redirect_with_success(HERE, msg!("markets-added", market = &market)))
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    let market = sent.one("market");
+    let market = sent.value("market");
     // Afterwards nothing tells what the market was used for.
-    let ours = context.items(ListMarkets::new()).await?;
-    let peers = context.items(ListPeers::new()).await?;
-    let given = context.given(None).await?;
+    let ours = context.list_first_page(ListMarkets::new()).await?;
+    let peers = context.list_first_page(ListPeers::new()).await?;
+    let given = context.load_given_grants(None).await?;
     let codes = if context.is_company() {
-        context.items(allod_api::ListCodes::new()).await?
+        context.list_first_page(allod_api::ListCodes::new()).await?
     } else {
         Vec::new()
     };
     context
-        .call_or_back(RemoveMarket::new(market), HERE)
+        .call_or_redirect(RemoveMarket::new(market), HERE)
         .await?;
 
-    let after = context.items(ListPeers::new()).await?;
+    let after = context.list_first_page(ListPeers::new()).await?;
     let still_read = markets::peers_still_read(&after, market);
     let unheard = markets::unheard(&after, market);
     let cut_off = markets::peers_cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     let said = html! {
         (msg!("markets-removed", market))
-        @if !still_read.is_empty() { " " (msg!("markets-still-read", peers = some_of(&still_read))) }
-        @if !unheard.is_empty() { " " (warning_span(msg!("markets-unheard", peers = some_of(&unheard)))) }
-        @if !cut_off.is_empty() { " " (msg!("markets-cut-off", peers = some_of(&cut_off))) }
-        @if !holders.is_empty() { " " (warning_span(msg!("markets-cut-off-lent", peers = some_of(&holders)))) }
+        @if !still_read.is_empty() { " " (msg!("markets-still-read", peers = join_short_list(&still_read))) }
+        @if !unheard.is_empty() { " " (warning_span(msg!("markets-unheard", peers = join_short_list(&unheard)))) }
+        @if !cut_off.is_empty() { " " (msg!("markets-cut-off", peers = join_short_list(&cut_off))) }
+        @if !holders.is_empty() { " " (warning_span(msg!("markets-cut-off-lent", peers = join_short_list(&holders)))) }
         @for code in markets::codes_only_at(&codes, market) {
             " " (warning_span(msg!("page-code-dead-now", day = locale().day(&code.made))))
         }
         @if markets::sells_at(&ours, market) { " " (say("markets-removed-selling")) }
     };
-    Ok(context.tell(HERE, said))
+    Ok(context.redirect_with_message(HERE, said))
 }

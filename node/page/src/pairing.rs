@@ -28,11 +28,11 @@ use maud::{Markup, PreEscaped, html};
 use crate::{
     domain::{self, identity},
     framework::{
-        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes,
-        Section, Tab, back_to_company, bdi, company_path, company_places, customer_path,
-        document::bare, get, go, locked, parts::*, warning_span,
+        Choice, Field, FormData, LINES_PER_PAGE, Locale, Page, PageContext, PageError, PageResult,
+        Routes, Section, Tab, back_to_company, bdi, companies_navigation, company_path,
+        customer_path, document::bare_screen, get, locked, parts::*, redirect, warning_span,
     },
-    peers::untold::moved_path,
+    peers::undelivered_revocations::moved_path,
 };
 
 /// How many of this node's codes can be shown at once.
@@ -60,7 +60,7 @@ impl<'a> Aim<'a> {
         if sent.has("device") {
             Self::Device
         } else {
-            sent.some("moved").map_or(Self::Company, Self::Moved)
+            sent.non_empty("moved").map_or(Self::Company, Self::Moved)
         }
     }
 }
@@ -95,8 +95,8 @@ pub fn routes() -> Routes {
 async fn choose(context: PageContext, given: FormData) -> PageResult {
     choose_page(
         &context,
-        given.exact("text").trim_start_matches("web+allod:"),
-        given.some("moved"),
+        given.untrimmed("text").trim_start_matches("web+allod:"),
+        given.non_empty("moved"),
         None,
     )
     .await
@@ -125,7 +125,7 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError>
     let mut missed = if context.is_company() {
         Vec::new()
     } else {
-        context.items(ListPeers::new()).await?
+        context.list_first_page(ListPeers::new()).await?
     };
     missed.retain(PeerJson::is_unreachable_company);
     let link = |peer| {
@@ -135,7 +135,7 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError>
         @if !missed.is_empty() {
             div.note {
                 p { (bold("page-relocated-which")) " " (say("page-relocated-which-how")) }
-                @for one in missed.iter().take(LINES) {
+                @for one in missed.iter().take(LINES_PER_PAGE) {
                     (link_line(link(&one.peer), say_about("page-relocated-choose", &one.peer)))
                 }
             }
@@ -150,8 +150,8 @@ async fn moved_page(
     typed: &str,
     wrong: Option<String>,
 ) -> PageResult {
-    let peer = &context.peer(peer).await?.peer;
-    context.question(Tab::Companies, msg!("page-relocated-title", peer)).bad_request_if(wrong.is_some()).show(html! {
+    let peer = &context.load_peer(peer).await?.peer;
+    context.question_screen(Tab::Companies, msg!("page-relocated-title", peer)).bad_request_if(wrong.is_some()).show(html! {
         (back_to_company(peer))
         (heading(msg!("page-relocated-title", peer), msg!("page-relocated-lead", peer)))
         @if let Some(wrong) = &wrong {
@@ -161,7 +161,7 @@ async fn moved_page(
             (term_item(say_about("page-relocated-proof", peer)))
             (term_item(say_about("page-relocated-shows", peer)))
         }
-        form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
+        form.part method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
             (hidden_field("moved", peer))
             (code_fields(typed))
             (submit_or(html! { span { (say_about("page-relocated-do", peer)) } }, company_path(peer), "page-later"))
@@ -183,7 +183,7 @@ async fn choose_page(
     context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-connect-title")) }
-            (company_places("/connect"))
+            (companies_navigation("/connect"))
             (lead_line("page-connect-lead"))
         }
         @if let Some(wrong) = &wrong {
@@ -195,7 +195,7 @@ async fn choose_page(
             section.part {
                 (subheading("page-connect-theirs"))
                 (paragraph("page-connect-where"))
-                form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) {
+                form.part method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) {
                     (code_fields(typed))
                     (submit("page-go-on"))
                 }
@@ -224,7 +224,10 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
 
     let is_device = aim == Aim::Device;
     let needed = if is_device {
-        context.items(ListMarkets::new()).await?.is_empty()
+        context
+            .list_first_page(ListMarkets::new())
+            .await?
+            .is_empty()
     } else {
         status.reach == NodeReach::None
     };
@@ -233,36 +236,36 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
         @if needed {
             p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) }
         }
-        @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
+        @if status.reach == NodeReach::Market { (muted_paragraph("invite-reach-market")) }
         @if !status.can_be_reached() && context.is_owner() {
             (Choice::checkbox("reach", "reach", "yes")
                 .required(true)
-                .titled("page-connect-reach", "page-connect-reach-how"))
+                .label_with_title("page-connect-reach", "page-connect-reach-how"))
         }
-        (second_submit("page-connect-show"))
+        (secondary_submit("page-connect-show"))
     };
     Ok(context.part_form("/connect/show", fields))
 }
 
 /// Accepts a code that was sent as a picture or as text.
 async fn read(context: PageContext, form: Multipart) -> PageResult {
-    let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
+    let (sent, mut files) = FormData::from_multipart(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
         return accept(
             &context,
-            sent.exact("text"),
+            sent.untrimmed("text"),
             Aim::of(&sent),
-            &sent.all("market"),
+            &sent.values("market"),
         )
         .await;
     };
 
-    let why = match context.page.host().scan(picture).await {
+    let why = match context.page.host().scan_qr_code(picture).await {
         Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
         Ok(None) => say_text("page-connect-no-code"),
         Err(why) => locale().stopped_text(&name, why),
     };
-    refuse(&context, sent.exact("text"), Aim::of(&sent), why).await
+    refuse(&context, sent.untrimmed("text"), Aim::of(&sent), why).await
 }
 
 /// Shows the form for a code again, with what was wrong.
@@ -270,7 +273,7 @@ pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: Strin
     match aim {
         Aim::Company => choose_page(context, typed, None, Some(why)).await,
         Aim::Moved(peer) => moved_page(context, peer, typed, Some(why)).await,
-        Aim::Device => Ok(context.tell(DEVICES, warning_span(why))),
+        Aim::Device => Ok(context.redirect_with_message(DEVICES, warning_span(why))),
     }
 }
 
@@ -283,10 +286,10 @@ pub async fn markets_question(
 ) -> PageResult {
     let title = msg!("page-markets-accept-title", count = markets.len());
     let (before, back_to) = beginning(aim == Aim::Device);
-    context.question(Tab::Companies, &title).show(html! {
-        (back(back_to, before))
+    context.question_screen(Tab::Companies, &title).show(html! {
+        (back_link(back_to, before))
         (headline(title))
-        form.stack method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
             (named_markets(context, typed, markets).await?)
             @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
             @if aim == Aim::Device { (hidden_field("device", "yes")) }
@@ -313,8 +316,8 @@ pub async fn named_markets(
         div.part {
             (paragraph(if context.is_phone() { "phone-markets-lead" } else { "page-markets-accept-lead" }))
             ul.terms { @for market in markets { li { b { (market) } } } }
-            (remark("page-markets-sees"))
-            (context.section(Section::Agreeing(&hosts)).await?)
+            (untitled_note("page-markets-sees"))
+            (context.section(Section::MarketConsent(&hosts)).await?)
             (hidden_field("text", typed))
             @for market in markets { (hidden_field("market", market)) }
         }
@@ -337,7 +340,10 @@ pub async fn accept(
                 PAIRING_DEADLINE,
             )
             .await;
-        found.map(|_| context.done(company_path(peer), say_about("page-relocated-done", peer)))
+        found.map(|_| {
+            context
+                .redirect_with_success(company_path(peer), say_about("page-relocated-done", peer))
+        })
     } else {
         let client = client.clone().with_lang(lang());
         let request = AcceptInvitation::new(typed)
@@ -347,14 +353,14 @@ pub async fn accept(
         if let Some(silence) = begun.as_ref().ok().and_then(counter_silence)
             && !context.is_company()
         {
-            return retries::question(context, typed, markets, bdi(&context.reason(&silence)));
+            return retries::question(context, typed, markets, bdi(&context.error_text(&silence)));
         }
-        begun.map(|view| go(format!("/connect/{}", view.id)))
+        begun.map(|view| redirect(format!("/connect/{}", view.id)))
     };
 
     let error = match accepted {
         Err(ClientError::Rejected(error)) if error.code != Code::Locked => error,
-        other => return other.map_err(|error| context.trouble(&error)),
+        other => return other.map_err(|error| context.error_screen(&error)),
     };
     let is_new = !matches!(aim, Aim::Moved(_));
     let why = match (error.id.as_str(), error.code.known()) {
@@ -368,19 +374,19 @@ pub async fn accept(
             .await;
         }
         ("connected-already", _) if is_new => {
-            return Ok(context.tell(
+            return Ok(context.redirect_with_message(
                 company_path(error.fact("peer")),
-                bdi(&context.reason(&error)),
+                bdi(&context.error_text(&error)),
             ));
         }
-        ("invitation-newer" | "not-a-device", _) if is_new => context.reason(&error),
+        ("invitation-newer" | "not-a-device", _) if is_new => context.error_text(&error),
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
         (id, Some(Code::Unreachable))
             if aim == Aim::Company && !id.starts_with("node-markets-") =>
         {
             say_text("page-connect-no-answer")
         }
-        _ => context.reason(&error),
+        _ => context.error_text(&error),
     };
     refuse(context, typed, aim, why).await
 }
@@ -396,7 +402,7 @@ async fn camera(context: PageContext, picture: Bytes) -> Response {
     context
         .page
         .host()
-        .scan(picture)
+        .scan_qr_code(picture)
         .await
         .ok()
         .flatten()
@@ -406,7 +412,7 @@ async fn camera(context: PageContext, picture: Bytes) -> Response {
 
 /// Creates an invitation, and redirects to its code.
 async fn show(context: PageContext, sent: FormData) -> PageResult {
-    if sent.one("reach") == "yes" && context.is_owner() {
+    if sent.value("reach") == "yes" && context.is_owner() {
         context.call(LetOthersReach::new()).await?;
     }
 
@@ -414,11 +420,11 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
         .call(Invite::new().device(sent.has("device")))
         .await?;
     let screen = format!("/connect/{}/code", invited.id);
-    let codes = context.page.kept::<Codes>();
+    let codes = context.page.screen_state::<Codes>();
     let mut codes = locked(&codes.0);
     codes.truncate(CODES_MAX - 1);
     codes.insert(0, invited);
-    Ok(go(screen))
+    Ok(redirect(screen))
 }
 
 /// Cancels an invitation, so that its code stops working once it is no longer shown.
@@ -426,8 +432,8 @@ async fn stop(context: PageContext, id: String) -> PageResult {
     let view = context
         .call(ConfirmPairing::new(&id, ConfirmRequest { same: false }))
         .await?;
-    locked(&context.page.kept::<Codes>().0).retain(|code| code.id != id);
-    Ok(go(beginning(view.device).1))
+    locked(&context.page.screen_state::<Codes>().0).retain(|code| code.id != id);
+    Ok(redirect(beginning(view.device).1))
 }
 
 /// The invitations being shown, with their expiry. They are secret while they last, so they stay in
@@ -450,17 +456,17 @@ pub fn drawn(text: &str) -> Markup {
 }
 
 async fn shown(context: PageContext, id: String) -> PageResult {
-    let invited = locked(&context.page.kept::<Codes>().0)
+    let invited = locked(&context.page.screen_state::<Codes>().0)
         .iter()
         .find(|code| code.id == id)
         .cloned();
     let Some(invited) = invited else {
-        return Ok(go("/connect"));
+        return Ok(redirect("/connect"));
     };
 
     let view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     if view.stage != PairingState::Open {
-        return Ok(go(format!("/connect/{id}")));
+        return Ok(redirect(format!("/connect/{id}")));
     }
 
     let invitation = &invited.invitation;
@@ -477,8 +483,8 @@ async fn shown(context: PageContext, id: String) -> PageResult {
         ),
     };
 
-    context.question(Tab::Companies, title).show(html! {
-        (back(back_to, title))
+    context.question_screen(Tab::Companies, title).show(html! {
+        (back_link(back_to, title))
         (how)
         @if invited.device && parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
             div.note.bad { p { (crate::markets::suggestion("code-no-phones")) } }
@@ -501,12 +507,14 @@ async fn poll(
 ) -> Result<PairingJson, PageError> {
     let request = ShowPairing::new(id).seen(seen);
     match context
-        .within(patience, context.call_or_none(request))
+        .with_timeout(patience, context.call_or_none(request))
         .await
     {
-        Some(asked) => {
-            asked?.ok_or_else(|| context.tell("/connect", "page-connect-interrupted").into())
-        }
+        Some(asked) => asked?.ok_or_else(|| {
+            context
+                .redirect_with_message("/connect", "page-connect-interrupted")
+                .into()
+        }),
         None => Ok(PairingJson {
             stage: seen.into(),
             ..PairingJson::default()
@@ -531,65 +539,73 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         }
     }
 
-    let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
+    let peer = renamed
+        .non_empty("name")
+        .unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
         Some(PairingState::Comparing) if view.device => compare(
             &context,
             &id,
             &view,
-            &context.peer(peer).await?,
+            &context.load_peer(peer).await?,
             &device_name(&context).await?,
         ),
-        Some(PairingState::Paired) if view.device => return Ok(go(DEVICES)),
+        Some(PairingState::Paired) if view.device => return Ok(redirect(DEVICES)),
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
             html! { (compare(&context, &id, &view, &company, view.peer.as_text())) (missed(&context, "").await?) }
         }
         Some(PairingState::Waiting) if !view.by_code => {
-            waiting(&context.here.to_string(), peer, view.device)
+            waiting(&context.current_uri.to_string(), peer, view.device)
         }
         // An employee may open a customer's screen by its id, and not by the address that has the
         // name.
         Some(PairingState::Paired) if !context.is_owner() => {
-            let customer = context.peer(peer).await?;
-            return Ok(context.done(
+            let customer = context.load_peer(peer).await?;
+            return Ok(context.redirect_with_success(
                 customer_path(&customer.id),
                 say_about("page-connected", peer),
             ));
         }
         Some(PairingState::Paired) => {
             return Ok(
-                match context.within(patience, first_ask(&context, peer)).await {
-                    Some(ask) => go(Url::new("/asks").segment(&ask?)),
-                    None => context.done(company_path(peer), say_about("page-connected", peer)),
+                match context
+                    .with_timeout(patience, first_ask(&context, peer))
+                    .await
+                {
+                    Some(ask) => redirect(Url::new("/asks").segment(&ask?)),
+                    None => context.redirect_with_success(
+                        company_path(peer),
+                        say_about("page-connected", peer),
+                    ),
                 },
             );
         }
         Some(PairingState::Ended) => {
             let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
-                .map_err(|error| context.trouble(&error))?;
+                .map_err(|error| context.error_screen(&error))?;
             stopped(
                 "page-connect-failed",
-                html! { b { (context.reason(&error)) } },
+                html! { b { (context.error_text(&error)) } },
                 &view,
             )
         }
         _ => html! {
             (heading("page-connect-calling", "page-connect-calling-how"))
             div.actions data-wait {
-                (button_to(context.here.to_string(), "page-look-again"))
+                (button_to(context.current_uri.to_string(), "page-look-again"))
                 (link_to("/connect", "page-stop"))
             }
         },
     };
-    context.question(Tab::Companies, title).show(content)
+    context.question_screen(Tab::Companies, title).show(content)
 }
 
 /// Waits for an open ask of this company, and returns its id.
 async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageError> {
     loop {
         if let Some(ask) = context
-            .open_asks()
+            .load_open_asks()
             .await?
             .iter()
             .find(|ask| ask.peer == peer)
@@ -608,7 +624,7 @@ async fn device_name(context: &PageContext) -> Result<String, PageError> {
     } else {
         "devices-page-phone"
     });
-    let devices = context.items(ListDevices::new()).await?;
+    let devices = context.list_first_page(ListDevices::new()).await?;
     let mut names =
         std::iter::once(kind.clone()).chain((2..).map(|number| format!("{kind} {number}")));
     Ok(names
@@ -633,24 +649,24 @@ fn compare(
     let label = if view.by_code {
         say("page-company-call")
     } else {
-        hinted("page-company-call", identity(company))
+        with_hint("page-company-call", identity(company))
     };
     let (title, back_to) = beginning(view.device);
 
     html! {
-        (back(back_to, title))
+        (back_link(back_to, title))
         @if view.by_code {
             (heading(msg!("page-by-code-title", peer), identity(company)))
-            (remark("page-by-code-sticker"))
+            (untitled_note("page-by-code-sticker"))
         } @else {
             @if view.device {
                 (headline("devices-page-words"))
-                (remark("devices-warning"))
+                (untitled_note("devices-warning"))
             } @else {
                 (heading(msg!("page-words-title", peer), "page-words-how"))
             }
             @if let Some(account) = &view.account {
-                (remark(msg!("page-words-account", account)))
+                (untitled_note(msg!("page-words-account", account)))
             }
             ol.words lang="en" { @for word in &view.words { li { (word) } } }
         }
@@ -659,7 +675,7 @@ fn compare(
         }
         (context.part_form(format!("/connect/{id}/words"), html! {
             (hidden_field("peer", peer))
-            @if context.is_owner() { (Field::text("name", label, suggested)) } @else { (aside(identity(company))) }
+            @if context.is_owner() { (Field::text("name", label, suggested)) } @else { (muted_paragraph(identity(company))) }
             div.actions {
                 button name="same" value="yes" { (say(yes)) }
                 (value_button("same", "no", no))
@@ -669,24 +685,24 @@ fn compare(
 }
 
 async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let same = sent.one("same") == "yes";
+    let same = sent.value("same") == "yes";
     let answer = context
         .try_call(ConfirmPairing::new(&id, ConfirmRequest { same }))
         .await;
     if !same {
         let view = answer.unwrap_or_default();
         if view.by_code {
-            return Ok(go(format!("/connect/{id}")));
+            return Ok(redirect(format!("/connect/{id}")));
         }
         let content = stopped("page-words-stopped", "page-words-stopped-why", &view);
         return context
-            .question(Tab::Companies, beginning(view.device).0)
+            .question_screen(Tab::Companies, beginning(view.device).0)
             .show(content);
     }
 
-    let view = answer.map_err(|error| context.trouble(&error))?;
+    let view = answer.map_err(|error| context.error_screen(&error))?;
     let known = view.peer.as_text();
-    let wanted = sent.one("name");
+    let wanted = sent.value("name");
 
     // A refused name does not stop the pairing: it can be changed on the company's page.
     let is_renamed = wanted != known
@@ -694,9 +710,11 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
             .try_call(RenamePeer::new(known, wanted))
             .await
             .is_ok();
-    Ok(go(Url::new("/connect")
-        .segment(&id)
-        .with_optional_param("name", is_renamed.then_some(wanted))))
+    Ok(redirect(
+        Url::new("/connect")
+            .segment(&id)
+            .with_optional_param("name", is_renamed.then_some(wanted)),
+    ))
 }
 
 fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
@@ -704,8 +722,8 @@ fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
         (heading(msg!("page-waiting-title", peer), "page-waiting-how"))
         ol.way aria-live="polite" data-wait {
             li { (bold("page-waiting-you")) }
-            li.now { b { (say_about("page-waiting-them", peer)) } (soft("page-waiting-open")) }
-            li.ahead { (bold("page-waiting-then")) @if !is_device { (soft("page-waiting-nothing")) } }
+            li.now { b { (say_about("page-waiting-them", peer)) } (muted_text("page-waiting-open")) }
+            li.ahead { (bold("page-waiting-then")) @if !is_device { (muted_text("page-waiting-nothing")) } }
         }
         div.actions {
             (button_to(here, "page-look-again"))
@@ -735,17 +753,17 @@ fn stopped(title: impl Phrase, why: impl Phrase, view: &PairingJson) -> Markup {
 /// Landing page for a link from a company's web site. The browser sends no cookie from there, so it
 /// shows nothing personal and changes nothing. A button leads to the real screen.
 async fn link(State(page): State<Page>, uri: Uri) -> Response {
-    let query = FormData::of_query(&uri);
+    let query = FormData::from_query(&uri);
     // A company's wording would tell what kind of home this is.
     Locale::new(page.lang()).sync_scope(|| {
         let content = html! {
             (heading("page-link-title", "page-connect-lead"))
             form.actions method="get" action="/connect" {
-                (hidden_field("text", query.exact("to").trim_start_matches("web+allod:")))
+                (hidden_field("text", query.untrimmed("to").trim_start_matches("web+allod:")))
                 (main_button("page-go-on"))
             }
         };
-        bare(StatusCode::OK, "page-link-title", &content)
+        bare_screen(StatusCode::OK, "page-link-title", &content)
     })
 }
 

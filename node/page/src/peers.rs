@@ -1,15 +1,15 @@
 //! Notes and actions on the page for doubts about who restored a backup.
 
-pub(crate) mod unrecognised;
-pub(crate) mod untold;
+pub(crate) mod lost_relationship;
+pub(crate) mod undelivered_revocations;
 
 use allod_api::{AcceptBackup, DoubtJson, PeerJson};
 use allod_protocol::step::command::{GrantState, PeerState};
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*,
-    take_back_path,
+    Field, PageContext, PageError, PageResult, Routes, company_path, overview::has_notable_doubts,
+    parts::*, revoke_path,
 };
 
 pub fn routes() -> Routes {
@@ -19,14 +19,14 @@ pub fn routes() -> Routes {
 /// The sentence of a company's first doubt, for lists.
 pub fn first(peer: &PeerJson) -> Option<Markup> {
     // That her own loans are paused matters more than that the company's are.
-    let is_first = is_news(peer) || peer.state != PeerState::Restored;
+    let is_first = has_notable_doubts(peer) || peer.state != PeerState::Restored;
     let doubt = || {
         if !is_first {
             return None;
         }
         peer.doubts.first().map(|doubt| sentence(&peer.peer, doubt))
     };
-    unrecognised::short(peer).or_else(doubt)
+    lost_relationship::short(peer).or_else(doubt)
 }
 
 fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
@@ -51,11 +51,11 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
     };
 
     html! {
-        (unrecognised::note(peer))
-        @if let Some(market) = &peer.lost_box_at { (remark(msg!("markets-lost-peer", peer = name, market))) }
+        (lost_relationship::note(peer))
+        @if let Some(market) = &peer.lost_box_at { (untitled_note(msg!("markets-lost-peer", peer = name, market))) }
         @if let Some(check) = peer.restore_check.as_ref().filter(|check| check.confirmed.is_some()) {
             @let at = locale().day(&check.confirmed);
-            (remark(msg!("domain-restore-confirmed", peer = name, site = check.site(), at)))
+            (untitled_note(msg!("domain-restore-confirmed", peer = name, site = check.site(), at)))
         }
         @for doubt in &peer.doubts {
             div.note {
@@ -72,7 +72,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
                     _ => {
                         @if peer.needs_sweep() && !context.is_company() {
-                            (link_line(take_back_path(name, &[]), "page-take-back-all"))
+                            (link_line(revoke_path(name, &[]), "page-take-back-all"))
                         }
                         (link_line(path("end"), "page-doubt-end"))
                     }
@@ -85,7 +85,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
 /// Renders the notes of the first few doubted companies for Today.
 pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
     const SHOWN: usize = 3;
-    let overview = context.overview().await?;
+    let overview = context.load_overview().await?;
     let doubted = overview
         .companies
         .iter()
@@ -113,7 +113,7 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
 
 async fn accept_backup(context: PageContext, name: String) -> PageResult {
     context.call(AcceptBackup::new(&name)).await?;
-    Ok(context.done(company_path(&name), say_about("page-doubt-accepted", &name)))
+    Ok(context.redirect_with_success(company_path(&name), say_about("page-doubt-accepted", &name)))
 }
 
 /// Fetches the current state of these peers.
@@ -123,7 +123,7 @@ pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {
         views.extend(
-            futures::future::try_join_all(some.iter().map(|name| context.peer(name))).await?,
+            futures::future::try_join_all(some.iter().map(|name| context.load_peer(name))).await?,
         );
     }
     Ok(views)
@@ -137,7 +137,7 @@ pub fn name_field(peer: &PeerJson) -> Markup {
             p { (msg!("page-company-account", account)) }
         }
         @if peer.self_named {
-            (Field::text("chosen", hinted("page-company-call", "page-company-self-named"), ""))
+            (Field::text("chosen", with_hint("page-company-call", "page-company-self-named"), ""))
         } @else {
             (Field::text("name", "page-company-call", &peer.peer))
         }

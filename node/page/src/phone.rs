@@ -1,8 +1,8 @@
 //! The features of a phone, which has the shared screens and knows only connected companies.
 
-mod first;
-mod notes;
-mod words;
+mod browser_warnings;
+mod recovery_phrase;
+mod setup;
 
 use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, Url};
 use allod_messages::rights::path;
@@ -15,20 +15,22 @@ use maud::Markup;
 
 use crate::{
     framework::{
-        Features, FormData, Handover, PageContext, PageResult, Reader, Routes, Section, Tab,
-        chosen, features::Added, frame::TabLink, go, news::Source, warning_span,
+        Features, FormData, NewsContext, PageContext, PageResult, ReplaceableScreen, Routes,
+        Section, Tab, features::FeatureFuture, frame::TabLink, news::NewsSource, parse_choice,
+        redirect, warning_span,
     },
-    rights::new::{choose_company, choose_right},
+    rights::new_request::{choose_company, choose_right},
     screens, terms,
 };
 
-/// The features that need no operating system. They need a page whose host is a phone's.
+/// The features of a phone, which need no operating system. They need a page whose host is a
+/// phone's.
 pub struct Phone;
 
 impl Features for Phone {
     fn routes(&self) -> Routes {
         screens::routes()
-            .merge([first::routes, words::routes])
+            .merge([setup::routes, recovery_phrase::routes])
             .post("/requests", send_request)
             .get("/requests/new", new_request)
     }
@@ -37,73 +39,92 @@ impl Features for Phone {
         &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, Tab::SETTINGS]
     }
 
-    fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>> {
+    fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>> {
         let mut sources = screens::news::of_lending(reader);
         sources.push(terms::news(reader).boxed());
         sources
     }
 
-    fn section<'c>(&self, context: &'c PageContext, section: Section<'c>) -> Added<'c, Markup> {
+    fn section<'c>(
+        &self,
+        context: &'c PageContext,
+        section: Section<'c>,
+    ) -> FeatureFuture<'c, Markup> {
         Box::pin(async move {
             match section {
-                Section::Agreeing(hosts) => Ok(notes::shared_domain(context, hosts)),
-                Section::Lending(peer) => notes::before_lending(context, peer).await,
-                Section::BelowNews => notes::on_today(context).await,
-                Section::Settings => Ok(notes::trust(context)),
+                Section::MarketConsent(hosts) => {
+                    Ok(browser_warnings::shared_domain(context, hosts))
+                }
+                Section::BeforeLending(peer) => {
+                    browser_warnings::before_lending(context, peer).await
+                }
+                Section::BelowNews => browser_warnings::on_today(context).await,
+                Section::Settings => Ok(browser_warnings::trust(context)),
                 _ => Ok(Markup::default()),
             }
         })
     }
 
-    fn take_over<'c>(&self, context: &'c PageContext, screen: Handover<'c>) -> Added<'c, ()> {
+    fn replace_screen<'c>(
+        &self,
+        context: &'c PageContext,
+        screen: ReplaceableScreen<'c>,
+    ) -> FeatureFuture<'c, ()> {
         Box::pin(async move {
             match screen {
-                Handover::NeedsWords(then) if words::unconfirmed(context).await?.is_some() => {
-                    Err(go(Url::new("/words").with_param("then", then)).into())
+                ReplaceableScreen::NeedsRecoveryPhrase(return_path)
+                    if recovery_phrase::unconfirmed(context).await?.is_some() =>
+                {
+                    Err(redirect(Url::new("/words").with_param("then", return_path)).into())
                 }
                 _ => Ok(()),
             }
         })
     }
 
-    fn backups<'c>(&self, context: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
-        Box::pin(async { Ok((context.phone().last_copy(), Markup::default())) })
+    fn backups<'c>(
+        &self,
+        context: &'c PageContext,
+    ) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
+        Box::pin(async { Ok((context.phone().last_backup_at(), Markup::default())) })
     }
 
-    fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
+    fn addressees<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<(String, String)>> {
         Box::pin(async {
-            let mut peers = context.items(ListPeers::new()).await?;
+            let mut peers = context.list_first_page(ListPeers::new()).await?;
             peers.retain(|peer| peer.kind.is(NodeKind::Company) && peer.state != PeerState::Closed);
             Ok(peers.into_iter().map(|peer| (peer.id, peer.peer)).collect())
         })
     }
 }
 
-async fn new_request(context: PageContext, sent: FormData) -> PageResult {
-    let Some(who) = sent.some("who") else {
+/// Asks to which company a rights request goes, and then which right it uses.
+async fn new_request(context: PageContext, form: FormData) -> PageResult {
+    let Some(addressee) = form.non_empty("who") else {
         return choose_company(&context).await;
     };
 
-    let peer = context.peer(who).await?;
+    let peer = context.load_peer(addressee).await?;
     Ok(choose_right(
         &context,
-        &sent,
+        &form,
         [&peer.id, &peer.peer],
         Some(&peer),
         &Markup::default(),
     ))
 }
 
-async fn send_request(mut context: PageContext, sent: FormData) -> PageResult {
-    let right: RightWord = chosen(sent.one("right")).map_err(|error| context.trouble(&error))?;
-    match context
-        .try_call(RequestRight::new(sent.one("who"), right).text(sent.one("text")))
-        .await
-    {
-        Ok(made) => Ok(go(path(&made.request.request))),
+/// Sends a rights request and redirects to it. If the node refuses, shows the form with the reason.
+async fn send_request(mut context: PageContext, form: FormData) -> PageResult {
+    let right: RightWord =
+        parse_choice(form.value("right")).map_err(|error| context.error_screen(&error))?;
+    let request = RequestRight::new(form.value("who"), right).text(form.value("text"));
+
+    match context.try_call(request).await {
+        Ok(answer) => Ok(redirect(path(&answer.request.request))),
         Err(error) => {
-            context.said = Some(warning_span(context.refusal(&error)?));
-            new_request(context, sent).await
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            new_request(context, form).await
         }
     }
 }

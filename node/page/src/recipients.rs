@@ -6,21 +6,21 @@ use allod_messages::fields::groups_of_selectors;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{PageContext, mention_own, parts::*},
-    rights::new::request_path,
+    framework::{PageContext, list_own_details, parts::*},
+    rights::new_request::request_path,
 };
 
 /// Names all of these things. A list that ends in "and 3 more" could hide the one that matters.
-fn things(selectors: &[String]) -> Markup {
-    all_of(
+fn list_all_details(selectors: &[String]) -> Markup {
+    join_full_list(
         groups_of_selectors(&locale(), selectors)
             .iter()
-            .map(|thing| mention_own(&thing.selectors)),
+            .map(|thing| list_own_details(&thing.selectors)),
     )
 }
 
 pub fn names(all: &[RecipientJson]) -> Markup {
-    all_names(all.iter().map(|one| &one.name))
+    join_all_names(all.iter().map(|one| &one.name))
 }
 
 /// On an ask, before the person says yes.
@@ -30,7 +30,7 @@ pub fn asked(peer: &str, all: &[RecipientJson]) -> Markup {
             section.note #recipients {
                 (subheading("recipients-title"))
                 @for one in all {
-                    @let things = things(&one.selectors);
+                    @let things = list_all_details(&one.selectors);
                     (bold_line(msg!("recipients-would-get", peer, things, name = &one.name, site = &one.site)))
                 }
                 p { (msg!("recipients-only-lent", peer, names = names(all))) }
@@ -62,10 +62,10 @@ pub fn reached<'g>(
                     @let rest = one.unreported();
                     p {
                         @if !one.passed.is_empty() {
-                            @let things = things(&one.passed);
+                            @let things = list_all_details(&one.passed);
                             (bold(msg!("recipients-gave", peer, things, name, day = one.passed_at))) " "
                         }
-                        @if !rest.is_empty() { (msg!("recipients-unreported", peer, things = things(&rest), name)) " " }
+                        @if !rest.is_empty() { (msg!("recipients-unreported", peer, things = list_all_details(&rest), name)) " " }
                         (msg!("recipients-beyond", name, site))
                     }
                     // A phone writes no letters.

@@ -14,12 +14,14 @@ use itertools::Itertools;
 use maud::{Markup, html};
 use rand_core::Rng;
 
-use crate::framework::{Field, FormData, PageContext, document::bare, parts::*, warning_span};
+use crate::framework::{
+    Field, FormData, PageContext, document::bare_screen, parts::*, warning_span,
+};
 
 impl PageContext {
     /// Renders the status message of the previous step.
     pub fn said_first(&self) -> Markup {
-        html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
+        html! { @if let Some(said) = &self.flash { p.said #said role="status" { (said) } } }
     }
 }
 
@@ -53,8 +55,8 @@ pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
             @let name = format!("w{number}");
             div.field {
                 label for=(name) { (msg!("page-first-word", number)) }
-                input id=(name) name=(name) autofocus[context.said.is_some() && number == asked[0]]
-                    aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
+                input id=(name) name=(name) autofocus[context.flash.is_some() && number == asked[0]]
+                    aria-describedby=[context.flash.as_ref().map(|_| "said")] autocomplete="off"
                     autocapitalize="none" spellcheck="false";
             }
         }
@@ -65,7 +67,7 @@ pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
 pub fn are_right(words: &str, asked: [usize; 3], sent: &FormData) -> bool {
     let words: Vec<&str> = words.split(' ').collect();
     asked.iter().all(|number| {
-        sent.one(&format!("w{number}"))
+        sent.value(&format!("w{number}"))
             .eq_ignore_ascii_case(words[number - 1])
     })
 }
@@ -86,9 +88,9 @@ pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
 /// Asks for a backup and the words, and for whatever `more` has.
 pub fn restore_screen(context: &PageContext, more: Markup) -> Response {
     let content = html! {
-        (back("/first", "page-first-back"))
+        (back_link("/first", "page-first-back"))
         (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/first/restore")) {
             div.part {
                 (heading("page-restore-title", "page-restore-lead"))
                 div.field { label for="file" { (say("page-restore-file")) } input #file type="file" name="file"; }
@@ -99,7 +101,7 @@ pub fn restore_screen(context: &PageContext, more: Markup) -> Response {
             (submit("page-restore-do"))
         }
     };
-    bare(StatusCode::OK, "page-restore-title", &content)
+    bare_screen(StatusCode::OK, "page-restore-title", &content)
 }
 
 /// The backup that the form of [`restore_screen`] holds or names, with the name of its file or
@@ -112,16 +114,20 @@ pub async fn sent_backup(
     sent: &FormData,
     mut files: Vec<(String, Bytes)>,
 ) -> Result<(ClosedBackup<Cursor<Bytes>>, String), Markup> {
-    let (path, bytes) = match (files.pop(), sent.some("market")) {
+    let (path, bytes) = match (files.pop(), sent.non_empty("market")) {
         (Some(file), None) => file,
         (None, Some(market)) => {
-            let fetched =
-                fetch_backup(context.client.environment(), market, sent.exact("words")).await;
+            let fetched = fetch_backup(
+                context.client.environment(),
+                market,
+                sent.untrimmed("words"),
+            )
+            .await;
             fetched
                 .map(|(bytes, market)| (market, bytes.into()))
                 .map_err(why_failed)?
         }
-        _ => return Err(failed("page-restore-one")),
+        _ => return Err(failure_text("page-restore-one")),
     };
     Ok((
         read_backup(Cursor::new(bytes), &path).map_err(why_failed)?,

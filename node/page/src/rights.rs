@@ -1,9 +1,9 @@
 //! Screens that list the person's requests, start a new one, and show the progress of one.
 
-pub(crate) mod new;
+pub(crate) mod new_request;
 mod outcome;
-mod probable;
 pub(crate) mod queue;
+mod unlinked_records;
 
 use std::cmp::Reverse;
 
@@ -18,8 +18,8 @@ use allod_messages::{
 use maud::{Markup, html};
 
 use crate::framework::{
-    Handover, LINES, PageContext, PageResult, Routes, Section, Tab, bdi, company_path,
-    company_places, go, mention_own, parts::*,
+    LINES_PER_PAGE, PageContext, PageResult, ReplaceableScreen, Routes, Section, Tab, bdi,
+    companies_navigation, company_path, list_own_details, parts::*, redirect,
 };
 
 /// The most requests that the list loads.
@@ -39,7 +39,7 @@ async fn all(context: PageContext) -> PageResult {
     }
 
     let mut requests = context
-        .at_least(
+        .list_at_least(
             LISTED_MAX,
             ListRights::new().direction(RequestDirection::Out),
         )
@@ -61,10 +61,10 @@ async fn all(context: PageContext) -> PageResult {
 
     context.screen(Tab::Companies, "page-requests").show(html! {
         div.top {
-            h1 { (msg!("page-requests-title", count = open)) } (company_places("/requests"))
+            h1 { (msg!("page-requests-title", count = open)) } (companies_navigation("/requests"))
         }
         @if requests.is_empty() { (paragraph("page-requests-none")) }
-        @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
+        @for group in context.current_page(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
             section.part {
                 @if group[0].next.is_none() { (subheading("letter-list-closed")) }
                 ul.ledger {
@@ -82,7 +82,7 @@ async fn all(context: PageContext) -> PageResult {
             }
         }
         (context.pager(requests.len()))
-        (action_to("/requests/new", "page-request-new"))
+        (action_row_to("/requests/new", "page-request-new"))
     })
 }
 
@@ -126,7 +126,7 @@ pub fn sent(requests: &[RequestJson]) -> Markup {
     const SHOWN: usize = 5;
     let mut all = Vec::from_iter(requests.iter().filter(|request| counts(request)));
     all.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
-    all.truncate(LINES);
+    all.truncate(LINES_PER_PAGE);
     let (first, rest) = all.split_at(all.len().min(SHOWN));
     let line = |request: &&RequestJson| {
         html! {
@@ -140,7 +140,7 @@ pub fn sent(requests: &[RequestJson]) -> Markup {
             section.part {
                 (subheading("company-page-sent"))
                 (ledger(first, line))
-                @if !rest.is_empty() { (folded(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
+                @if !rest.is_empty() { (collapsible(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
             }
         }
     }
@@ -152,13 +152,15 @@ async fn one(context: PageContext, id: String) -> PageResult {
         return queue::one(&context, &request, None).await;
     }
     if let Some(letter) = allod_messages::rights::letter_of(&request) {
-        context.hand_over(Handover::Request(letter)).await?;
+        context
+            .allow_replacement(ReplaceableScreen::Request(letter))
+            .await?;
     }
 
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
     // The note is an addition, so the request is shown even if its company can't be read.
     let company = if request.next.is_some() {
-        context.peer(&request.who).await.ok()
+        context.load_peer(&request.who).await.ok()
     } else {
         None
     };
@@ -174,7 +176,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     };
 
     context.screen(Tab::Companies, say_text(request.right.message("right"))).show(html! {
-        (back("/requests", "page-requests"))
+        (back_link("/requests", "page-requests"))
         div.top {
             h1 { (state_text(&locale(), &request)) }
             p.lead { (addressee(&request)) " · " (say(request.right.message("right"))) }
@@ -182,7 +184,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }
             @if request.corrects_check() { (bold_line("checked-needs-new")) }
-            @if let Some(company) = &company { (crate::peers::unrecognised::note(company)) }
+            @if let Some(company) = &company { (crate::peers::lost_relationship::note(company)) }
         }
         ol.way {
             li { b { (about("page-request-sent")) } (day(&request.asked)) (quotation(&request.text)) }
@@ -206,7 +208,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             (context.section(Section::FollowUps(&request.request)).await?)
         }
         @if request.next.is_some() {
-            (context.drawer(
+            (context.drawer_form(
                 about("page-request-withdraw"),
                 path(&request.request) + "/withdraw",
                 "page-request-withdraw-do",
@@ -218,14 +220,14 @@ async fn one(context: PageContext, id: String) -> PageResult {
 
 /// Names the paths of the person's request in words.
 fn in_words(paths: &[String]) -> Markup {
-    all_of(paths.iter().map(|path| match split_path(path) {
+    join_full_list(paths.iter().map(|path| match split_path(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),
-        _ => mention_own(&[path]),
+        _ => list_own_details(&[path]),
     }))
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawRight::new(&id)).await?;
-    Ok(go(path(&id)))
+    Ok(redirect(path(&id)))
 }

@@ -13,14 +13,14 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, as_strs, bdi,
-        company_path, company_places, mention, mention_own, mentioned, parts::*, take_back_path,
-        timestamp_of,
+        Choice, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab,
+        as_strs, bdi, companies_navigation, company_path, list_held_details, list_own_details,
+        parts::*, peer_mention, revoke_path, timestamp_of,
     },
 };
 
 /// The things that the form offers to refuse.
-const THINGS: [&str; 7] = [
+const REFUSABLE_SELECTORS: [&str; 7] = [
     "contact/me/phone",
     "contact/me/email",
     "contact/me/birthday",
@@ -40,12 +40,12 @@ pub fn routes() -> Routes {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let rules = context.items(ListRules::new()).await?;
+    let rules = context.list_first_page(ListRules::new()).await?;
     let (lending, refusing): (Vec<_>, Vec<_>) = rules
         .iter()
         .partition(|rule| rule.action == RuleAction::Lend);
-    let peers = context.items(ListPeers::new()).await?;
-    let candidates = context.items(ListRuleCandidates::new()).await?;
+    let peers = context.list_first_page(ListPeers::new()).await?;
+    let candidates = context.list_first_page(ListRuleCandidates::new()).await?;
     let without_rule = candidates
         .iter()
         .filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
@@ -59,14 +59,14 @@ async fn all(context: PageContext) -> PageResult {
     };
 
     context.screen(Tab::Companies, "page-rules").show(html! {
-        div.top { h1 { (title) } (company_places("/rules")) (lead_line("page-rules-lead")) }
+        div.top { h1 { (title) } (companies_navigation("/rules")) (lead_line("page-rules-lead")) }
         section.part {
             (subheading("rules-refuses")) (listed(&context, &refusing)) (refuse_form(&context, &peers))
         }
         section.part {
             (subheading("rules-lends"))
             (listed(&context, &lending))
-            (aside(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" }))
+            (muted_paragraph(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" }))
             @if !offered.is_empty() { (lend_form(&context, &offered)) }
         }
     })
@@ -75,10 +75,10 @@ async fn all(context: PageContext) -> PageResult {
 fn thing(what: &str) -> Markup {
     match what.matches('/').count() {
         _ if what == "contact/*" => say("page-rules-what-contacts"),
-        0 if THINGS.contains(&what) => say(format!("page-rules-what-{what}")),
+        0 if REFUSABLE_SELECTORS.contains(&what) => say(format!("page-rules-what-{what}")),
         0 => bdi(&kind_label(&locale(), what)),
         1 => bdi(what),
-        _ => mention_own(&[what]),
+        _ => list_own_details(&[what]),
     }
 }
 
@@ -122,16 +122,16 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
         let day = rule.last;
         html! {
             div.row {
-                h3.name { (self::name(rule, mentioned)) }
+                h3.name { (self::name(rule, peer_mention)) }
                 form.end method="post" action=(
-                    context.to(Url::new("/rules").segment(&rule.rule).literal_segment("end"))
+                    context.form_action(Url::new("/rules").segment(&rule.rule).literal_segment("end"))
                 ) {
-                    (second_button(with_unseen("page-rules-end", name)))
+                    (secondary_button(with_screen_reader_text("page-rules-end", name)))
                 }
             }
             p {
                 @if !lends.is_empty() {
-                    (msg!("page-rules-gets", things = mention(lends))) " "
+                    (msg!("page-rules-gets", things = list_held_details(lends))) " "
                 } @else if rule.action == RuleAction::Lend {
                     (say("page-rules-idle")) " "
                 }
@@ -139,9 +139,9 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
             }
             @for waiting in &rule.waiting {
                 @let ask = Url::new("/asks").segment(&waiting.ask);
-                (bold_line(msg!("page-rules-waiting", peer = mentioned(&waiting.peer))))
+                (bold_line(msg!("page-rules-waiting", peer = peer_mention(&waiting.peer))))
                 @let decline = say_about("page-rules-waiting-no", &waiting.peer);
-                (context.confirm(ask.clone().literal_segment("why"), &[], decline, ask, "page-ask-see"))
+                (context.confirmation_form(ask.clone().literal_segment("why"), &[], decline, ask, "page-ask-see"))
             }
         }
     };
@@ -154,14 +154,14 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
         .filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
     let fields = html! {
         div.field {
-            label for="no" { (hinted("page-rules-who", "page-rules-who-hint")) }
+            label for="no" { (with_hint("page-rules-who", "page-rules-who-hint")) }
             select #no name="no" required {
                 option value="" { (say("page-rules-choose")) }
                 @for peer in peers {
                     option value={ "who " (peer.id) } { (peer.peer) }
                 }
                 optgroup label=(say_text("page-rules-by-thing")) {
-                    @for what in THINGS { option value={ "what " (what) } { (thing(what)) } }
+                    @for what in REFUSABLE_SELECTORS { option value={ "what " (what) } { (thing(what)) } }
                 }
                 optgroup label=(say_text("page-rules-by-purpose")) {
                     option value={ "for " (ADS.join(" ")) } { (purposes(&ADS)) }
@@ -173,7 +173,7 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
         }
     };
 
-    context.drawer(
+    context.drawer_form(
         "page-rules-refuse",
         "/rules",
         "page-rules-refuse-do",
@@ -190,46 +190,46 @@ fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Marku
                 @for (peer, selectors) in offered {
                     @let id = &peer.id;
                     @let hint = html! {
-                        (msg!("page-rules-gets", things = mention(selectors))) " "
+                        (msg!("page-rules-gets", things = list_held_details(selectors))) " "
                         (identity(peer))
                     };
-                    (Choice::radio("again", id, id).required(true).titled(bdi(&peer.peer), hint))
+                    (Choice::radio("again", id, id).required(true).label_with_title(bdi(&peer.peer), hint))
                 }
             }
         }
     };
-    context.drawer("page-rules-lend", "/rules", "page-rules-lend-do", fields)
+    context.drawer_form("page-rules-lend", "/rules", "page-rules-lend-do", fields)
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
     let refuse = AddRule::new(RuleAction::Refuse);
-    let rule = match sent.one("no").split_once(' ') {
+    let rule = match sent.value("no").split_once(' ') {
         Some(("who", who)) => refuse.who(who),
         Some(("what", what)) => refuse.what([what]),
         Some((_, terms)) => refuse.purposes(Vec::from_iter(terms.split(' '))),
-        None => AddRule::new(RuleAction::Lend).who(sent.all("again").first()),
+        None => AddRule::new(RuleAction::Lend).who(sent.values("again").first()),
     };
     context.call(rule).await?;
-    Ok(context.done("/rules", "page-rules-added"))
+    Ok(context.redirect_with_success("/rules", "page-rules-added"))
 }
 
 async fn end(context: PageContext, id: String) -> PageResult {
     context.call(RemoveRule { id }).await?;
-    Ok(context.done("/rules", "rules-ended"))
+    Ok(context.redirect_with_success("/rules", "rules-ended"))
 }
 
 async fn keep(context: PageContext, id: String) -> PageResult {
     context.call(KeepRuleLoan { id }).await?;
-    Ok(context.done("/", "rules-kept"))
+    Ok(context.redirect_with_success("/", "rules-kept"))
 }
 
 /// Returns a news item for each loan by a rule, until the person keeps or revokes it.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let loans = reader.items(ListRuleLoans::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let loans = reader.list_first_page(ListRuleLoans::new()).await?;
     let item = |loan: &RuleLoanJson| {
         let peer = &loan.peer;
         let grant = &loan.grant;
-        let things = mention(&loan.selectors);
+        let things = list_held_details(&loan.selectors);
         let day = loan.at;
         let line = msg!(
             "page-rules-lent-what",
@@ -240,9 +240,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
         let actions = html! {
             @if loan.active {
-                (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
+                (button_to(revoke_path(peer, &loan.selectors), "page-rules-take-back"))
             }
-            form method="post" action=(reader.to(format!("/rules/keep/{grant}"))) {
+            form method="post" action=(reader.form_action(format!("/rules/keep/{grant}"))) {
                 button.plain[loan.active] { (say("page-rules-keep")) }
             }
             (link_to("/rules", "page-rules"))
@@ -255,16 +255,16 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         };
 
         // Each loan has a link of its own, so that each is notified.
-        Item::new(
+        NewsItem::new(
             Rank::ByRule,
             say_about("page-rules-lent", peer),
             format!("{}#{grant}", company_path(peer)),
             line,
         )
-        .end(end)
-        .actions(actions)
-        .lasting()
-        .notice(msg!("page-rules-lent", peer), "page-rules-notice")
+        .trailing_text(end)
+        .further_actions(actions)
+        .without_done_button()
+        .notification(msg!("page-rules-lent", peer), "page-rules-notice")
     };
     Ok(loans.iter().map(item).collect())
 }
@@ -276,7 +276,7 @@ pub fn flags(flags: &[AskFlagJson]) -> Markup {
             section.note {
                 (subheading("page-rules-flags"))
                 @for flag in flags {
-                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things = bold(mention_own(&flag.selectors)))) }
+                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things = bold(list_own_details(&flag.selectors)))) }
                 }
             }
         }

@@ -11,8 +11,9 @@ pub mod news;
 pub mod settings;
 pub mod today;
 
-use crate::framework::{Routes, agenda, happened, live};
+use crate::framework::{Routes, agenda, history, live_updates};
 
+/// The routes of the screens that all devices share.
 pub fn routes() -> Routes {
     Routes::new().merge([
         crate::asks::routes,
@@ -31,12 +32,12 @@ pub fn routes() -> Routes {
         crate::threads::routes,
         today::routes,
         agenda::routes,
-        happened::routes,
+        history::routes,
         data::routes,
         editing::routes,
         companies::routes,
         lending::routes,
         settings::routes,
-        live::routes,
+        live_updates::routes,
     ])
 }

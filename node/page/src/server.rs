@@ -7,7 +7,7 @@
 
 pub(crate) mod auth;
 pub(crate) mod first_visit;
-mod notices;
+mod notifications;
 mod shards;
 mod staff;
 mod upload;
@@ -64,18 +64,19 @@ use zeroize::Zeroizing;
 use self::auth::Auth;
 pub(crate) use self::upload::Upload;
 pub use self::{first_visit::FirstVisit, shards::Shards};
-use crate::framework::{Features, Host, Page, Visit, letters, locked};
+use crate::framework::{Features, Host, Page, Visit, locked, random_token};
 
-const FILE: &str = "page.toml";
-/// Simultaneous connections. A browser opens six.
+/// The file in the home that holds the page's address and settings.
+const SETTINGS_FILE: &str = "page.toml";
+/// The most connections that are served at once. A browser opens six.
 const CONNECTIONS_MAX: usize = 64;
-/// How long a caller may take for its headers.
-const HEADERS_WITHIN: Duration = Duration::from_secs(10);
+/// How long a client may take to send its headers.
+const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The page's address, language and saved state. The address is kept across restarts, so that
-/// bookmarks stay valid.
+/// The content of `page.toml`: the page's address, language and saved state. The address is the
+/// same after a restart, so that bookmarks stay valid.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Place {
+pub(crate) struct PageSettings {
     /// The label before `.localhost`. A browser separates cookies by host name, but not by port.
     name: String,
     port: u16,
@@ -90,55 +91,63 @@ pub(crate) struct Place {
     pub(crate) told: Vec<u16>,
 }
 
-impl Place {
+impl PageSettings {
+    /// Reads the settings of this home. Returns `None` if the file is missing or unreadable.
     fn load(home: &Path) -> Option<Self> {
-        let file = open_file(&home.join(FILE)).ok()?;
-        toml::from_str(&io::read_to_string(io::Read::take(file, 4_096)).ok()?).ok()
+        let file = open_file(&home.join(SETTINGS_FILE)).ok()?;
+        let text = io::read_to_string(io::Read::take(file, 4_096)).ok()?;
+        toml::from_str(&text).ok()
     }
 
+    /// Creates settings with a random host name and no port yet.
     fn new(lang: Lang) -> Self {
         Self {
-            name: letters()[..20].to_owned(),
+            name: random_host_label(),
             lang: lang.as_str().to_owned(),
             ..Self::default()
         }
     }
 
-    fn write(&self, home: &Path) -> io::Result<()> {
-        replace_file(
-            &home.join(FILE),
-            toml::to_string(self).unwrap_or_default().as_bytes(),
-        )
+    fn save(&self, home: &Path) -> io::Result<()> {
+        let text = toml::to_string(self).unwrap_or_default();
+        replace_file(&home.join(SETTINGS_FILE), text.as_bytes())
     }
 
     /// The value of a browser's `Host` header.
-    fn host(&self) -> String {
+    fn host_header(&self) -> String {
         format!("{}.localhost:{}", self.name, self.port)
     }
 }
 
-/// The host of a page on a computer.
+/// Returns an unguessable label of 100 bits for the page's host name.
+fn random_host_label() -> String {
+    random_token()[..20].to_owned()
+}
+
+/// The [`Host`] of a page on a computer.
 struct Server {
     home: PathBuf,
     auth: Auth,
-    place: Mutex<Place>,
+    settings: Mutex<PageSettings>,
     /// The listener tasks. There are none until the page is opened for the first time.
-    listening: AsyncMutex<JoinSet<()>>,
-    /// Each request holds this for reading until it has its answer.
-    answering: RwLock<()>,
-    first: FirstVisit,
-    /// Set on PostgreSQL.
+    listener_tasks: AsyncMutex<JoinSet<()>>,
+    /// Each request holds a read guard until it has its response, so taking the write guard waits
+    /// for all of them.
+    requests_in_flight: RwLock<()>,
+    first_visit: FirstVisit,
+    /// The company's shards. It is set only for a node on PostgreSQL.
     shards: OnceLock<Box<dyn Shards>>,
 }
 
 impl Server {
-    fn place(&self) -> MutexGuard<'_, Place> {
-        locked(&self.place)
+    fn settings(&self) -> MutexGuard<'_, PageSettings> {
+        locked(&self.settings)
     }
 
-    fn settle(&self) {
-        let place = self.place().clone();
-        if let Err(error) = place.write(&self.home) {
+    /// Writes `page.toml`. A failure is only logged, since the page works without the file.
+    fn save_settings(&self) {
+        let settings = self.settings().clone();
+        if let Err(error) = settings.save(&self.home) {
             tracing::warn!(why = %error, "where the page is could not be written down");
         }
     }
@@ -146,55 +155,57 @@ impl Server {
 
 impl Host for Server {
     fn lang(&self) -> Lang {
-        if self.place().lang == Lang::French.as_str() {
+        if self.settings().lang == Lang::French.as_str() {
             Lang::French
         } else {
             Lang::English
         }
     }
 
-    fn speak(&self, lang: Lang) {
-        self.place().lang = lang.as_str().to_owned();
-        if self.home.join(FILE).exists() {
-            self.settle();
+    fn set_lang(&self, lang: Lang) {
+        self.settings().lang = lang.as_str().to_owned();
+        if self.home.join(SETTINGS_FILE).exists() {
+            self.save_settings();
         }
     }
 
-    fn visit(&self, headers: &HeaderMap, is_refresh: bool) -> Option<Visit> {
-        self.auth.visit(headers, is_refresh, &self.first)
+    fn record_visit(&self, headers: &HeaderMap, is_refresh: bool) -> Option<Visit> {
+        self.auth
+            .record_visit(headers, is_refresh, &self.first_visit)
     }
 
-    fn is_known(&self, headers: &HeaderMap) -> bool {
-        self.auth.is_known(headers)
+    fn has_unlocked_session(&self, headers: &HeaderMap) -> bool {
+        self.auth.has_unlocked_session(headers)
     }
 
-    fn say_next(&self, headers: &HeaderMap, said: Markup) {
-        self.auth.say_next(headers, said);
+    fn set_flash(&self, headers: &HeaderMap, message: Markup) {
+        self.auth.set_flash(headers, message);
     }
 
-    fn wake(&self, headers: &HeaderMap) {
-        self.auth.wake(headers);
+    fn unlock_session(&self, headers: &HeaderMap) {
+        self.auth.unlock_session(headers);
     }
 
-    fn forget(&self) {
-        self.auth.forget_said();
-        self.auth.forget_proofs();
+    fn clear_session_state(&self) {
+        self.auth.clear_flashes();
+        self.auth.require_passphrase_again();
     }
 
     fn is_first_visit(&self) -> bool {
-        self.first.is_under_way()
+        self.first_visit.is_in_progress()
     }
 
-    fn is_protected(&self) -> bool {
+    fn has_passphrase(&self) -> bool {
         let vault = VaultFile::for_home(&self.home).read();
-        !self.is_of_shard() && !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None)
+        let is_unprotected = vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None);
+        !self.is_shard() && !is_unprotected
     }
 
-    fn is_guarded(&self) -> bool {
-        self.auth.is_guarded()
+    fn is_assistant_connected(&self) -> bool {
+        self.auth.is_assistant_connected()
     }
 
-    fn is_of_shard(&self) -> bool {
+    fn is_shard(&self) -> bool {
         self.auth.lease.get().is_some_and(Lease::is_on_shard)
     }
 
@@ -202,60 +213,62 @@ impl Host for Server {
         self.auth.demo_ticket().is_some()
     }
 
-    fn several_shards(&self) -> Option<(u8, Vec<u8>)> {
-        self.shards
-            .get()?
-            .numbers()
-            .filter(|(_, all)| all.len() != 1)
+    fn shard_numbers_if_several(&self) -> Option<(u8, Vec<u8>)> {
+        let (own, all) = self.shards.get()?.numbers()?;
+        if all.len() == 1 {
+            None
+        } else {
+            Some((own, all))
+        }
     }
 
-    fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
-        let scanned = spawn_blocking(move || qr::scan(&picture));
+    fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
+        let task = spawn_blocking(move || qr::scan(&picture));
         Box::pin(async {
-            scanned
-                .await
-                .unwrap_or(Err(Stopped::Crashed))
-                .map(Result::ok)
+            let decoded = task.await.unwrap_or(Err(Stopped::Crashed))?;
+            Ok(decoded.ok())
         })
     }
 }
 
-/// These methods are for a page that [`Page::select`] made, and panic on any other.
+/// These methods are for a page that [`Page::for_home`] or [`Page::for_demo`] made, and panic on any
+/// other.
 impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
-    pub fn of(home: &Path, first: FirstVisit, features: &'static dyn Features) -> Self {
-        let place = Place::load(home).unwrap_or_else(|| Place::new(Lang::from_system()));
-        Self::served(home, place, Auth::default(), first, features)
+    pub fn for_home(home: &Path, first_visit: FirstVisit, features: &'static dyn Features) -> Self {
+        let settings =
+            PageSettings::load(home).unwrap_or_else(|| PageSettings::new(Lang::from_system()));
+        Self::with_server(home, settings, Auth::default(), first_visit, features)
     }
 
     /// Creates the page of a demo's new home. Each screen says that it is a demo, and it has a
     /// [`Self::demo_link`].
     #[must_use]
-    pub fn of_demo(home: &Path, lang: Lang, features: &'static dyn Features) -> Self {
-        Self::served(
+    pub fn for_demo(home: &Path, lang: Lang, features: &'static dyn Features) -> Self {
+        Self::with_server(
             home,
-            Place::new(lang),
-            Auth::of_demo(),
+            PageSettings::new(lang),
+            Auth::for_demo(),
             FirstVisit::default(),
             features,
         )
     }
 
-    fn served(
+    fn with_server(
         home: &Path,
-        place: Place,
+        settings: PageSettings,
         auth: Auth,
-        first: FirstVisit,
+        first_visit: FirstVisit,
         features: &'static dyn Features,
     ) -> Self {
         let server = Server {
             home: home.to_owned(),
             auth,
-            place: Mutex::new(place),
-            listening: AsyncMutex::new(JoinSet::new()),
-            answering: RwLock::default(),
-            first,
+            settings: Mutex::new(settings),
+            listener_tasks: AsyncMutex::new(JoinSet::new()),
+            requests_in_flight: RwLock::default(),
+            first_visit,
             shards: OnceLock::new(),
         };
         Self::new(Client::detached(COMPUTER), Box::new(server), features)
@@ -268,19 +281,19 @@ impl Page {
         self.client().attach(direct);
     }
 
-    /// Tells the page that its node is one of a company's shards.
-    pub fn belongs_to(&self, shards: impl Shards + 'static) {
+    /// Registers the company's shards, of which this page's node is one.
+    pub fn set_shards(&self, shards: impl Shards + 'static) {
         self.server().shards.get_or_init(|| Box::new(shards));
     }
 
     /// Saves `page.toml`. The home must exist.
-    pub fn settle(&self) {
-        self.server().settle();
+    pub fn save_settings(&self) {
+        self.server().save_settings();
     }
 
     /// Listens on its former port, if the page was ever opened. The node runs even if that fails.
-    pub async fn resume(&self) {
-        if self.home().join(FILE).exists()
+    pub async fn resume_listening(&self) {
+        if self.home().join(SETTINGS_FILE).exists()
             && let Err(error) = self.listen().await
         {
             tracing::warn!(why = %error, "the page can't be opened");
@@ -291,44 +304,46 @@ impl Page {
     ///
     /// # Errors
     /// No port is free, or the system does not name the page's callers.
-    pub async fn link(&self) -> Result<String, Failure> {
-        self.link_with(&self.auth().ticket()).await
+    pub async fn create_link(&self) -> Result<String, Failure> {
+        self.link_for_ticket(&self.auth().issue_ticket()).await
     }
 
-    /// Like [`Self::link`], but the link works any number of times while the process runs.
+    /// Like [`Self::create_link`], but the link works any number of times while the process runs.
     ///
     /// # Panics
-    /// Unless [`Self::of_demo`] made the page.
+    /// Unless [`Self::for_demo`] made the page.
     pub async fn demo_link(&self) -> Result<String, Failure> {
-        self.link_with(
-            self.auth()
-                .demo_ticket()
-                .expect("only a demo asks for this link"),
-        )
-        .await
+        let ticket = self
+            .auth()
+            .demo_ticket()
+            .expect("only a demo asks for this link");
+        self.link_for_ticket(ticket).await
     }
 
-    async fn link_with(&self, ticket: &str) -> Result<String, Failure> {
-        if matches!(
-            spawn_blocking(allod_platform::caller::can_identify_callers).await,
-            Ok(Ok(false))
-        ) {
+    /// Starts listening, and returns the link that redeems this ticket.
+    async fn link_for_ticket(&self, ticket: &str) -> Result<String, Failure> {
+        let can_identify = spawn_blocking(allod_platform::caller::can_identify_callers).await;
+        if matches!(can_identify, Ok(Ok(false))) {
             return Err(NodeRefusal::CallerUnknown {}.into());
         }
+
         self.listen().await.map_err(|error| NodeRefusal::Internal {
             what: format!("the page can't listen: {error}"),
         })?;
-        Ok(format!("http://{}/in/{ticket}", self.place().host()))
+        Ok(format!(
+            "http://{}/in/{ticket}",
+            self.settings().host_header()
+        ))
     }
 
-    /// Returns when the requests that are under way have their answers.
-    pub async fn answered(&self) {
-        drop(self.server().answering.write().await);
+    /// Waits until all requests in flight have their responses.
+    pub async fn wait_for_requests(&self) {
+        drop(self.server().requests_in_flight.write().await);
     }
 
     /// Stops listening.
     pub async fn close(&self) {
-        self.server().listening.lock().await.shutdown().await;
+        self.server().listener_tasks.lock().await.shutdown().await;
     }
 
     pub(crate) fn home(&self) -> &Path {
@@ -339,18 +354,18 @@ impl Page {
         &self.server().auth
     }
 
-    pub(crate) fn first(&self) -> &FirstVisit {
-        &self.server().first
+    pub(crate) fn first_visit(&self) -> &FirstVisit {
+        &self.server().first_visit
     }
 
-    pub(crate) fn place(&self) -> MutexGuard<'_, Place> {
-        self.server().place()
+    pub(crate) fn settings(&self) -> MutexGuard<'_, PageSettings> {
+        self.server().settings()
     }
 
     /// Whether the keyring opens this home.
     #[must_use]
     pub fn uses_keyring(&self) -> bool {
-        self.place().keyring
+        self.settings().keyring
     }
 
     /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that
@@ -361,24 +376,24 @@ impl Page {
         }
 
         let home = self.home().to_owned();
-        let wanted = passphrase.is_some();
-        let done =
-            spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
-                .await
-                .unwrap_or(false);
-        self.place().keyring = wanted && done;
-        self.settle();
-        done
+        let is_storing = passphrase.is_some();
+        let update = move || keyring::set(&home, passphrase.as_deref().map(String::as_str));
+        let succeeded = spawn_blocking(update).await.unwrap_or(false);
+
+        self.settings().keyring = is_storing && succeeded;
+        self.save_settings();
+        succeeded
     }
 
     /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it
     /// succeeded.
-    pub(crate) async fn open_by_keyring(&self) -> bool {
+    pub(crate) async fn unlock_with_keyring(&self) -> bool {
+        if !self.uses_keyring() {
+            return false;
+        }
+
         let home = self.home().to_owned();
-        let chosen = self.uses_keyring();
-        let Ok(Some(passphrase)) =
-            spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await
-        else {
+        let Ok(Some(passphrase)) = spawn_blocking(move || keyring::get(&home)).await else {
             return false;
         };
 
@@ -389,7 +404,7 @@ impl Page {
     }
 
     /// Makes Allod start at login. If that fails, it still starts when it is opened.
-    pub(crate) async fn start_at_login(&self) {
+    pub(crate) async fn enable_autostart(&self) {
         let home = self.home().to_owned();
         let _ =
             spawn_blocking(move || Autostart::on_desktop(&home).map(|entry| entry.install(None)))
@@ -398,35 +413,39 @@ impl Page {
 
     fn server(&self) -> &Server {
         <dyn Any>::downcast_ref(self.host())
-            .expect("`Page::of` makes every page that is served on a computer")
+            .expect("`Page::for_home` makes every page that is served on a computer")
     }
 
+    /// Starts listening on the saved port, or on a free one if that is taken. Does nothing if the
+    /// page listens already.
     async fn listen(&self) -> io::Result<()> {
-        let mut listening = self.server().listening.lock().await;
-        if !listening.is_empty() {
+        let mut tasks = self.server().listener_tasks.lock().await;
+        if !tasks.is_empty() {
             return Ok(());
         }
 
-        let wanted = self.place().port;
-        let listeners = match bind(wanted).await {
-            Err(_) if wanted != 0 => bind(0).await?,
-            bound => bound?,
+        let saved_port = self.settings().port;
+        let listeners = match bind_loopback(saved_port).await {
+            Err(_) if saved_port != 0 => bind_loopback(0).await?,
+            result => result?,
         };
+
         let port = listeners[0].local_addr()?.port();
-        let moved = port != wanted;
-        self.place().port = port;
-        if moved && wanted != 0 {
+        let has_moved = port != saved_port;
+        self.settings().port = port;
+        if has_moved && saved_port != 0 {
             // Whoever has the old port learns the old name from a bookmark, and could use it to get
             // the next cookie.
-            self.place().name = Place::new(Lang::English).name;
+            self.settings().name = random_host_label();
         }
-        if moved && !self.first().is_under_way() {
-            self.settle();
+        if has_moved && !self.first_visit().is_in_progress() {
+            self.save_settings();
         }
 
-        let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+        let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         for listener in listeners {
-            listening.spawn(serve(listener, router(self.clone()), Arc::clone(&room)));
+            let router = router(self.clone());
+            tasks.spawn(accept_connections(listener, router, Arc::clone(&permits)));
         }
         Ok(())
     }
@@ -434,34 +453,39 @@ impl Page {
 
 /// Binds both addresses of `localhost` on one port. A browser may try either first, and whoever had
 /// the other one would get our cookie.
-async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
-    const TRIES: usize = 16;
-    let mut taken = io::ErrorKind::AddrInUse.into();
-    for _ in 0..if port == 0 { TRIES } else { 1 } {
-        let four = TcpListener::bind(SocketAddr::from((Ipv4Addr::LOCALHOST, port))).await?;
-        let port = four.local_addr()?.port();
+async fn bind_loopback(port: u16) -> io::Result<Vec<TcpListener>> {
+    // The system picks a port that is free for IPv4, which may be taken for IPv6.
+    const FREE_PORT_ATTEMPTS: usize = 16;
+    let attempts = if port == 0 { FREE_PORT_ATTEMPTS } else { 1 };
+
+    let mut last_error = io::ErrorKind::AddrInUse.into();
+    for _ in 0..attempts {
+        let ipv4 = TcpListener::bind(SocketAddr::from((Ipv4Addr::LOCALHOST, port))).await?;
+        let port = ipv4.local_addr()?.port();
         match TcpListener::bind(SocketAddr::from((Ipv6Addr::LOCALHOST, port))).await {
-            Ok(six) => return Ok(vec![four, six]),
-            // Windows denies a port that another program holds exclusively.
-            Err(error)
-                if matches!(
-                    error.kind(),
-                    io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
-                ) =>
-            {
-                taken = error
-            }
+            Ok(ipv6) => return Ok(vec![ipv4, ipv6]),
+            Err(error) if is_port_taken(&error) => last_error = error,
             // This computer has no IPv6 loopback, so nobody else can bind it either.
-            Err(_) => return Ok(vec![four]),
+            Err(_) => return Ok(vec![ipv4]),
         }
     }
-    Err(taken)
+    Err(last_error)
 }
 
-async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
+fn is_port_taken(error: &io::Error) -> bool {
+    // Windows denies a port that another program holds exclusively.
+    matches!(
+        error.kind(),
+        io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
+    )
+}
+
+/// Serves each connection of this computer's user in a task of its own, and refuses those of other
+/// users.
+async fn accept_connections(listener: TcpListener, router: Router, permits: Arc<Semaphore>) {
     let mut connections = JoinSet::new();
     loop {
-        let Ok(seat) = Arc::clone(&room).acquire_owned().await else {
+        let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
             return;
         };
         let Ok((stream, _)) = listener.accept().await else {
@@ -472,44 +496,51 @@ async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
         let router = router.clone();
         connections.spawn(async move {
             if allod_platform::caller::is_owner(&stream).await {
-                answer(stream, router).await;
+                serve_connection(stream, router).await;
             } else {
                 allod_platform::caller::refuse(stream);
             }
-            drop(seat);
+            drop(permit);
         });
+
+        // Finished tasks would otherwise pile up in the set.
         while connections.try_join_next().is_some() {}
     }
 }
 
-async fn answer(stream: TcpStream, router: Router) {
+async fn serve_connection(stream: TcpStream, router: Router) {
     let _ = stream.set_nodelay(true);
-    let served = http1::Builder::new()
+    let connection = http1::Builder::new()
         .timer(TokioTimer::new())
-        .header_read_timeout(HEADERS_WITHIN)
+        .header_read_timeout(HEADER_TIMEOUT)
         .serve_connection(TokioIo::new(stream), TowerToHyperService::new(router));
+
     // A browser may close the connection at any time.
-    let _ = served.await;
+    let _ = connection.await;
 }
 
+/// Builds the router of the local port: all screens and the sign-in link, behind access control.
 fn router(page: Page) -> Router {
     let screens = page
         .router()
         .route(
             "/in/{ticket}",
-            axum::routing::get(auth::enter).with_state(page.clone()),
+            axum::routing::get(auth::sign_in_with_ticket).with_state(page.clone()),
         )
         .layer(middleware::from_fn_with_state(page.clone(), auth::guard))
-        .layer(middleware::from_fn_with_state(page.clone(), under_way));
+        .layer(middleware::from_fn_with_state(page.clone(), track_request));
+
     if page.server().shards.get().is_some() {
-        shards::around(screens, page)
+        shards::with_shard_prefixes(screens, page)
     } else {
         screens
     }
 }
 
-async fn under_way(State(page): State<Page>, request: Request, next: Next) -> Response {
-    let _answering = page.server().answering.read().await;
-    // The guard has screens of its own.
+/// Counts a request as in flight until it has its response, and sets its locale.
+async fn track_request(State(page): State<Page>, request: Request, next: Next) -> Response {
+    let _in_flight = page.server().requests_in_flight.read().await;
+
+    // Access control renders screens of its own, so it needs the locale too.
     page.locale().scope(next.run(request)).await
 }

@@ -25,8 +25,8 @@ use maud::{Markup, Render, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Select, Tab, bdi,
-        company_places, go, marked, mention_own, mentioned, parts::*,
+        Choice, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Select,
+        Tab, bdi, companies_navigation, list_own_details, marked, parts::*, peer_mention, redirect,
     },
 };
 
@@ -78,8 +78,10 @@ fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
 }
 
 async fn mine(context: PageContext) -> PageResult {
-    let sets = context.items(ListTerms::new()).await?;
-    let mut proposals = context.at_least(LISTED_MAX, ListProposals::new()).await?;
+    let sets = context.list_first_page(ListTerms::new()).await?;
+    let mut proposals = context
+        .list_at_least(LISTED_MAX, ListProposals::new())
+        .await?;
     proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
@@ -92,7 +94,7 @@ async fn mine(context: PageContext) -> PageResult {
     context.screen(Tab::Companies, "terms-page").show(html! {
         div.top {
             h1 { (msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len()))) }
-            (company_places("/terms"))
+            (companies_navigation("/terms"))
             @if default.is_some() { (lead_line("terms-page-lead")) }
         }
         @if let Some(set) = default {
@@ -104,9 +106,9 @@ async fn mine(context: PageContext) -> PageResult {
                             h2.name { (sentence(clause)) }
                             p.end {
                                 @match clause.kept_by.known() {
-                                    Some(Enforcement::Software) => (succeeded(kept)),
+                                    Some(Enforcement::Software) => (success_text(kept)),
                                     Some(Enforcement::Check) => (bold(kept)),
-                                    _ => (soft(kept)),
+                                    _ => (muted_text(kept)),
                                 }
                             }
                         }
@@ -120,14 +122,14 @@ async fn mine(context: PageContext) -> PageResult {
                     div.opened { (numbered(&other.clauses)) }
                 }
             }
-            (action_to("/terms/choose", "terms-page-choose"))
+            (action_row_to("/terms/choose", "terms-page-choose"))
         }
         section.part {
             (subheading("terms-page-who"))
             @if proposals.is_empty() {
                 (paragraph("terms-no-agreements"))
             } @else {
-                (ledger(context.paged(&proposals), |one| html! {
+                (ledger(context.current_page(&proposals), |one| html! {
                     div.row {
                         (link_to(path(&one.proposal), standing(one)))
                         span.end.until { b { (locale().day(&one.at)) } }
@@ -137,7 +139,7 @@ async fn mine(context: PageContext) -> PageResult {
             }
             @let proposable = if companies.is_empty() { None } else { default };
             @if let Some(set) = proposable {
-                @let who = Select::new("who", hinted("terms-page-which", "terms-page-which-hint"))
+                @let who = Select::new("who", with_hint("terms-page-which", "terms-page-which-hint"))
                     .options(companies.iter().map(|(handle, name)| (handle, name.render())));
                 @let fields = html! { (hidden_field("terms", &set.terms)) (who) };
                 (context.folded_form("terms-page-propose", "/terms/propose", "terms-page-propose-do", fields))
@@ -152,7 +154,7 @@ async fn mine(context: PageContext) -> PageResult {
 }
 
 async fn choose(context: PageContext) -> PageResult {
-    let sets = context.items(ListTerms::new()).await?;
+    let sets = context.list_first_page(ListTerms::new()).await?;
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
     let ready = &sets[..sets::PREDEFINED.len().min(sets.len())];
@@ -174,8 +176,8 @@ async fn choose(context: PageContext) -> PageResult {
         .map(|one| one.sentences.values().join(" | "))
         .collect_vec();
 
-    context.question(Tab::Companies, "terms-page-what").show(html! {
-        (back("/terms", "terms-page"))
+    context.question_screen(Tab::Companies, "terms-page-what").show(html! {
+        (back_link("/terms", "terms-page"))
         (context.form("/terms/choose", html! {
             fieldset.part {
                 (title_legend("terms-page-what"))
@@ -186,7 +188,7 @@ async fn choose(context: PageContext) -> PageResult {
                         (Choice::radio("set", &set.terms, &set.terms)
                             .checked(base.is_some_and(|base| base.terms == set.terms))
                             .required(true)
-                            .titled(bdi(&title(&set.terms, lang())), hint))
+                            .label_with_title(bdi(&title(&set.terms, lang())), hint))
                     }
                 }
             }
@@ -201,7 +203,7 @@ async fn choose(context: PageContext) -> PageResult {
                         };
                         (Choice::checkbox("clause", ready.keyword, ready.keyword)
                             .checked(has(ready.keyword))
-                            .titled(sentence(&clause), hint))
+                            .label_with_title(sentence(&clause), hint))
                     }
                 }
                 details open[!own.is_empty()] {
@@ -210,13 +212,13 @@ async fn choose(context: PageContext) -> PageResult {
                         @for (place, words) in own.iter().map(String::as_str).chain([""]).enumerate() {
                             div.field {
                                 label for={ "own" (place) } {
-                                    (hinted("terms-page-own-label", "terms-behind-own"))
+                                    (with_hint("terms-page-own-label", "terms-behind-own"))
                                 }
                                 input id={ "own" (place) } name="clause" value=(words) maxlength="500"
                                     pattern=r".*\S +\S.*";
                             }
                         }
-                        (aside("terms-own-words"))
+                        (muted_paragraph("terms-own-words"))
                     }
                 }
             }
@@ -226,9 +228,9 @@ async fn choose(context: PageContext) -> PageResult {
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let mut clauses = vec![sent.one("set")];
+    let mut clauses = vec![sent.value("set")];
     clauses.extend(
-        sent.all("clause")
+        sent.values("clause")
             .into_iter()
             .map(str::trim)
             .filter(|clause| !clause.is_empty()),
@@ -247,20 +249,20 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
     } else {
         "terms-chosen"
     };
-    Ok(context.tell("/terms", said))
+    Ok(context.redirect_with_message("/terms", said))
 }
 
 async fn propose(context: PageContext, sent: FormData) -> PageResult {
-    let who = sent.one("who");
-    let terms = sent.one("terms");
+    let who = sent.value("who");
+    let terms = sent.value("terms");
     match context.try_call(ProposeTerms::new(who, terms)).await {
-        Ok(answer) => Ok(go(path(&answer.proposal))),
-        Err(ClientError::Rejected(error)) if needs_letter(&error.id) => {
-            Ok(go(Url::new("/terms/letter")
+        Ok(answer) => Ok(redirect(path(&answer.proposal))),
+        Err(ClientError::Rejected(error)) if needs_letter(&error.id) => Ok(redirect(
+            Url::new("/terms/letter")
                 .with_param("who", who)
-                .with_param("terms", terms)))
-        }
-        Err(error) => Err(context.trouble(&error)),
+                .with_param("terms", terms),
+        )),
+        Err(error) => Err(context.error_screen(&error)),
     }
 }
 
@@ -269,13 +271,13 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         let AskDetailJson { ask, under, .. } = context.call(ShowAsk::new(&id)).await?;
         return match under.filter(|choice| choice.state == TermsState::Differs) {
             Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await,
-            None => Ok(go(Url::new("/asks").segment(&id))),
+            None => Ok(redirect(Url::new("/asks").segment(&id))),
         };
     }
 
     let one = context.call(ShowProposal::new(&id)).await?;
     if one.direction == AskWay::Out && !one.answers.is_empty() {
-        let ask = match wanted.some("ask") {
+        let ask = match wanted.non_empty("ask") {
             Some(ask) => Some(context.call(ShowAsk::new(ask)).await?.ask),
             None => None,
         };
@@ -283,12 +285,12 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     }
 
     let mut loans = context
-        .at_least(LISTED_MAX, ListGrants::new().peer(&one.who))
+        .list_at_least(LISTED_MAX, ListGrants::new().peer(&one.who))
         .await?;
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     context.screen(Tab::Companies, "terms-page").show(html! {
-        (back("/terms", "terms-page"))
-        div.top { h1 { (msg!(one.state_message_id(), peer = mentioned(&one.who))) } p.lead { (locale().day(&one.at)) } }
+        (back_link("/terms", "terms-page"))
+        div.top { h1 { (msg!(one.state_message_id(), peer = peer_mention(&one.who))) } p.lead { (locale().day(&one.at)) } }
         (numbered(&one.clauses))
         (crate::recipients::reached(&context, &one.who, loans.iter().filter(|loan| !loan.is_held()), &[]))
         @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
@@ -304,11 +306,11 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
                 (subheading("terms-page-receipts"))
                 (paragraph("terms-page-receipts-lead"))
                 ul.ledger {
-                    @for loan in context.paged(&loans) {
+                    @for loan in context.current_page(&loans) {
                         @let file = format!("/receipts/{}", loan.grant);
                         li {
                             div.row {
-                                @let things = mention_own(&loan.selectors);
+                                @let things = list_own_details(&loan.selectors);
                                 (link_to(&file, msg!("terms-page-receipt", day = loan.from, things)))
                                 a.end href={ (file) "?format=iso27560" } { (say("terms-page-receipt-data")) }
                             }
@@ -324,7 +326,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
 fn machine_lines(clauses: Vec<&ClauseJson>) -> Markup {
     html! {
         @if !clauses.is_empty() {
-            (folded("terms-page-machine", html! { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }))
+            (collapsible("terms-page-machine", html! { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }))
         }
     }
 }
@@ -338,12 +340,12 @@ async fn question(
     changes: &[TermsChangeJson],
     ask: Option<&AskJson>,
 ) -> PageResult {
-    let known = context.peer(peer).await?;
+    let known = context.load_peer(peer).await?;
     let about = |id: &str| msg!(id, peer, count = changes.len());
     let side = |clause: &Option<ClauseJson>| {
         clause
             .as_ref()
-            .map_or_else(|| soft("terms-says-nothing"), sentence)
+            .map_or_else(|| muted_text("terms-says-nothing"), sentence)
     };
     let topic = |change: &TermsChangeJson| match (&change.person, &change.company) {
         (_, Some(new)) if locale().has(&format!("terms-wants-{}", new.clause)) => {
@@ -354,25 +356,25 @@ async fn question(
         (_, None) => say("terms-page-dropped"),
     };
 
-    context.question(Tab::Companies, msg!("terms-is-countered-out", peer)).show(html! {
-        (back("/terms", "terms-page"))
+    context.question_screen(Tab::Companies, msg!("terms-is-countered-out", peer)).show(html! {
+        (back_link("/terms", "terms-page"))
         div.top {
-            h1 { (msg!("terms-page-differs", peer = mentioned(peer), count = changes.len())) }
+            h1 { (msg!("terms-page-differs", peer = peer_mention(peer), count = changes.len())) }
             @if let Some(ask) = ask {
                 p.lead {
                     @let asked = ask.selectors.iter().map(|one| &one.selector).collect_vec();
-                    (msg!("terms-page-asks", things = marked(mention_own(&asked)))) " "
+                    (msg!("terms-page-asks", things = marked(list_own_details(&asked)))) " "
                     (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 }
             }
-            (aside(identity(&known)))
+            (muted_paragraph(identity(&known)))
         }
         @for change in changes {
             section.part {
                 h2 { (topic(change)) }
                 dl.record {
-                    (detail("terms-page-you-say", side(&change.person)))
-                    (detail("terms-page-it-says", side(&change.company)))
+                    (definition_row("terms-page-you-say", side(&change.person)))
+                    (definition_row("terms-page-it-says", side(&change.company)))
                 }
             }
         }
@@ -384,7 +386,7 @@ async fn question(
                     @let id = format!("terms-page-{answer}");
                     (Choice::radio("answer", answer, answer)
                         .required(true)
-                        .titled(about(&id), about(&format!("{id}-hint"))))
+                        .label_with_title(about(&id), about(&format!("{id}-hint"))))
                 }
             }))
             (submit_or(html! { span { (about("terms-page-answer-do")) } }, "/", "page-ask-later"))
@@ -393,26 +395,26 @@ async fn question(
 }
 
 async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let ask = Url::new("/asks").segment(sent.one("ask"));
-    if sent.one("answer") == "no" {
-        context.call(DeclineAsk::new(sent.one("ask"))).await?;
-        return Ok(context.done("/", "page-no-done"));
+    let ask = Url::new("/asks").segment(sent.value("ask"));
+    if sent.value("answer") == "no" {
+        context.call(DeclineAsk::new(sent.value("ask"))).await?;
+        return Ok(context.redirect_with_success("/", "page-no-done"));
     }
-    let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else {
+    let Some(answer) = TermsAnswerWord::parse(sent.value("answer")) else {
         return one(context, id, sent).await;
     };
 
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
     Ok(if sent.has("ask") {
-        go(ask)
+        redirect(ask)
     } else {
-        go(path(&proposal.proposal))
+        redirect(path(&proposal.proposal))
     })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: FormData) -> PageResult {
     let data = context.call(ShowReceipt::new(&id)).await?;
-    let (kind, extension, body) = match wanted.one("format") {
+    let (kind, extension, body) = match wanted.value("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
         _ => (
             "text/plain; charset=utf-8",
@@ -435,9 +437,11 @@ pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
         .as_ref()
         .filter(|choice| choice.needs_answer())?;
     let id = &detail.ask.ask;
-    Some(go(Url::new("/terms")
-        .segment(choice.proposal.as_deref().unwrap_or(id))
-        .with_param("ask", id)))
+    Some(redirect(
+        Url::new("/terms")
+            .segment(choice.proposal.as_deref().unwrap_or(id))
+            .with_param("ask", id),
+    ))
 }
 
 /// Whether an ask cannot be answered because its terms are not signed.
@@ -472,7 +476,7 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
 
     html! {
         div {
-            (folded(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {
+            (collapsible(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {
                 ol.terms { @for clause in &under.clauses { (term_item(said(clause))) } }
                 p { (bold("terms-page-broken")) " " (say_about("terms-page-broken-then", peer)) }
             }))
@@ -480,22 +484,22 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
             @if !is_basic && !recipients.is_empty() { p { (msg!("recipients-exception", peer, names = names())) } }
             @if is_unsigned(under) {
                 (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)
-                    .titled(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))
+                    .label_with_title(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))
             }
         }
     }
 }
 
 /// Returns a news item for each proposal that waits for an answer.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut news = Vec::new();
     for state in [OpenProposalState::Countered, OpenProposalState::Proposed] {
-        let listed = reader.all(ListProposals::new().state(state)).await?;
+        let listed = reader.list_all(ListProposals::new().state(state)).await?;
         for one in listed
             .into_iter()
             .filter(|one| !one.answers.is_empty() && !one.ended)
         {
-            let item = Item::new(
+            let item = NewsItem::new(
                 Rank::Waits,
                 standing(&one),
                 path(&one.proposal),
@@ -503,8 +507,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             );
             news.push(
                 item.cause(one.at)
-                    .done_as("page-today-ignore")
-                    .notice(standing(&one), "terms-page-waits"),
+                    .done_label("page-today-ignore")
+                    .notification(standing(&one), "terms-page-waits"),
             );
         }
     }

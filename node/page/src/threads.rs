@@ -18,8 +18,9 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, LINES, Locale, PageContext, PageResult, Rank, Reader, Routes, Tab,
-        TextArea, bdi, company_path, company_places, customer_path, go, parts::*, warning_span,
+        FormData, LINES_PER_PAGE, Locale, NewsContext, NewsItem, PageContext, PageResult, Rank,
+        Routes, Tab, TextArea, bdi, companies_navigation, company_path, customer_path, parts::*,
+        redirect, warning_span,
     },
 };
 
@@ -42,13 +43,13 @@ pub fn path(id: &str) -> String {
 
 /// The way to the thread from a company's screen.
 pub fn button(peer: &PeerJson) -> Markup {
-    second_action_to(path(&peer.id), "threads-place")
+    secondary_action_row_to(path(&peer.id), "threads-place")
 }
 
 /// Returns an item for each thread that awaits the person, or one for all that await a company.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let Items { items, next } = reader
-        .call(ListThreads::new().awaiting(true).limit(LINES))
+        .call(ListThreads::new().awaiting(true).limit(LINES_PER_PAGE))
         .await?;
     if locale().for_company {
         let count = items.len();
@@ -59,9 +60,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             msg!("threads-await", count)
         };
         let item = |at| {
-            Item::new(Rank::Waits, title, HERE, some_of(items.iter().map(name)))
-                .cause(at)
-                .lasting()
+            NewsItem::new(
+                Rank::Waits,
+                title,
+                HERE,
+                join_short_list(items.iter().map(name)),
+            )
+            .cause(at)
+            .without_done_button()
         };
         return Ok(Vec::from_iter(newest.map(item)));
     }
@@ -69,16 +75,16 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |thread: &ThreadJson| {
         let title = msg!("threads-wrote", peer = &thread.peer);
         let here = path(&thread.id);
-        let item = Item::new(
+        let item = NewsItem::new(
             Rank::Waits,
             title,
             &here,
             time_element(&locale(), thread.at),
         )
         .cause(thread.at)
-        .lasting();
+        .without_done_button();
         item.action(&here, "threads-read")
-            .actions(reader.button(format!("{here}/done"), "threads-settle"))
+            .further_actions(reader.post_button(format!("{here}/done"), "threads-settle"))
     };
     Ok(items.iter().map(item).collect())
 }
@@ -100,15 +106,15 @@ async fn all(context: PageContext) -> PageResult {
     let Items { items, next } = context
         .call(
             ListThreads::new()
-                .limit(LINES)
-                .after(context.query.some("after")),
+                .limit(LINES_PER_PAGE)
+                .after(context.query.non_empty("after")),
         )
         .await?;
     context.screen(Tab::Companies, "threads-place").show(html! {
-        (company_places(HERE))
+        (companies_navigation(HERE))
         (heading("threads-place", "threads-lead"))
         @if items.is_empty() {
-            @if context.is_complete() { (paragraph("threads-none")) }
+            @if context.have_all_shards_answered() { (paragraph("threads-none")) }
         } @else {
             (ledger(&items, |thread| html! {
                 (titled_row(link_to(path(&thread.id), name(thread)), time_element(&locale(), thread.at)))
@@ -124,13 +130,13 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
-    let peer = context.peer(id).await?;
+    let peer = context.load_peer(id).await?;
     Locale::set_of_person(!peer.kind.is(NodeKind::Company));
     let page = context
         .call(
             ShowThread::new(&peer.id)
-                .limit(LINES)
-                .after(context.query.some("after")),
+                .limit(LINES_PER_PAGE)
+                .after(context.query.non_empty("after")),
         )
         .await?;
     let here = path(&peer.id);
@@ -152,16 +158,16 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
     };
 
     context.screen(Tab::Companies, "threads-place").bad_request_if(!typed.is_empty()).show(html! {
-        (back(above, bdi(name)))
+        (back_link(above, bdi(name)))
         div.top {
             h1 { (say_about("threads-title", name)) }
-            @if peer.self_named || !context.is_company() { (aside(identity(&peer))) }
-            @if page.muted { (remark(say_about("threads-muted", name))) }
+            @if peer.self_named || !context.is_company() { (muted_paragraph(identity(&peer))) }
+            @if page.muted { (untitled_note(say_about("threads-muted", name))) }
         }
         // On a phone the form would push the message that she came to read off the screen.
         div aria-live="polite" { @if let Some(newest) = newest { ul.happened { (line(name, newest)) } } }
         @if page.items.iter().any(|message| message.state == MessageState::NotDelivered) {
-            (aside(say_about("threads-not-delivered-how", name)))
+            (muted_paragraph(say_about("threads-not-delivered-how", name)))
         }
         @if peer.state == PeerState::Paired {
             (context.part_form(&here, html! {
@@ -218,14 +224,14 @@ fn line(peer: &str, message: &MessageJson) -> Markup {
 }
 
 async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let text = sent.one("text").replace('\r', "");
+    let text = sent.value("text").replace('\r', "");
     match context.try_call(SendMessage::new(&id, &text)).await {
         Ok(message) if message.state == MessageState::NotDelivered => {
-            Ok(context.tell(path(&id), failed(message.state_message_id())))
+            Ok(context.redirect_with_message(path(&id), failure_text(message.state_message_id())))
         }
-        Ok(message) => Ok(context.tell(path(&id), message.state_message_id())),
+        Ok(message) => Ok(context.redirect_with_message(path(&id), message.state_message_id())),
         Err(error) => {
-            context.said = Some(warning_span(context.refusal(&error)?));
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
             thread(&context, &id, &text).await
         }
     }
@@ -233,7 +239,7 @@ async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResul
 
 async fn settle(context: PageContext, id: String) -> PageResult {
     context.call(SettleThread::new(&id)).await?;
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         if context.is_company() { HERE } else { "/" },
         "threads-settled",
     ))
@@ -241,13 +247,13 @@ async fn settle(context: PageContext, id: String) -> PageResult {
 
 async fn mute(context: PageContext, id: String) -> PageResult {
     context.call(MutePeer::new(&id)).await?;
-    Ok(go(path(&id)))
+    Ok(redirect(path(&id)))
 }
 
 async fn unmute(context: PageContext, id: String) -> PageResult {
     context.call(UnmutePeer::new(&id)).await?;
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         path(&id),
-        say_about("threads-unmuted", &context.peer(&id).await?.peer),
+        say_about("threads-unmuted", &context.load_peer(&id).await?.peer),
     ))
 }

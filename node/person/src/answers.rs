@@ -3,48 +3,56 @@
 use allod_api::{ComputedAnswerJson, Items, ListComputedAnswers};
 use allod_app::{
     computed,
-    computed::AnswerState,
     server::{Api, Reply, Routes},
 };
 use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
+use jiff::civil::Date;
 use strum::IntoEnumIterator;
 
 pub fn routes() -> Routes {
     routes!("answers", [computed_answers])
 }
 
+/// Lists each computed answer with its value for this month. A company's node has no values, and
+/// lists only the names that it can ask for.
 async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<ComputedAnswerJson>> {
-    let as_of = computed::current_month(&api);
-    let described =
-        |answer: ComputedAnswer, value: Result<Scalar, &str>, is_fixed: bool| ComputedAnswerJson {
-            path: answer.as_str().to_owned(),
-            value: value.as_ref().ok().map(scalar_to_json),
-            as_of: as_of.first_day.to_string(),
-            fixed: is_fixed && value.is_ok(),
-            missing: value.err().map(str::to_owned),
-            delicate: answer.is_sensitive(),
-        };
+    let month = computed::current_month(&api);
+    let answers: Vec<_> = ComputedAnswer::iter().collect();
 
-    let listed = |one: AnswerState| {
-        described(
-            one.answer,
-            one.value.map_err(|lack| lack.as_str()),
-            one.is_fixed,
-        )
-    };
-
-    // A company sees the names that it can ask for.
-    let items = if api.is_company() {
-        ComputedAnswer::iter()
-            .map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false))
-            .collect()
+    let mut items = Vec::new();
+    if api.is_company() {
+        for answer in answers {
+            items.push(answer_json(
+                answer,
+                Err(ComputedAnswerJson::PERSON),
+                month.first_day,
+            ));
+        }
     } else {
-        computed::evaluate(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter()))
-            .await?
-            .into_iter()
-            .map(listed)
-            .collect()
-    };
+        for state in computed::evaluate(&api, &month, &answers).await? {
+            let value = state.value.map_err(|missing| missing.as_str());
+            items.push(ComputedAnswerJson {
+                fixed: state.is_fixed && value.is_ok(),
+                ..answer_json(state.answer, value, month.first_day)
+            });
+        }
+    }
     Ok(Items { items, next: None })
+}
+
+/// Describes an answer that is not fixed yet. An error in `value` names the data that is missing.
+fn answer_json(
+    answer: ComputedAnswer,
+    value: Result<Scalar, &str>,
+    as_of: Date,
+) -> ComputedAnswerJson {
+    ComputedAnswerJson {
+        path: answer.as_str().to_owned(),
+        value: value.as_ref().ok().map(scalar_to_json),
+        as_of: as_of.to_string(),
+        fixed: false,
+        missing: value.err().map(str::to_owned),
+        delicate: answer.is_sensitive(),
+    }
 }

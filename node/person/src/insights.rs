@@ -1,4 +1,4 @@
-//! SQL queries, and sums of what the user spent and used.
+//! Sums of what the person spent and used, contracts, and SQL queries.
 
 pub(crate) mod contracts;
 mod health;

@@ -1,5 +1,17 @@
 //! The logic of a person's own affairs: companies, money, bills, mail, letters and buying. A phone
 //! runs none of it.
+//!
+//! The program adds [`routes()`] to its control API and [`with_hooks`] to the shared handlers. It
+//! also starts the background tasks, such as [`collect::watcher::watch_folders`] and
+//! [`mail::polling::poll_forever`].
+//!
+//! - [`companies`] is the register of who holds the person's data. The other features look up
+//!   companies in it.
+//! - [`collect`] imports files from watched folders, and [`mail`] reads the mail accounts that
+//!   [`mailboxes`] stores.
+//! - [`payments`], [`insights`] and [`bills`] show what was paid and what is due.
+//! - [`letters`] writes to companies that have no node, and [`buying`] publishes wishes and ranks
+//!   offers.
 
 #[macro_use]
 extern crate allod_app;
@@ -17,7 +29,8 @@ pub mod mail;
 pub mod mailboxes;
 pub mod payments;
 
-use allod_app::server::{Hooks, Routes};
+use allod_app::server::{Api, Hooks, Reply, Routes};
+use allod_protocol::model::path::Kind;
 
 use self::companies::{
     directory_files::{companies_find, companies_lists, companies_update},
@@ -51,7 +64,7 @@ pub fn routes() -> Routes {
         ),
         insights::routes::routes(),
         insights::sql::routes(),
-        letters::moving::routes(),
+        letters::move_routes::routes(),
         letters::routes::routes(),
         letters::terms::routes(),
         mail::routes::routes(),
@@ -60,29 +73,35 @@ pub fn routes() -> Routes {
     ])
 }
 
-/// Adds this crate's part in the handlers of rights requests, terms and removals.
+/// Adds this crate's hooks, which the shared handlers call to resolve a company's name, to list and
+/// show rights requests, and to clean up after a removal.
 #[must_use]
 pub fn with_hooks(hooks: Hooks) -> Hooks {
     Hooks {
-        petname: Some(|api, name| Box::pin(companies::lookup::peer(api, name.to_owned()))),
-        list_rights: Some(|api, list| Box::pin(letters::listing::list(api, list))),
-        show_right: Some(|api, id| Box::pin(letters::sending::with_outgoing(api, id))),
-        after_removal: Some(|api, kind| {
-            Box::pin(async move {
-                allod_app::files::clean_up_after_removal(api, kind.as_ref()).await?;
-                insights::names::after_removal(api, kind.as_ref()).await?;
-                letters::move_plan::after_removal(api, kind.as_ref()).await
-            })
+        petname: Some(|api, name| {
+            Box::pin(companies::lookup::resolve_petname(api, name.to_owned()))
         }),
+        list_rights: Some(|api, list| Box::pin(letters::listing::list_requests(api, list))),
+        show_right: Some(|api, id| Box::pin(letters::sending::find_with_outgoing_mail(api, id))),
+        after_removal: Some(|api, kind| Box::pin(clean_up_after_removal(api, kind.as_ref()))),
         ..hooks
     }
 }
 
+/// Removes what only made sense with records that were just removed. `kind` is their kind, or
+/// `None` if they may be of any.
+async fn clean_up_after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+    allod_app::files::clean_up_after_removal(api, kind).await?;
+    insights::names::remove_orphaned_names(api, kind).await?;
+    letters::move_plan::clean_up_after_removal(api, kind).await
+}
+
+/// Copies `text`, unless it is empty.
 fn non_empty(text: &str) -> Option<String> {
     (!text.is_empty()).then(|| text.to_owned())
 }
 
-/// As much of a caller's text as a refusal quotes.
+/// Shortens a caller's text to the part that a refusal quotes.
 fn excerpt(text: &str) -> String {
     text.chars().take(64).collect()
 }

@@ -1,7 +1,8 @@
-//! Reads the connected mailboxes.
+//! Reads the connected mail accounts: their senders go to the register of companies, their bills
+//! are imported, and replies are filed with the letters that they answer.
 
+mod documents;
 mod ledger;
-mod papers;
 pub mod polling;
 mod reading;
 pub(crate) mod routes;

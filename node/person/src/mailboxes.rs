@@ -1,7 +1,8 @@
-//! The mailboxes that the person connected, with their passwords and their status.
+//! The mail accounts that the person connected, with their passwords and their status. The API
+//! calls them mailboxes. They have nothing to do with the boxes at a market.
 //!
-//! They are one sealed row and no record, so a password is never searched, exported or lent. No
-//! route returns one. The command `mail` and the reading are in the feature `mail`.
+//! They are stored in one sealed row and not as records, so a password is never searched, exported
+//! or granted. No route returns one. [`crate::mail`] reads their mail.
 
 mod discovery;
 pub mod routes;
@@ -18,8 +19,9 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
 /// A check that changes nothing but the time is written at most this often.
-const LAST_PRECISION: Duration = Duration::from_secs(60);
+const LAST_READ_PRECISION: Duration = Duration::from_secs(60);
 
+/// The stored row.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Mailboxes {
     all: Vec<Mailbox>,
@@ -33,23 +35,25 @@ impl SingletonRow for Mailboxes {
     const NAME: &'static str = "mailboxes";
 }
 
+/// A connected mail account, with the outcome of its last check.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Mailbox {
     /// Its address is in lower case.
     pub account: Account,
     /// The pause between two checks.
-    pub every: Duration,
+    pub interval: Duration,
+    /// How its last check went.
     pub state: MailboxState,
     /// When it was last read to its end.
-    pub last: Option<Timestamp>,
+    pub last_read_at: Option<Timestamp>,
     /// How many of its mails were read.
-    pub mails: u64,
+    pub mail_count: u64,
     /// It changes whenever the settings are saved.
     pub revision: u64,
 }
 
 /// The state of a mailbox whose check ended with this error.
-pub const fn state_after(error: &Error) -> MailboxState {
+pub const fn state_for_error(error: &Error) -> MailboxState {
     match error {
         Error::LoginRefused | Error::NeedsOauth => MailboxState::LoginRefused,
         Error::Untrusted | Error::NoTls => MailboxState::Untrusted,
@@ -59,45 +63,60 @@ pub const fn state_after(error: &Error) -> MailboxState {
     }
 }
 
-pub async fn all(api: &Api) -> Reply<Vec<Mailbox>> {
+/// Loads all mailboxes, in the order in which they were added.
+pub async fn load_all(api: &Api) -> Reply<Vec<Mailbox>> {
     Ok(api.load_row::<Mailboxes>().await?.all)
 }
 
-pub async fn accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
-    Ok(all(api).await?.into_iter().map(|mailbox| mailbox.account))
-}
-
-async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
-    Ok(all(api)
+/// Loads the accounts of all mailboxes.
+pub async fn load_accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
+    Ok(load_all(api)
         .await?
         .into_iter()
-        .find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
+        .map(|mailbox| mailbox.account))
 }
 
-pub async fn get(api: &Api, address: &str) -> Reply<Mailbox> {
-    find(api, address).await?.ok_or_else(|| {
-        NodeRefusal::NoMailbox {
-            mailbox: address.to_owned(),
-        }
-        .into()
-    })
+/// Loads the mailbox with this address, ignoring case, if there is one.
+async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
+    let address = address.trim();
+    let mut mailboxes = load_all(api).await?.into_iter();
+    Ok(mailboxes.find(|mailbox| mailbox.account.address.eq_ignore_ascii_case(address)))
 }
 
-/// The account with this address, or else all accounts.
-pub async fn named_or_all(api: &Api, address: Option<&str>) -> Reply<Vec<Account>> {
+/// Loads the mailbox with this address, ignoring case.
+///
+/// # Errors
+/// No such mailbox is connected.
+pub async fn require(api: &Api, address: &str) -> Reply<Mailbox> {
+    let mailbox = find(api, address).await?;
+    Ok(mailbox.ok_or_else(|| NodeRefusal::NoMailbox {
+        mailbox: address.to_owned(),
+    })?)
+}
+
+/// Loads the account with this address, or all accounts if there is no address.
+///
+/// # Errors
+/// No mailbox has the address.
+pub async fn select_accounts(api: &Api, address: Option<&str>) -> Reply<Vec<Account>> {
     Ok(match address {
-        Some(address) => vec![get(api, address).await?.account],
-        None => accounts(api).await?.collect(),
+        Some(address) => vec![require(api, address).await?.account],
+        None => load_accounts(api).await?.collect(),
     })
 }
 
-/// The account to send through: the one that is named, or else the only one that can send.
-pub async fn sender(api: &Api, from: Option<&str>) -> Reply<Account> {
-    let (able, unable): (Vec<_>, Vec<_>) = named_or_all(api, from)
+/// Chooses the account to send through: the one that `from` names, or else the only one that can
+/// send.
+///
+/// # Errors
+/// There is no such account, it has no SMTP server, or several could send.
+pub async fn choose_sending_account(api: &Api, from: Option<&str>) -> Reply<Account> {
+    let (with_smtp, without_smtp): (Vec<_>, Vec<_>) = select_accounts(api, from)
         .await?
         .into_iter()
         .partition(|account| account.smtp.is_some());
-    match (&able[..], unable.first()) {
+
+    match (&with_smtp[..], without_smtp.first()) {
         ([only], _) => Ok(only.clone()),
         ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes {
             first: first.address.clone(),
@@ -111,9 +130,9 @@ pub async fn sender(api: &Api, from: Option<&str>) -> Reply<Account> {
     }
 }
 
-/// Notes how a check went, and how many mails were read in all. A check with settings that were
-/// replaced meanwhile says nothing about the new ones, and is ignored.
-pub async fn report(
+/// Stores how a check went, and how many mails were read in all if that is known. A check with
+/// settings that were replaced meanwhile says nothing about the new ones, and is ignored.
+pub async fn record_check(
     api: &Api,
     mailbox: &Mailbox,
     state: MailboxState,
@@ -122,20 +141,25 @@ pub async fn report(
     let revision = mailbox.revision;
     let now = api.now();
     let change = move |row: &mut Mailboxes| {
-        let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else {
+        let Some(stored) = row
+            .all
+            .iter_mut()
+            .find(|stored| stored.revision == revision)
+        else {
             return;
         };
 
-        let mails = mails.unwrap_or(one.mails);
-        let is_recent = one
-            .last
-            .is_some_and(|last| (last..last.after(LAST_PRECISION)).contains(&now));
-        if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
-            one.last = Some(now);
+        let mails = mails.unwrap_or(stored.mail_count);
+        let is_unchanged = stored.state == state && stored.mail_count == mails;
+        let is_recent = stored
+            .last_read_at
+            .is_some_and(|last| (last..last.after(LAST_READ_PRECISION)).contains(&now));
+        if state == MailboxState::Ok && !(is_recent && is_unchanged) {
+            stored.last_read_at = Some(now);
         }
 
-        one.state = state;
-        one.mails = mails;
+        stored.state = state;
+        stored.mail_count = mails;
     };
     api.change_row(change).await.map(drop)
 }
@@ -143,23 +167,26 @@ pub async fn report(
 #[derive(Default)]
 struct ChangeSignal(watch::Sender<()>);
 
-/// Signals each mailbox that is saved or removed, and each lock and unlock.
-pub fn changes(api: &Api) -> watch::Receiver<()> {
+/// Returns a receiver that is signalled whenever a mailbox is saved or removed, and whenever the
+/// node is locked or unlocked.
+pub fn subscribe_to_changes(api: &Api) -> watch::Receiver<()> {
     api.state::<ChangeSignal>().0.subscribe()
 }
 
-pub fn wake(api: &Api) {
+/// Signals a change to all subscribers.
+pub fn notify_change(api: &Api) {
     api.state::<ChangeSignal>().0.send_replace(());
 }
 
 /// The refusal for an error of one of an account's servers.
-pub fn failure(account: &Account, service: Service, error: Error) -> Failure {
+pub fn server_failure(account: &Account, service: Service, error: Error) -> Failure {
     let server = match &account.smtp {
         Some(smtp) if service == Service::Smtp => smtp,
         _ => &account.imap,
     };
     let mailbox = account.address.clone();
     let host = server.host.clone();
+
     Failure::from(match error {
         Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
         Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },

@@ -28,96 +28,119 @@ use itertools::Itertools;
 use crate::{
     companies::register::Register,
     excerpt,
-    insights::{contracts::label_of, routes::days},
+    insights::{contracts::bank_label, names::find_contract_index, routes::parse_day_range},
 };
 
 pub fn routes() -> Routes {
     routes!("insights", [list_payments])
 }
 
+/// Lists one page of the payments that pass the request's filter, with their totals. A request that
+/// names records gets only those, and no totals.
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
     let limit = parse_page(request.limit, None)?.limit;
     let skip = request.after.unwrap_or(0);
     let books = books(&api).await?;
     let records = std::mem::take(&mut request.record);
-    let filter = filter(&api, &books, request).await?;
-    let list = move |index: &mut Index| {
-        let (mut lines, mut totals) = if records.is_empty() {
-            (
-                books.lines(&filter, skip, limit + 1),
-                books.totals(&filter, PeriodLength::Whole, GroupBy::Nothing),
-            )
+    let filter = build_filter(&api, &books, request).await?;
+
+    with_index(&api, move |index| {
+        // One line beyond the limit shows that there is another page.
+        let mut lines = if records.is_empty() {
+            books.lines(&filter, skip, limit + 1)
         } else {
-            let ids: HashSet<&str> = records
-                .iter()
-                .filter_map(|record| record.strip_prefix(PAYMENT_PREFIX))
-                .collect();
-            (
-                books
-                    .lines_of_records(&ids, &filter.days)
-                    .into_iter()
-                    .skip(skip)
-                    .collect(),
-                Vec::new(),
-            )
+            lines_of_paths(&books, &records, &filter, skip)
         };
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
-        totals.sort_by_key(|total| Reverse(total.count));
 
+        let totals = if records.is_empty() {
+            totals_by_currency(&books, &filter)
+        } else {
+            Vec::new()
+        };
         PaymentsJson {
             items: lines.iter().map(|line| payment_json(line, index)).collect(),
             next,
-            totals: totals.iter().map(total_json).collect(),
+            totals,
             payees: filter.payees.into_iter().flatten().collect(),
         }
-    };
-    with_index(&api, list).await
+    })
+    .await
 }
 
-async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter> {
-    let category = request.category;
-    if let Some(name) = category
-        .as_ref()
-        .filter(|name| categories().all(|known| known != *name))
-    {
-        return Err(NodeRefusal::NoPaymentCategory {
-            name: excerpt(name),
-            known: categories().join(", "),
-        }
-        .into());
-    }
+/// The payments with these record paths on the filter's days, after the first `skip`.
+fn lines_of_paths<'b>(
+    books: &'b Books,
+    paths: &[String],
+    filter: &Filter,
+    skip: usize,
+) -> Vec<Line<'b>> {
+    let ids: HashSet<&str> = paths
+        .iter()
+        .filter_map(|path| path.strip_prefix(PAYMENT_PREFIX))
+        .collect();
+    let lines = books.lines_of_records(&ids, &filter.days);
+    lines.into_iter().skip(skip).collect()
+}
 
-    let currency = request.currency.map(|code| {
-        if code == NO_CURRENCY {
-            String::new()
-        } else {
-            code
+/// Sums the payments that pass a filter. The currency with the most payments comes first.
+fn totals_by_currency(books: &Books, filter: &Filter) -> Vec<PaymentsTotalJson> {
+    let mut totals = books.totals(filter, PeriodLength::Whole, GroupBy::Nothing);
+    totals.sort_by_key(|total| Reverse(total.count));
+    totals.iter().map(total_json).collect()
+}
+
+/// Validates a request's parameters, and turns them into a filter.
+async fn build_filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter> {
+    let flow = match &request.category {
+        Some(category) => {
+            require_known_category(category)?;
+            Flow::for_category(category)
         }
-    });
+        None => Flow::Spending,
+    };
     let payees = match (request.company, request.payee) {
         (None, None) => None,
-        (Some(who), None) => Some(some(of_company(api, books, &who).await?, who)?),
-        (None, Some(name)) => Some(some(books.find_payees(&name), name)?),
+        (Some(who), None) => {
+            let payees = find_company_payees(api, books, &who).await?;
+            Some(require_payees(payees, who)?)
+        }
+        (None, Some(name)) => Some(require_payees(books.find_payees(&name), name)?),
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
     };
-    let flow = category
-        .as_deref()
-        .map_or(Flow::Spending, Flow::for_category);
+    let currency = match request.currency {
+        Some(code) if code == NO_CURRENCY => Some(String::new()),
+        other => other,
+    };
 
     let filter = Filter {
         flow,
-        days: days(request.since, request.until)?,
-        category,
+        days: parse_day_range(request.since, request.until)?,
+        category: request.category,
         payees,
         currency,
         payment_indexes: None,
     };
+    match request.contract {
+        Some(payment_id) => restrict_to_contract(filter, books, &payment_id),
+        None => Ok(filter),
+    }
+}
 
-    let Some(id) = request.contract else {
-        return Ok(filter);
-    };
+fn require_known_category(name: &str) -> Reply<()> {
+    if categories().any(|known| known == name) {
+        return Ok(());
+    }
+    Err(NodeRefusal::NoPaymentCategory {
+        name: excerpt(name),
+        known: categories().join(", "),
+    }
+    .into())
+}
 
+/// Narrows a filter to the contract that has the payment with this id.
+fn restrict_to_contract(mut filter: Filter, books: &Books, payment_id: &str) -> Reply<Filter> {
     if filter.payees.is_some() {
         return Err(bad_parameter(
             "contract",
@@ -125,30 +148,20 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         ));
     }
 
-    let is_named = |place: &usize| {
-        books
-            .payments
-            .get(*place)
-            .is_some_and(|payment| *payment.record == *id.as_str())
-    };
-
-    // A correction may have ended the contract, which then has no payments.
-    let contract = books
-        .contracts
-        .iter()
-        .find(|contract| contract.payments.iter().any(is_named));
-    Ok(Filter {
-        payees: contract.map(|contract| BTreeSet::from([contract.name.clone()])),
-        payment_indexes: Some(
-            contract
-                .map(|contract| contract.payments.clone())
-                .unwrap_or_default(),
-        ),
-        ..filter
-    })
+    match find_contract_index(books, payment_id) {
+        Some(index) => {
+            let contract = &books.contracts[index];
+            filter.payees = Some(BTreeSet::from([contract.name.clone()]));
+            filter.payment_indexes = Some(contract.payments.clone());
+        }
+        // A correction may have ended the contract, which then has no payments.
+        None => filter.payment_indexes = Some(Vec::new()),
+    }
+    Ok(filter)
 }
 
-fn some(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
+/// Returns the payees that `name` matched, and refuses the name if there are none.
+fn require_payees(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
     if payees.is_empty() {
         Err(NodeRefusal::NeverPaid { name }.into())
     } else {
@@ -156,14 +169,15 @@ fn some(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
     }
 }
 
-/// The payees that the register joins under this company. A name that it does not know may still be
-/// a payee's.
-async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<String>> {
+/// Finds the payees that the register joins under this company. A name that it does not know may
+/// still be a payee's.
+async fn find_company_payees(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<String>> {
     let found = if who.starts_with(ID_PREFIX) {
-        Register::find_any(api, who).await
+        Register::find_including_hidden(api, who).await
     } else {
-        Register::find(api, who).await
+        Register::find_entry(api, who).await
     };
+
     match found {
         Ok(entry) => Ok(books
             .payees()
@@ -175,41 +189,27 @@ async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<Strin
     }
 }
 
-fn payment_json(
-    Line {
-        payment,
-        category,
-        amount,
-    }: &Line<'_>,
-    index: &Index,
-) -> PaymentJson {
+fn payment_json(line: &Line<'_>, index: &Index) -> PaymentJson {
+    let payment = line.payment;
     let record = payment.path();
     PaymentJson {
-        label: label_of(index, &record),
+        label: bank_label(index, &record),
         record,
         date: payment.day.to_string(),
-        amount: decimal_text(*amount),
+        amount: decimal_text(line.amount),
         currency: payment.currency.to_string(),
         payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
-        category: (*category).to_owned(),
+        category: line.category.to_owned(),
         guessed: payment.is_guessed,
-        credit: amount.is_sign_negative() || [INCOME, REFUNDS].contains(category),
+        credit: line.amount.is_sign_negative() || [INCOME, REFUNDS].contains(&line.category),
     }
 }
 
-fn total_json(
-    &Total {
-        amount,
-        currency,
-        count,
-        refunds,
-        ..
-    }: &Total<'_>,
-) -> PaymentsTotalJson {
+fn total_json(total: &Total<'_>) -> PaymentsTotalJson {
     PaymentsTotalJson {
-        amount: decimal_text(amount),
-        currency: currency.to_owned(),
-        count,
-        refunds,
+        amount: decimal_text(total.amount),
+        currency: total.currency.to_owned(),
+        count: total.count,
+        refunds: total.refunds,
     }
 }

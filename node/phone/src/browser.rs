@@ -10,7 +10,7 @@ use allod_core::{
     http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
     system::{BoxFuture, Environment},
 };
-use allod_page::framework::Browser;
+use allod_page::framework::BrowserInfo;
 use allod_protocol::step::store::{Batch, StoreFault};
 use axum::http::{Request, Uri};
 use js_sys::{Array, Promise, Uint8Array};
@@ -47,7 +47,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn scan(this: &Shell, picture: Uint8Array) -> Promise;
 
-    /// The members of [`Browser`], as JSON.
+    /// The members of [`BrowserInfo`], as JSON.
     #[wasm_bindgen(method)]
     fn describe(this: &Shell) -> String;
 
@@ -99,7 +99,7 @@ fn shell() -> Shell {
 }
 
 /// What the shell knows about the browser.
-pub fn describe() -> Browser {
+pub fn describe() -> BrowserInfo {
     serde_json::from_str(&shell().describe()).unwrap_or_default()
 }
 
@@ -169,6 +169,9 @@ pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
     )
 }
 
+/// The status with which `fetch` reports a redirect that it did not follow.
+const OPAQUE_REDIRECT: u16 = 0;
+
 /// The browser in which the app runs.
 pub const BROWSER: &dyn Environment = &BrowserEnvironment;
 
@@ -196,9 +199,9 @@ impl Environment for BrowserEnvironment {
     fn fetch<'a>(
         &self,
         url: &'a str,
-        _: &'a [&str],
+        _redirect_origins: &'a [&str],
         max_bytes: u64,
-        within: Duration,
+        timeout: Duration,
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
         Box::pin(async move {
@@ -207,7 +210,7 @@ impl Environment for BrowserEnvironment {
                 .map_err(|_| WebError::NotAllowed)?;
             let call = HttpCall {
                 request,
-                timeout: within,
+                timeout,
                 answer_max_bytes: max_bytes + 1,
                 is_long_poll: false,
             };
@@ -215,7 +218,7 @@ impl Environment for BrowserEnvironment {
             match Fetcher(reach).send(call).await? {
                 (200..300, body) if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
                 (200..300, body) => Ok(body),
-                (0, _) => Err(WebError::Unreachable),
+                (OPAQUE_REDIRECT, _) => Err(WebError::Unreachable),
                 (status, _) => Err(WebError::Status(status)),
             }
         })

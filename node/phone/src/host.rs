@@ -23,7 +23,7 @@ use allod_formats::time_text;
 use allod_messages::{Lang, Messages, msg};
 use allod_page::{
     Phone,
-    framework::{Browser, Host, Page, PhoneHost, Visit, context::IDLE_MAX},
+    framework::{BrowserInfo, Host, Page, PhoneHost, Visit, context::IDLE_MAX},
 };
 use allod_platform::{rng, sandbox::Stopped};
 use allod_protocol::{model::time::Timestamp, step::store::Row};
@@ -154,7 +154,7 @@ impl Host for App {
         locked(&self.session).lang
     }
 
-    fn speak(&self, lang: Lang) {
+    fn set_lang(&self, lang: Lang) {
         locked(&self.session).lang = lang;
         if let Some(node) = node::running() {
             // The commit starts at once, and the shell reports if it fails.
@@ -165,13 +165,13 @@ impl Host for App {
         }
     }
 
-    fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
+    fn record_visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
         let mut session = locked(&self.session);
         let now = time_text::now();
 
         // A clock that is set back must not wake a session.
         let is_idle = now.since(session.last_tap).max(session.last_tap.since(now)) > IDLE_MAX;
-        session.is_asleep = (session.is_asleep || is_idle) && self.is_protected();
+        session.is_asleep = (session.is_asleep || is_idle) && self.has_passphrase();
 
         let is_asleep = session.is_asleep;
         let is_tap = !is_refresh && !is_asleep;
@@ -181,26 +181,26 @@ impl Host for App {
 
         Some(Visit {
             token: String::new(),
-            said: session.pending_message.take_if(|_| is_tap),
-            is_asleep,
+            flash: session.pending_message.take_if(|_| is_tap),
+            needs_passphrase: is_asleep,
         })
     }
 
-    fn is_known(&self, _: &HeaderMap) -> bool {
+    fn has_unlocked_session(&self, _: &HeaderMap) -> bool {
         true
     }
 
-    fn say_next(&self, _: &HeaderMap, said: Markup) {
-        locked(&self.session).pending_message = Some(said);
+    fn set_flash(&self, _: &HeaderMap, message: Markup) {
+        locked(&self.session).pending_message = Some(message);
     }
 
-    fn wake(&self, _: &HeaderMap) {
+    fn unlock_session(&self, _: &HeaderMap) {
         let mut session = locked(&self.session);
         session.last_tap = time_text::now();
         session.is_asleep = false;
     }
 
-    fn forget(&self) {
+    fn clear_session_state(&self) {
         locked(&self.session).pending_message = None;
     }
 
@@ -208,7 +208,7 @@ impl Host for App {
         node::running().is_none()
     }
 
-    fn is_protected(&self) -> bool {
+    fn has_passphrase(&self) -> bool {
         let Some(node) = node::running() else {
             return false;
         };
@@ -218,19 +218,19 @@ impl Host for App {
         }
     }
 
-    fn is_guarded(&self) -> bool {
+    fn is_assistant_connected(&self) -> bool {
         false
     }
 
-    fn is_of_shard(&self) -> bool {
+    fn is_shard(&self) -> bool {
         false
     }
 
-    fn several_shards(&self) -> Option<(u8, Vec<u8>)> {
+    fn shard_numbers_if_several(&self) -> Option<(u8, Vec<u8>)> {
         None
     }
 
-    fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
+    fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
         let scanned = browser::scan(&picture);
         Box::pin(async { Ok(scanned.await) })
     }
@@ -241,15 +241,15 @@ impl Host for App {
 }
 
 impl PhoneHost for App {
-    fn last_copy(&self) -> Option<Timestamp> {
+    fn last_backup_at(&self) -> Option<Timestamp> {
         node::running()?.home.settings().copied
     }
 
-    fn browser(&self) -> Browser {
+    fn browser(&self) -> BrowserInfo {
         browser::describe()
     }
 
-    fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
+    fn create_home(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
         let settings = Settings::new(
             generate_node_id(&mut rng()),
             name,
@@ -260,7 +260,7 @@ impl PhoneHost for App {
         Box::pin(self.create_and_start(settings, Box::new(vault), MemoryStore::new()))
     }
 
-    fn restore(
+    fn restore_home(
         &self,
         mut backup: UnlockedBackup<Cursor<Bytes>>,
     ) -> BoxFuture<'_, Result<(), Failure>> {

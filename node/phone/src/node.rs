@@ -29,7 +29,7 @@ use allod_core::{
     vault::VaultSecret,
 };
 use allod_crypto::Vault;
-use allod_page::framework::{Page, letters};
+use allod_page::framework::{Page, random_token};
 use allod_protocol::{
     model::{refusal::Code, time::Now},
     operations::view,
@@ -86,7 +86,7 @@ pub fn wake() {
 
 /// Starts the node of a home, still locked, and connects the page with it.
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
-    let event_buffer = Arc::new(EventBuffer::new(letters()));
+    let event_buffer = Arc::new(EventBuffer::new(random_token()));
     let markets = ClientPool::new(BROWSER, Lease::default());
     let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
     let began = Instant::now();
@@ -257,7 +257,7 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     node().request(Order::Lock).await?;
     api.state::<LastViews>().clear();
     allod_app::books::wipe(&api).await;
-    node().page.forget().await;
+    node().page.clear_personal_data().await;
     Ok(VaultJson {
         vault: VaultState::Sealed.into(),
     })

@@ -77,6 +77,7 @@ impl Bucket {
         f64::from(self.rate.burst) - self.tokens
     }
 
+    /// Whether the bucket has all its tokens at `now`.
     pub fn is_full(&mut self, now: Instant) -> bool {
         self.missing_tokens(now) <= 0.0
     }

@@ -57,6 +57,7 @@ pub enum HomeError {
 
 /// Names the path in the error of a system call.
 pub trait WithPath<T> {
+    /// Turns an I/O error into a [`HomeError::Io`] that names `path`.
     fn with_path(self, path: &Path) -> Result<T, HomeError>;
 }
 
@@ -179,6 +180,9 @@ pub fn default_path() -> Option<PathBuf> {
 }
 
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
+///
+/// # Errors
+/// As [`require_owned`], and [`HomeError::OpenToOthers`] if others have access.
 pub fn require_private(dir: &Path) -> Result<(), HomeError> {
     require_owned(dir)?;
     match file::shared(dir) {
@@ -191,6 +195,10 @@ pub fn require_private(dir: &Path) -> Result<(), HomeError> {
 }
 
 /// Checks that `dir` is a directory of this user's.
+///
+/// # Errors
+/// [`HomeError::Missing`], [`HomeError::NotADirectory`] or [`HomeError::OwnedByAnother`].
+/// [`HomeError::Io`] if it can't be examined.
 pub fn require_owned(dir: &Path) -> Result<(), HomeError> {
     let metadata = if_found(fs::metadata(dir)).with_path(dir)?;
     let metadata = metadata.ok_or_else(|| HomeError::Missing {
@@ -255,6 +263,10 @@ pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 
 /// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never
 /// end.
+///
+/// # Errors
+/// `IsADirectory` for a directory, `InvalidInput` for anything else that is not a regular file, or
+/// the system's error.
 pub fn open_file(path: &Path) -> io::Result<File> {
     let file = system::open_nonblocking(path)?;
     match file.metadata()?.file_type() {
@@ -273,6 +285,10 @@ pub fn temporary_path(path: &Path) -> PathBuf {
 }
 
 /// Creates or replaces a private file, atomically and durably.
+///
+/// # Errors
+/// `InvalidInput` if `path` names no file, or the system's error. The old file is intact unless
+/// only the final sync failed.
 pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let (Some(dir), Some(_)) = (path.parent(), path.file_name()) else {
         return Err(io::Error::new(
@@ -312,6 +328,9 @@ fn write_new_file(path: &Path, content: &[u8]) -> io::Result<()> {
 
 /// Gives a temporary file on any disk its name in the same directory, durably. An existing file of
 /// that name is an error, unless it is to be replaced.
+///
+/// # Errors
+/// `AlreadyExists` if the name is taken and `replaces` is false, or the system's error.
 pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()> {
     file::sync(file.as_file())?;
     let dir = file.path().parent().map(Path::to_owned).unwrap_or_default();

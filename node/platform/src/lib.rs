@@ -16,6 +16,10 @@
 //! WebAssembly gets only the items of this file, [`bucket`], [`shell::quoted`], and the types of
 //! the sandbox's limits.
 //!
+//! # Errors
+//! A function that returns an [`std::io::Result`] passes on the operating system's error, unless
+//! its documentation says more. [`home::WithPath`] adds the path to such an error.
+//!
 //! # Example
 //!
 //! ```

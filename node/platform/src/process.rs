@@ -40,6 +40,9 @@ pub(crate) use self::system::{check, emulator, status_kib};
 
 /// Keeps the user's other programs from reading this process's memory, and disables core dumps. On
 /// Unix it also makes new files private to their owner.
+///
+/// # Errors
+/// A sentence for the user, if the system refuses.
 pub fn protect_memory() -> Result<(), &'static str> {
     system::keep_out_others()
         .map_err(|_| "the system would not keep this process's memory from others")

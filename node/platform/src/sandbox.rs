@@ -76,6 +76,9 @@ impl Job {
 
     /// Gives a file to a new child, and waits if the job has too many children. See
     /// [`Sandbox::run`].
+    ///
+    /// # Errors
+    /// As [`Sandbox::run`].
     pub fn run<F: Read + Seek>(
         &'static self,
         parameters: &impl Serialize,
@@ -123,6 +126,10 @@ impl Sandbox {
     ///
     /// A file without `size_bytes` is read from front to back, and its limits grow as it is read.
     /// The child's first file determines the memory limit.
+    ///
+    /// # Errors
+    /// [`Stopped::NotStarted`] if no confined child can be started. Any other if the child ends
+    /// before it has the parameters.
     pub fn run<F: Read + Seek>(
         &self,
         parameters: &impl Serialize,

@@ -1,6 +1,6 @@
 //! Tests of the control socket from a caller's side, including callers that break its limits.
 
-mod together;
+mod two_nodes;
 
 use std::{
     io::{Read, Write},

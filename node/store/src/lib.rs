@@ -157,6 +157,9 @@ pub fn detect_other_engine(engine: EngineName, dir: &Path) -> Option<EngineName>
 }
 
 /// Opens the store's data file, so that the caller can notice if it is moved.
+///
+/// # Errors
+/// If the file is missing or can't be opened.
 pub fn pin_data_file(engine: EngineName, dir: &Path) -> io::Result<allod_platform::home::Pinned> {
     allod_platform::home::Pinned::open(&dir.join(engine.data_file()))
 }

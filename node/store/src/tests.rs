@@ -4,7 +4,7 @@ mod conformance;
 mod damage;
 mod durability;
 mod postgres;
-mod unclean;
+mod unclean_shutdown;
 
 use std::{
     fs,

@@ -10,7 +10,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_harness::{http::Client, running::send_signal};
+use allod_harness::{background_command::send_signal, http::Client};
 use serde_json::{Value, json};
 
 /// Far longer than anything here takes.

@@ -18,7 +18,7 @@ use self::rows::{
     Setting::{Alone, Fresh, Refused},
     lonely_rows, refused_rows, usage_rows,
 };
-use super::fake::{Answer, Fake, words};
+use super::fake_node::{Answer, Fake, words};
 
 fn error_body(failure: &Failure) -> String {
     let (message, attempt) = english(Message::new(failure.id, failure.facts.clone().into()));

@@ -13,7 +13,7 @@
 
 use std::{collections::BTreeMap, fs, path::PathBuf};
 
-use super::fake::{Answer, Fake, meaning, words};
+use super::fake_node::{Answer, Fake, meaning, words};
 
 /// A file's sections in their order; the text of each ends with a line end unless it is empty.
 struct Case {

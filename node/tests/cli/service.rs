@@ -2,7 +2,7 @@
 
 use std::{fs, os::unix::fs::PermissionsExt};
 
-use super::fake::{Fake, words};
+use super::fake_node::{Fake, words};
 
 const SYSTEMCTL: &str = r#"#!/bin/sh
 unit="$HOME/.config/systemd/user/$3.service"

@@ -7,10 +7,10 @@ use std::{
     process::{Command, Stdio},
 };
 
-use allod_harness::running::send_signal;
+use allod_harness::background_command::send_signal;
 use serde_json::{Value, json};
 
-use super::fake::{Answer, Fake};
+use super::fake_node::{Answer, Fake};
 
 fn answer(method: &str, address: &str, body: &Value) -> Answer {
     Answer {
@@ -22,7 +22,7 @@ fn answer(method: &str, address: &str, body: &Value) -> Answer {
 }
 
 fn arguments(line: &str) -> Vec<String> {
-    super::fake::words(line)
+    super::fake_node::words(line)
 }
 
 #[test]

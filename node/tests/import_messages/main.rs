@@ -1,10 +1,10 @@
 //! Tests of the file readers that also check the sentences about what was left out or refused.
 
+mod ambiguous_tables;
 mod contacts;
-mod damaged;
+mod damaged_files;
 #[path = "../../formats/tests/import/inspect.rs"]
 mod inspect;
-mod questions;
 mod tables;
 
 use inspect::*;

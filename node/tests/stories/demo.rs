@@ -8,8 +8,8 @@ use std::{
 };
 
 use allod_harness::{
-    Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, running::send_signal,
-    until,
+    Engine, Outcome, World, background_command::send_signal, binary, control::request, demo::Demo,
+    http::Http, until,
 };
 use pty_process::blocking::{Command, Pty};
 use serde_json::json;
@@ -30,7 +30,7 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
     assert_eq!(shop.items("code").len(), 1);
 
     for link in [&demo.ana_link, &demo.shop_link, &demo.ana_link] {
-        let mut tab = Http::entering(link);
+        let mut tab = Http::from_login_link(link);
         for screen in ["/", "/settings", "/no-such-screen"] {
             assert!(tab.get(screen).body.contains("This is a demo."), "{screen}");
         }
@@ -43,7 +43,7 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
     let (anas_page, _) = demo.ana_link.rsplit_once('/').unwrap();
     let (_, shops_ticket) = demo.shop_link.rsplit_once('/').unwrap();
     assert_eq!(
-        Http::entering(&format!("{anas_page}/{shops_ticket}"))
+        Http::from_login_link(&format!("{anas_page}/{shops_ticket}"))
             .get("/")
             .status,
         403
@@ -54,9 +54,9 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
 fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
     let world = World::new(Engine::Sled);
     let demo = Demo::start(&world, "en");
-    let real = world.vendor("real");
-    let code = real.does("code add")["code"].take();
-    let folder = world.place().display();
+    let real = world.company("real");
+    let code = real.run("code add")["code"].take();
+    let folder = world.directory().display();
 
     for (node, line) in [
         (&demo.ana, format!("pair {} --yes", code.as_str().unwrap())),
@@ -69,7 +69,7 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
         (&demo.shop, "keys add site --scope connect".to_owned()),
     ] {
         assert!(
-            node.refused(&line)
+            node.expect_refusal(&line)
                 .message
                 .contains("turned off in the demo"),
             "{line}"
@@ -90,16 +90,16 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
     }
     let mut install = demo.ana.command(&["service", "install"]);
     install
-        .env("HOME", world.place())
-        .env("XDG_CONFIG_HOME", world.place().join("config"));
-    assert_eq!(Outcome::of(&mut install, b"").exit, 5);
-    assert!(!world.place().join("config").exists());
+        .env("HOME", world.directory())
+        .env("XDG_CONFIG_HOME", world.directory().join("config"));
+    assert_eq!(Outcome::from_command(&mut install, b"").exit, 5);
+    assert!(!world.directory().join("config").exists());
 
     let person = world.person("person");
     let counter = demo.shop.items("code")[0]["code"].take();
     assert_eq!(
         person
-            .refused(&format!("pair {} --yes", counter.as_str().unwrap()))
+            .expect_refusal(&format!("pair {} --yes", counter.as_str().unwrap()))
             .code,
         "unreachable"
     );
@@ -107,7 +107,7 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
         assert_eq!(node.items("peers"), [json!(null); 0]);
     }
     assert!(
-        demo.shop.does("status")["listen"][0]
+        demo.shop.run("status")["listen"][0]
             .as_str()
             .unwrap()
             .starts_with("/ip4/127.0.0.1/")
@@ -117,39 +117,41 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
 #[test]
 fn without_a_terminal_it_ends_names_the_way_on_and_leaves_nothing() {
     let world = World::new(Engine::Sled);
-    let mut command = world.nowhere("real").command(&["demo"]);
+    let mut command = world.uninitialised_node("real").command(&["demo"]);
     command
-        .env("TMPDIR", world.place())
-        .current_dir(world.place());
-    let said = Outcome::of(&mut command, b"").good().said();
+        .env("TMPDIR", world.directory())
+        .current_dir(world.directory());
+    let said = Outcome::from_command(&mut command, b"")
+        .expect_success()
+        .stdout_text();
 
     assert!(
         said.lines().count() <= 24 && said.trim_end().ends_with("allod demo --keep"),
         "{said}"
     );
-    assert!(is_empty(world.place()));
+    assert!(is_empty(world.directory()));
 }
 
 #[test]
 fn at_a_terminal_it_runs_until_ctrl_c_and_leaves_nothing() {
     let world = World::new(Engine::Sled);
-    let (terminal, mut demo, link) = at_a_terminal(world.place());
-    assert_eq!(Http::entering(&link).get("/").status, 200);
+    let (terminal, mut demo, link) = at_a_terminal(world.directory());
+    assert_eq!(Http::from_login_link(&link).get("/").status, 200);
 
     (&terminal).write_all(b"\x03").unwrap();
     assert_eq!(demo.wait().unwrap().code(), Some(130));
-    assert!(is_empty(world.place()));
+    assert!(is_empty(world.directory()));
 }
 
 #[test]
 fn a_demo_that_is_killed_leaves_nothing() {
     let world = World::new(Engine::Sled);
-    let (_terminal, mut demo, _) = at_a_terminal(world.place());
-    assert!(!is_empty(world.place()));
+    let (_terminal, mut demo, _) = at_a_terminal(world.directory());
+    assert!(!is_empty(world.directory()));
 
     demo.kill().unwrap();
     demo.wait().unwrap();
-    until("the folder is removed", 60, || is_empty(world.place()));
+    until("the folder is removed", 60, || is_empty(world.directory()));
 }
 
 #[test]
@@ -158,7 +160,7 @@ fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
     let killed = Demo::start(&world, "en");
     send_signal(
         "KILL",
-        killed.ana.does("status")["process"]
+        killed.ana.run("status")["process"]
             .as_u64()
             .unwrap()
             .try_into()
@@ -167,7 +169,7 @@ fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
     until("it is dead", 60, || {
         killed
             .ana
-            .tries("status")
+            .try_run("status")
             .is_err_and(|refused| refused.code == "not_running")
     });
     assert!(killed.folder.exists());

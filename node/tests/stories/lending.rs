@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
-use allod_harness::{Engine, Node, World, alice_and_shop, lent, until};
+use allod_harness::{Engine, Node, World, alice_and_shop, lent_grant_id, until};
 use serde_json::Value;
 
 #[test]
@@ -10,9 +10,9 @@ fn what_is_asked_for_and_stands_elsewhere_is_named() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     alice
-        .does("set contact/moi/telephone=0611 contact/maman/phone=0622 contact/me/adresse=elsewhere contact/moi/pays=");
+        .run("set contact/moi/telephone=0611 contact/maman/phone=0622 contact/me/adresse=elsewhere contact/moi/pays=");
     let wanted = "contact/me/phone contact/me/street contact/me/country contact/me/birthday";
-    shop.does(&format!(
+    shop.run(&format!(
         "ask {} {wanted} --purpose delivery",
         names.inviter
     ));
@@ -23,7 +23,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_named() {
         .as_str()
         .unwrap()
         .to_owned();
-    let alike = alice.does(&format!("asks show {ask}"))["alike"].clone();
+    let alike = alice.run(&format!("asks show {ask}"))["alike"].clone();
 
     let found: Vec<_> = alike
         .as_array()
@@ -44,26 +44,26 @@ fn the_three_modes_differ() {
     let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    alice.does("set contact/me/a=1 contact/me/b=1 contact/me/c=1");
+    alice.run("set contact/me/a=1 contact/me/b=1 contact/me/c=1");
     for (field, mode) in [("a", "follow"), ("b", "once"), ("c", "reference")] {
         let line =
             format!("grant shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
-        let given = alice.does(&line);
+        let given = alice.run(&line);
         assert_eq!(given["told"][0]["state"], "delivered", "{given}");
     }
     for field in ["a", "b", "c"] {
-        shop.awaits(&format!("contact/me/{field}"), from, "1");
+        shop.wait_for_value(&format!("contact/me/{field}"), from, "1");
     }
-    alice.does("set contact/me/a=2 contact/me/b=2 contact/me/c=2");
+    alice.run("set contact/me/a=2 contact/me/b=2 contact/me/c=2");
     // Follow gets the change, once keeps its version, and reference reads live.
-    shop.awaits("contact/me/a", from, "2");
-    assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
-    assert_eq!(shop.reads("contact/me/c", from).unwrap(), "2");
+    shop.wait_for_value("contact/me/a", from, "2");
+    assert_eq!(shop.read_lent("contact/me/b", from).unwrap(), "1");
+    assert_eq!(shop.read_lent("contact/me/c", from).unwrap(), "2");
 
     alice.stop();
-    assert_eq!(shop.reads("contact/me/a", from).unwrap(), "2");
-    assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
-    let refused = shop.reads("contact/me/c", from).unwrap_err();
+    assert_eq!(shop.read_lent("contact/me/a", from).unwrap(), "2");
+    assert_eq!(shop.read_lent("contact/me/b", from).unwrap(), "1");
+    let refused = shop.read_lent("contact/me/c", from).unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
     assert_eq!(
         refused.message,
@@ -72,15 +72,15 @@ fn the_three_modes_differ() {
 
     alice.start();
     until("the live one is read again", 20, || {
-        shop.reads("contact/me/c", from)
+        shop.read_lent("contact/me/c", from)
             .is_ok_and(|value| value == "2")
     });
-    assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
+    assert_eq!(shop.read_lent("contact/me/b", from).unwrap(), "1");
 }
 
 /// How often the system woke a node's engine.
 fn wakings(node: &Node) -> u64 {
-    let tasks = fs::read_dir(format!("/proc/{}/task", node.process())).unwrap();
+    let tasks = fs::read_dir(format!("/proc/{}/task", node.process_id())).unwrap();
     let is_engine = |task: &PathBuf| {
         fs::read_to_string(task.join("comm")).is_ok_and(|name| name.trim() == "engine")
     };
@@ -97,8 +97,9 @@ fn wakings(node: &Node) -> u64 {
 fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city --purpose care --until 12s --yes"));
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
+    let grant =
+        lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --until 12s --yes"));
+    shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
 
     // The read is reported first.
     thread::sleep(Duration::from_secs(3));
@@ -115,7 +116,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
 
     let shown = format!("grants show {grant}");
     until("the shop says that it dropped it", 30, || {
-        alice.does(&shown)["purge"] == "confirmed"
+        alice.run(&shown)["purge"] == "confirmed"
     });
 }
 
@@ -123,15 +124,15 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
 fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
-    shop.does(&format!(
+    shop.run(&format!(
         "set transaction/order-7/amount=42.00 --about {}",
         names.inviter
     ));
-    let back = lent(&shop.does(&format!(
+    let back = lent_grant_id(&shop.run(&format!(
         "grant {} transaction/*/amount --purpose care --until 1y --yes",
         names.inviter
     )));
-    let given = lent(&alice.does("grant shop contact/me/city --purpose delivery --yes"));
+    let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose delivery --yes"));
     until("it is there", 20, || {
         alice.items("list transaction --from shop").len() == 1
     });
@@ -179,25 +180,26 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
     let (alice, shop, names) = alice_and_shop(&world);
     let customer = names.inviter.as_str();
     let about = |record: &str| shop.items(&format!("get {record}"))[0]["about"].clone();
-    shop.does(&format!(
+    shop.run(&format!(
         "set order/1/total=1 order/2/total=2 --about {customer}"
     ));
-    shop.does("set order/3/total=3");
+    shop.run("set order/3/total=3");
     assert_eq!(
-        shop.refused("set order/2/note=x --about everybody").code,
+        shop.expect_refusal("set order/2/note=x --about everybody")
+            .code,
         "conflict"
     );
-    shop.does("set order/2 --about everybody");
+    shop.run("set order/2 --about everybody");
     assert_eq!(
         ["order/1", "order/2", "order/3"].map(about),
         [customer.into(), "everybody".into(), Value::Null]
     );
     assert_eq!(
-        shop.refused("set order/3/total=4 --about Bob").code,
+        shop.expect_refusal("set order/3/total=4 --about Bob").code,
         "not_found"
     );
     assert_eq!(shop.get("order/3/total"), "3", "nothing of it was done");
-    let refused = alice.refused("set contact/me/city=Lyon --about shop");
+    let refused = alice.expect_refusal("set contact/me/city=Lyon --about shop");
     assert_eq!(refused.exit, 2);
     assert!(
         refused.message.starts_with("--about is for companies"),
@@ -205,8 +207,8 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
         refused.message
     );
 
-    let file = world.place().join("orders.json");
-    shop.does(&format!("export --to {}", file.display()));
+    let file = world.directory().join("orders.json");
+    shop.run(&format!("export --to {}", file.display()));
     let text = fs::read_to_string(&file).unwrap();
     fs::write(
         &file,
@@ -214,7 +216,7 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
             .replace("order/", "invoice/"),
     )
     .unwrap();
-    let imported = shop.does(&format!("import {}", file.display()));
+    let imported = shop.run(&format!("import {}", file.display()));
     assert_eq!(
         (&imported["records"], &imported["skipped"][0]["id"]),
         (&2.into(), &"import-skip-no-peer".into())
@@ -224,7 +226,12 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
         ["invoice/1", "invoice/3"].map(about),
         [customer.into(), Value::Null]
     );
-    assert_eq!(alice.refused(&format!("import {}", file.display())).exit, 2);
+    assert_eq!(
+        alice
+            .expect_refusal(&format!("import {}", file.display()))
+            .exit,
+        2
+    );
 }
 
 #[test]
@@ -233,35 +240,37 @@ fn a_large_value_arrives_whole() {
     let (alice, shop, names) = alice_and_shop(&world);
     let text: String =
         (0..32_000).map(|i| format!("{i:08}")).collect::<String>()[..250_000].to_owned();
-    alice.types_with("set document/scan/text", &text).good();
-    alice.does("grant shop document/scan/text --purpose care --yes");
-    shop.awaits("document/scan/text", &names.inviter, &text);
+    alice
+        .run_with_stdin("set document/scan/text", &text)
+        .expect_success();
+    alice.run("grant shop document/scan/text --purpose care --yes");
+    shop.wait_for_value("document/scan/text", &names.inviter, &text);
 }
 
 #[test]
 fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
-    let mut inviting = shop.begins("invite --yes --json --account ana@example.org");
+    let shop = world.company("shop");
+    let mut inviting = shop.spawn("invite --yes --json --account ana@example.org");
     let invitation = inviting.next_json()["invitation"]
         .as_str()
         .unwrap()
         .to_owned();
     assert_eq!(
-        alice.does(&format!("accept {invitation} --yes"))["account"],
+        alice.run(&format!("accept {invitation} --yes"))["account"],
         "ana@example.org"
     );
 
     inviting.next_json();
-    alice.does("set contact/me/city=Paris contact/me/email=ana@example.org");
-    alice.does("grant shop contact/me/city --purpose delivery --yes");
-    alice.does("grant shop contact/me/email --purpose delivery --mode reference --yes");
+    alice.run("set contact/me/city=Paris contact/me/email=ana@example.org");
+    alice.run("grant shop contact/me/city --purpose delivery --yes");
+    alice.run("grant shop contact/me/email --purpose delivery --mode reference --yes");
     until("both grants are there", 20, || {
         shop.items("grants").len() == 2
     });
-    shop.does("get contact/me/city --from alice --reason 'order 7'");
-    shop.does("get contact/me/city contact/me/email --from alice --reason 'order 8'");
+    shop.run("get contact/me/city --from alice --reason 'order 7'");
+    shop.run("get contact/me/city contact/me/email --from alice --reason 'order 8'");
     until("all reads are reported", 20, || {
         alice.items("used").len() == 3
     });

@@ -1,9 +1,9 @@
 //! The main job between real processes. These stories need no root and no tool.
 
-mod contract;
+mod background_start;
+mod bank_downloads;
 mod demo;
-mod downloads;
 mod lending;
+mod output_contract;
 mod records;
-mod starting;
-mod taking_back;
+mod revocation;

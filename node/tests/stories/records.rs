@@ -88,7 +88,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
     ];
 
     for (set, path, value, kind) in rows {
-        alice.does(&format!("set '{set}'"));
+        alice.run(&format!("set '{set}'"));
         let field = field(&alice, path);
         assert_eq!(
             (&field["value"], &field["type"]),
@@ -98,7 +98,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
     }
 
     // A field's present type stays.
-    alice.does("set thing/a/int=43");
+    alice.run("set thing/a/int=43");
     assert_eq!(field(&alice, "thing/a/int")["value"], 43);
     for (wrong, code) in [
         ("thing/a/int=many", "invalid"),
@@ -113,7 +113,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
         ("thing/a=5", "usage"),
         ("thing/*/x=5", "usage"),
     ] {
-        let refused = alice.refused(&format!("set '{wrong}'"));
+        let refused = alice.expect_refusal(&format!("set '{wrong}'"));
         assert_eq!(refused.code, code, "{wrong}: {refused:?}");
     }
     assert_eq!(field(&alice, "thing/a/int")["value"], 43);
@@ -124,23 +124,23 @@ fn values_come_from_stdin_and_from_files() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     alice
-        .types_with("set contact/me/note", "two\nlines\n")
-        .good();
+        .run_with_stdin("set contact/me/note", "two\nlines\n")
+        .expect_success();
     assert_eq!(alice.get("contact/me/note"), "two\nlines");
 
     alice
-        .types_with("set contact/me/name contact/me/city", "Ana\nParis\n")
-        .good();
+        .run_with_stdin("set contact/me/name contact/me/city", "Ana\nParis\n")
+        .expect_success();
     assert_eq!(
         (alice.get("contact/me/name"), alice.get("contact/me/city")),
         ("Ana".into(), "Paris".into())
     );
 
-    let file = world.place().join("scan.bin");
+    let file = world.directory().join("scan.bin");
     fs::write(&file, [0, 255, 1, 2]).unwrap();
-    alice.does(&format!("set document/d/scan:bytes=@{}", file.display()));
+    alice.run(&format!("set document/d/scan:bytes=@{}", file.display()));
     assert_eq!(field(&alice, "document/d/scan")["value"], "AP8BAg==");
-    alice.does("set contact/me/handle=@@ana");
+    alice.run("set contact/me/handle=@@ana");
     assert_eq!(alice.get("contact/me/handle"), "@ana");
 }
 
@@ -150,13 +150,13 @@ fn all_of_a_set_is_written_or_nothing() {
     let alice = world.person("alice");
     assert_eq!(
         alice
-            .refused("set contact/me/city=Paris contact/me/age:integer=old")
+            .expect_refusal("set contact/me/city=Paris contact/me/age:integer=old")
             .code,
         "invalid"
     );
-    assert_eq!(alice.refused("get contact/me/city").exit, 4);
+    assert_eq!(alice.expect_refusal("get contact/me/city").exit, 4);
 
-    let written = alice.does("set contact/me/city=Paris contact/me/name=Ana");
+    let written = alice.run("set contact/me/city=Paris contact/me/name=Ana");
     assert_eq!(
         written["written"].as_array().map(Vec::len),
         Some(2),
@@ -170,7 +170,7 @@ fn history_keeps_every_version_and_removal_ends_it() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     for city in ["Paris", "Lyon", "Nice"] {
-        alice.does(&format!("set contact/me/city={city}"));
+        alice.run(&format!("set contact/me/city={city}"));
     }
 
     let history = alice.items("history contact/me/city");
@@ -193,17 +193,17 @@ fn history_keeps_every_version_and_removal_ends_it() {
             .all(|version| version["source"].is_string() && version["at"].is_string()),
         "{history:?}"
     );
-    assert_eq!(alice.does("remove contact/me/city --yes")["removed"], 1);
-    assert_eq!(alice.refused("history contact/me/city").exit, 4);
-    assert_eq!(alice.refused("remove contact/me/city --yes").exit, 4);
+    assert_eq!(alice.run("remove contact/me/city --yes")["removed"], 1);
+    assert_eq!(alice.expect_refusal("history contact/me/city").exit, 4);
+    assert_eq!(alice.expect_refusal("remove contact/me/city --yes").exit, 4);
 
-    alice.does("set contact/me/a=1 contact/me/b=2 contact/you/a=3");
-    assert_eq!(alice.does("remove contact/me --yes")["removed"], 2);
+    alice.run("set contact/me/a=1 contact/me/b=2 contact/you/a=3");
+    assert_eq!(alice.run("remove contact/me --yes")["removed"], 2);
     assert_eq!(alice.items("list contact").len(), 1);
 
-    let cards = world.place().join("phone.vcf");
+    let cards = world.directory().join("phone.vcf");
     fs::write(&cards, "BEGIN:VCARD\nFN:Ana\nEND:VCARD\n").unwrap();
-    alice.does(&format!("import {}", cards.display()));
+    alice.run(&format!("import {}", cards.display()));
     assert_eq!(
         alice.items("history contact/ana/name")[0]["source"],
         "import:phone.vcf"
@@ -243,9 +243,9 @@ fn every_sample_file_comes_in_and_coming_again_changes_nothing() {
     let alice = world.person("alice");
     for (file, options) in samples() {
         let line = format!("import {} {options}", file.display());
-        let dry = alice.does(&format!("{line} --dry-run"));
-        let first = alice.does(&line);
-        let again = alice.does(&line);
+        let dry = alice.run(&format!("{line} --dry-run"));
+        let first = alice.run(&line);
+        let again = alice.run(&line);
         let records = first["records"].as_u64().unwrap();
         assert!(records > 0, "{line}: {first}");
         assert_eq!(
@@ -285,22 +285,23 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
     let alice = world.person("alice");
     let other = world.person("other");
     for (file, options) in samples() {
-        alice.does(&format!("import {} {options}", file.display()));
+        alice.run(&format!("import {} {options}", file.display()));
     }
 
-    alice.does(
+    alice.run(
         "set thing/a/int:integer=42 thing/a/day:date=2026-02-28 'thing/a/list:list=[1,true]' thing/a/raw:bytes=AAEC",
     );
-    let file = world.place().join("all.json");
-    alice.does(&format!("export --to {}", file.display()));
-    let refused = alice.refused(&format!("export --to {}", file.display()));
+    let file = world.directory().join("all.json");
+    alice.run(&format!("export --to {}", file.display()));
+    let refused = alice.expect_refusal(&format!("export --to {}", file.display()));
     assert_eq!((refused.exit, refused.code.as_str()), (1, "already_exists"));
 
-    let came = other.does(&format!("import {}", file.display()));
+    let came = other.run(&format!("import {}", file.display()));
     assert_eq!(came["skipped"], json!([]), "{came}");
     let everything = |node: &Node| {
         let mut text =
-            serde_json::from_slice::<Value>(&node.types("export").good().stdout).expect("JSON");
+            serde_json::from_slice::<Value>(&node.run_text("export").expect_success().stdout)
+                .expect("JSON");
         strip_times(&mut text);
         let mut records = text["records"].as_array().expect("records").clone();
         records.sort_by_key(|record| record["record"].to_string());
@@ -308,7 +309,7 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
     };
     assert_eq!(everything(&alice), everything(&other));
 
-    let again = other.does(&format!("import {}", file.display()));
+    let again = other.run(&format!("import {}", file.display()));
     assert_eq!(
         (&again["new"], &again["changed"]),
         (&json!(0), &json!(0)),
@@ -316,8 +317,13 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
     );
 
     // One kind alone.
-    let part: Value =
-        serde_json::from_slice(&alice.types("export --kind thing").good().stdout).unwrap();
+    let part: Value = serde_json::from_slice(
+        &alice
+            .run_text("export --kind thing")
+            .expect_success()
+            .stdout,
+    )
+    .unwrap();
     assert!(
         part.to_string().contains("2026-02-28") && !part.to_string().contains("sample/"),
         "{part}"
@@ -351,7 +357,7 @@ fn files_that_cannot_be_read_are_refused_in_plain_words() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let write = |name: &str, bytes: &[u8]| {
-        let path = world.place().join(name);
+        let path = world.directory().join(name);
         fs::write(&path, bytes).unwrap();
         path.display().to_string()
     };
@@ -368,7 +374,7 @@ fn files_that_cannot_be_read_are_refused_in_plain_words() {
     ];
 
     for (file, options) in &rows {
-        let refused = alice.refused(&format!("import {file} {options}"));
+        let refused = alice.expect_refusal(&format!("import {file} {options}"));
         assert_eq!(refused.exit, 1, "{file}: {refused:?}");
         assert!(
             !refused.message.is_empty() && !refused.attempt.is_empty(),
@@ -376,15 +382,15 @@ fn files_that_cannot_be_read_are_refused_in_plain_words() {
         );
         assert!(!refused.message.contains("panicked"), "{refused:?}");
     }
-    assert_eq!(alice.refused("import nowhere.vcf").exit, 4);
+    assert_eq!(alice.expect_refusal("import nowhere.vcf").exit, 4);
 
     // One bad part of a good file is named, and --strict makes it a failure that writes nothing.
     let half = write(
         "half.csv",
         b"date;amount;note\n2026-01-01;1,50;ok\n2026-01-02;2,50;\"broken\n2026-01-03;3,50;fine\n",
     );
-    let strict = alice.types(&format!("import {half} --kind thing --strict --json"));
-    let lax = alice.types(&format!("import {half} --kind thing --json"));
+    let strict = alice.run_text(&format!("import {half} --kind thing --strict --json"));
+    let lax = alice.run_text(&format!("import {half} --kind thing --json"));
     if let Ok(answer) = lax.json()
         && answer["skipped"]
             .as_array()
@@ -399,10 +405,10 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    alice.does("set contact/me/phone=0611");
-    alice.does("grant shop contact/me/phone --purpose delivery --yes");
-    shop.awaits("contact/me/phone", from, "0611");
-    let card = world.place().join("card.vcf");
+    alice.run("set contact/me/phone=0611");
+    alice.run("grant shop contact/me/phone --purpose delivery --yes");
+    shop.wait_for_value("contact/me/phone", from, "0611");
+    let card = world.directory().join("card.vcf");
     fs::write(
         &card,
         "BEGIN:VCARD\nVERSION:3.0\nFN:Me\nTEL:0699\nEMAIL:alice@example.org\nEND:VCARD\n",
@@ -410,7 +416,7 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
     .unwrap();
     let line = format!("import {}", card.display());
 
-    let stranger = alice.does(&line);
+    let stranger = alice.run(&line);
     assert_eq!(
         (&stranger["new"], &stranger["held_back"]),
         (&json!(1), &json!([])),
@@ -418,7 +424,7 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
     );
     assert_eq!(alice.get("contact/me/phone"), "0611");
     for _ in 0..2 {
-        let own = alice.does(&format!("{line} --me"));
+        let own = alice.run(&format!("{line} --me"));
         let held = &own["held_back"][0];
         assert_eq!(
             (&held["path"], &held["peer"]),
@@ -427,10 +433,13 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
         );
         assert_eq!(alice.get("contact/me/phone"), "0611");
     }
-    assert_eq!(alice.types(&format!("{line} --me --strict --json")).exit, 1);
-    let own = alice.does(&format!("{line} --me --yes"));
+    assert_eq!(
+        alice.run_text(&format!("{line} --me --strict --json")).exit,
+        1
+    );
+    let own = alice.run(&format!("{line} --me --yes"));
     assert_eq!(own["held_back"], json!([]), "{own}");
-    shop.awaits("contact/me/phone", from, "0699");
+    shop.wait_for_value("contact/me/phone", from, "0699");
 
     let id = own["import"].as_str().expect("an import has an id");
     let listed = alice.items("imports");
@@ -442,15 +451,15 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
         ),
         (5, Some(id), &json!("card.vcf"))
     );
-    let waits = alice.does(&format!("import --undo {}", &id[..10]));
+    let waits = alice.run(&format!("import --undo {}", &id[..10]));
     assert_eq!(waits["held_back"][0]["then"], "0611", "{waits}");
-    alice.does(&format!("import --undo {id} --yes"));
-    shop.awaits("contact/me/phone", from, "0611");
+    alice.run(&format!("import --undo {id} --yes"));
+    shop.wait_for_value("contact/me/phone", from, "0611");
     assert_eq!(
-        alice.refused(&format!("import --undo {id}")).code,
+        alice.expect_refusal(&format!("import --undo {id}")).code,
         "conflict"
     );
-    assert_eq!(alice.refused("import --undo n-zz").exit, 4);
+    assert_eq!(alice.expect_refusal("import --undo n-zz").exit, 4);
 }
 
 #[test]
@@ -460,11 +469,11 @@ fn a_listing_has_pages() {
     let many: Vec<String> = (0..25)
         .map(|i| format!("thing/t{i:02}/n:integer={i}"))
         .collect();
-    alice.does(&format!("set {}", many.join(" ")));
+    alice.run(&format!("set {}", many.join(" ")));
     let mut seen = Vec::new();
     let mut after = String::new();
     loop {
-        let page = alice.does(&format!("list thing --limit 10{after}"));
+        let page = alice.run(&format!("list thing --limit 10{after}"));
         let items = page["items"].as_array().unwrap().clone();
         assert!(items.len() <= 10);
 
@@ -483,17 +492,17 @@ fn a_listing_has_pages() {
     sorted.sort();
     sorted.dedup();
     assert_eq!((seen.len(), sorted.len()), (25, 25), "{seen:?}");
-    assert_eq!(alice.refused("list thing --after nonsense").exit, 2);
+    assert_eq!(alice.expect_refusal("list thing --after nonsense").exit, 2);
 }
 
 fn records_survive_a_kill_after_each_answer(engine: Engine) {
     let world = World::new(engine);
     let mut alice = world.person("alice");
     for round in 0..6 {
-        alice.does(&format!(
+        alice.run(&format!(
             "set thing/t{round}/a=value-{round} thing/last/a=value-{round}"
         ));
-        alice.crash();
+        alice.kill_and_restart();
         for earlier in 0..=round {
             assert_eq!(
                 alice.get(&format!("thing/t{earlier}/a")),
@@ -504,9 +513,9 @@ fn records_survive_a_kill_after_each_answer(engine: Engine) {
     }
 
     let file = root().join("tests/samples/vcard/v40-two-cards.vcf");
-    let came = alice.does(&format!("import {}", file.display()));
-    alice.crash();
-    let again = alice.does(&format!("import {}", file.display()));
+    let came = alice.run(&format!("import {}", file.display()));
+    alice.kill_and_restart();
+    let again = alice.run(&format!("import {}", file.display()));
     assert_eq!(
         (&again["new"], &again["unchanged"]),
         (&json!(0), &came["records"]),

@@ -722,7 +722,7 @@ impl EngineState {
         let lease_until = grant.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
             signed: (!is_built_in(&grant.agreement))
-                .then(|| AgreementId::from_hash(&grant.agreement).long()),
+                .then(|| AgreementId::from_hash(&grant.agreement).to_full_string()),
             mode: grant.mode,
             grant: grant.id.to_string(),
             peer: relationship.petname.clone(),

@@ -146,7 +146,7 @@ impl Host {
             }
             if is_restored || !is_protected {
                 host_step.command_person(command::Forget {
-                    peer: agent.relationship.long(),
+                    peer: agent.relationship.to_full_string(),
                 })?;
             }
         }
@@ -362,7 +362,7 @@ impl<'a> HostStep<'a> {
         let assistant = self.host.assistant_mut(id);
         match (assistant.link, assistant.relationship) {
             (None, Some(peer)) => self.command_person(command::Sync {
-                peer: Some(peer.long()),
+                peer: Some(peer.to_full_string()),
             }),
             _ => Ok(()),
         }

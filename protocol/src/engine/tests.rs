@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 use allod_crypto::Role;
 use allod_crypto::pairing::Invitation;
 
-use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
+use super::hostile_peer_tests::{CITY, begins_a_change, cell, cells, granted, lends, sets};
 use crate::{
     dispatch::kinds::{self, Body},
     engine::fixtures::{Ours, Peer},

@@ -89,7 +89,7 @@ impl Rule {
     fn applies_to(&self, ask: &Ask) -> bool {
         self.peer
             .as_ref()
-            .is_none_or(|peer| *peer == ask.relationship.long())
+            .is_none_or(|peer| *peer == ask.relationship.to_full_string())
             && self.matches_purpose(ask.purpose.as_str())
             && ask
                 .selectors()

@@ -62,19 +62,19 @@ macro_rules! id {
             #[must_use]
             pub fn parse(text: &str) -> Option<Self> {
                 let id = Self(Self::parse_prefix(text)?.try_into().ok()?);
-                (id.long() == text).then_some(id)
+                (id.to_full_string() == text).then_some(id)
             }
 
             /// The full written form: the prefix and 26 letters.
             #[must_use]
-            pub fn long(&self) -> String {
+            pub fn to_full_string(&self) -> String {
                 $crate::model::id::format_id($letter, &self.0)
             }
 
             /// The form that people see: the prefix and the first eight letters.
             #[must_use]
             pub fn short(&self) -> String {
-                self.long()[..$letter.len() + $crate::model::id::SHOWN_LETTERS].to_owned()
+                self.to_full_string()[..$letter.len() + $crate::model::id::SHOWN_LETTERS].to_owned()
             }
         }
 
@@ -96,7 +96,7 @@ macro_rules! id {
 
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.write_str(&self.long())
+                f.write_str(&self.to_full_string())
             }
         }
     };
@@ -323,7 +323,7 @@ mod tests {
             std::array::from_fn(|at| (at as u8).wrapping_mul(37)),
         ] {
             let id = GrantId::from_bytes(bytes);
-            let text = id.long();
+            let text = id.to_full_string();
             for letters in 1..=26 {
                 let found = GrantId::parse_prefix(&text[..2 + letters]).unwrap();
                 assert!(bytes.starts_with(&found), "{letters} letters");
@@ -354,8 +354,8 @@ mod tests {
         let mut other = [0xff; 16];
         other[15] = 0xfe;
         let other = GrantId::from_bytes(other);
-        assert_ne!(one.long(), other.long());
-        assert!(one.long().starts_with(&one.short()));
+        assert_ne!(one.to_full_string(), other.to_full_string());
+        assert!(one.to_full_string().starts_with(&one.short()));
         assert_eq!(one.short().len(), 2 + SHOWN_LETTERS);
         assert_eq!(one.to_string(), "g-7zzzzzzzzzzzzzzzzzzzzzzzzz");
     }

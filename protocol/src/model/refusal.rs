@@ -501,7 +501,7 @@ refusals! {
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
-    /// A record of the kind `only_for` can be selected only by `*`.
+    /// A record of the kind `remove_forbidden_controls` can be selected only by `*`.
     OnlyForByName { name: Text } = "only-for-by-name", Usage;
     /// A computed answer can't be written or removed.
     AnswersAreComputed { } = "answers-are-computed", Usage;

@@ -146,8 +146,8 @@ pub fn export_row<'row>(
         | Table::Calls
         | Table::CallEnds
         | Table::LogStarts
-        | Table::ReadUseTotals
-        | Table::ListLostBoxes => true,
+        | Table::UseTotals
+        | Table::LostBoxes => true,
     };
     Ok(is_included.then_some(Cow::Borrowed(stored)))
 }

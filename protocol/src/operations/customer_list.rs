@@ -18,7 +18,7 @@ use crate::{
         subject::{self, NameOrigin},
     },
     record::{self, RecordRow},
-    sharing::{audit, feed::FeedHead, reassign},
+    sharing::{audit, reassign},
     step::{
         command::{PeerState, RecordSubject},
         store::{StoreFault, StoreResult},
@@ -69,7 +69,7 @@ pub(crate) fn link_records(
             return Err(Refusal::AboutTaken {
                 record: record.to_string(),
                 about,
-                name: person.long(),
+                name: person.to_full_string(),
             }
             .into());
         }
@@ -132,7 +132,7 @@ impl Task for Renumber {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Relationship { id, state, .. } = Relationship::resolve(tx, &self.peer)?;
         let old_number = ChosenLabels::load_or_default(tx, id)?.customer_or_account();
-        let peer = id.long();
+        let peer = id.to_full_string();
         let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
         let typed = typed.as_deref().map(normalise_label);
         match self.label {
@@ -180,7 +180,7 @@ impl Task for FindByNumbers {
     type Output = Vec<Option<RelationshipId>>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        FeedHead::load_for_company(tx)?;
+        subject::require_company(tx)?;
         self.0
             .iter()
             .map(|number| Ok(find_by_number(tx, number)?.map(|peer| peer.id)))
@@ -209,7 +209,7 @@ impl Task for LinkStatuses {
     type Output = Vec<LinkStatus>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        FeedHead::load_for_company(tx)?;
+        subject::require_company(tx)?;
         self.0
             .iter()
             .map(|record| link_status(tx, record))

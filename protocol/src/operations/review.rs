@@ -60,15 +60,18 @@ impl PendingReview {
             return Vec::new();
         }
 
-        let keys = self.keys.iter().map(|key| (key.id.long(), key.id.into()));
+        let keys = self
+            .keys
+            .iter()
+            .map(|key| (key.id.to_full_string(), key.id.into()));
         let logins = self
             .logins
             .iter()
-            .map(|login| (login.id.long(), login.id.into()));
+            .map(|login| (login.id.to_full_string(), login.id.into()));
         let codes = self
             .codes
             .iter()
-            .map(|(code, _)| (code.long(), (*code).into()));
+            .map(|(code, _)| (code.to_full_string(), (*code).into()));
         keys.chain(logins)
             .chain(codes)
             .filter(|(text, _)| text.starts_with(prefix))

@@ -116,7 +116,7 @@ pub(crate) fn load_peer_page(
     limit: usize,
 ) -> StoreResult<Vec<Relationship>> {
     use Table::{
-        Arrivals, Capabilities, ChosenNames, Concerns, Grants, ListLostBoxes, OwnLogs, TheirLogs,
+        Arrivals, Capabilities, ChosenNames, Concerns, Grants, LostBoxes, OwnLogs, TheirLogs,
     };
     let page = Relationship::load_page(tx, after, limit)?;
     tx.prefetch(
@@ -128,7 +128,7 @@ pub(crate) fn load_peer_page(
             Arrivals,
             Capabilities,
             Concerns,
-            ListLostBoxes,
+            LostBoxes,
         ],
         page.iter().map(|peer| peer.id),
     )?;
@@ -576,7 +576,9 @@ impl Task for ListGrants {
                 .is_none_or(|direction| direction == grant.direction)
         });
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
-        let Listing { items, next } = self.page.select(grants, |grant| grant.shown_id.long());
+        let Listing { items, next } = self
+            .page
+            .select(grants, |grant| grant.shown_id.to_full_string());
         Ok(Listing {
             items: grant_views(tx, &items)?,
             next,
@@ -667,7 +669,7 @@ impl Task for ListAsks {
             self.direction
                 .is_none_or(|direction| direction == ask.direction)
         });
-        let Listing { items, next } = self.page.select(asks, |ask| ask.shown_id.long());
+        let Listing { items, next } = self.page.select(asks, |ask| ask.shown_id.to_full_string());
 
         let mut peers = PeerCache::new(tx);
         let mut views = Vec::with_capacity(items.len());
@@ -897,7 +899,7 @@ fn entry_view(
         at: wire.at,
         peer: relationship.petname.clone(),
         direction,
-        log: log.long(),
+        log: log.to_full_string(),
         seq,
         kind: body.name(),
         summary: (line.id, line.facts),

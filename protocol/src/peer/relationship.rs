@@ -475,7 +475,7 @@ impl Relationship {
                 let account = labels.account.unwrap_or_default();
                 return Err(Refusal::AboutNotChosen {
                     name: petname.to_owned(),
-                    id: id.long(),
+                    id: id.to_full_string(),
                     account,
                 }
                 .into());
@@ -492,7 +492,7 @@ impl Relationship {
         let rows = tx.scan_values::<Self>(&Key::relationships(&bytes))?;
         Ok(rows
             .into_iter()
-            .filter(|row| row.id.long().starts_with(beginning))
+            .filter(|row| row.id.to_full_string().starts_with(beginning))
             .collect())
     }
 
@@ -519,7 +519,9 @@ impl Relationship {
         }
 
         if candidates.len() > 1 {
-            let ids = candidates.iter().map(|candidate| candidate.id.long());
+            let ids = candidates
+                .iter()
+                .map(|candidate| candidate.id.to_full_string());
             return Err(Refusal::ambiguous(name, ids).into());
         }
         match candidates.pop() {

@@ -114,7 +114,7 @@ pub(crate) fn unambiguous_name(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult
             return Ok(name.to_owned());
         }
     }
-    Ok(peer.long())
+    Ok(peer.to_full_string())
 }
 
 /// Refuses a field whose record is about another peer.
@@ -185,8 +185,8 @@ pub fn resolve_subject(tx: &Tx<'_>, name: &str, origin: NameOrigin) -> StepResul
         [] => unknown_name_refusal(tx, name)?,
         [oldest, ..] => Refusal::AboutSeveral {
             name: name.to_owned(),
-            fits: id::join_first_ids(candidates.iter().map(|peer| peer.id.long())),
-            id: oldest.id.long(),
+            fits: id::join_first_ids(candidates.iter().map(|peer| peer.id.to_full_string())),
+            id: oldest.id.to_full_string(),
         },
     };
     Err(refusal.into())
@@ -205,7 +205,7 @@ fn unknown_name_refusal(tx: &Tx<'_>, name: &str) -> StoreResult<Refusal> {
     Ok(match self_named {
         Some(PeerRef(id)) => Refusal::AboutNotChosen {
             name,
-            id: id.long(),
+            id: id.to_full_string(),
             account: ChosenLabels::load_or_default(tx, id)?
                 .account
                 .unwrap_or_default(),

@@ -77,9 +77,9 @@ impl Task for ListFixedAnswers {
 /// Fixes answers that are about to be disclosed without a grant. Returns the values that may be
 /// disclosed.
 #[derive(Debug)]
-pub struct FixAnswers(pub MonthlyAnswers);
+pub struct PinAnswers(pub MonthlyAnswers);
 
-impl Task for FixAnswers {
+impl Task for PinAnswers {
     type Output = Vec<(ComputedAnswer, Scalar)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {

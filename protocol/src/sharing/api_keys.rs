@@ -320,10 +320,11 @@ impl Task for RemoveKey {
         let Self(name) = self;
         let may_be_id = name.len() > KeyId::PREFIX.len();
         let mut matches = load_rows(tx)?;
-        matches
-            .retain(|(_, key)| key.name == name || (may_be_id && key.id.long().starts_with(&name)));
+        matches.retain(|(_, key)| {
+            key.name == name || (may_be_id && key.id.to_full_string().starts_with(&name))
+        });
         if matches.len() > 1 {
-            let ids = matches.iter().map(|(_, key)| key.id.long());
+            let ids = matches.iter().map(|(_, key)| key.id.to_full_string());
             return Err(Refusal::ambiguous(&name, ids).into());
         }
 

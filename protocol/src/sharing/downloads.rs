@@ -82,7 +82,9 @@ impl Download {
     fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let is_long_enough = id_prefix.len() > DownloadId::PREFIX.len();
         let mut matches = Self::load_all(tx)?;
-        matches.retain(|download| is_long_enough && download.id.long().starts_with(id_prefix));
+        matches.retain(|download| {
+            is_long_enough && download.id.to_full_string().starts_with(id_prefix)
+        });
         match matches.len() {
             0 => Err(Refusal::NoSuchCase {
                 id: id_prefix.chars().take(64).collect(),
@@ -92,7 +94,7 @@ impl Download {
             1 => Ok(matches.remove(0)),
             _ => Err(Refusal::ambiguous(
                 id_prefix,
-                matches.iter().map(|download| download.id.long()),
+                matches.iter().map(|download| download.id.to_full_string()),
             )
             .into()),
         }
@@ -109,7 +111,7 @@ pub(crate) fn add_person(
     ends: Option<Timestamp>,
 ) -> StepResult<()> {
     let missing = || Refusal::NoSuchCase {
-        id: id.long(),
+        id: id.to_full_string(),
         verb: "downloads".into(),
     };
     let mut download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;

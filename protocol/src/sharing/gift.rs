@@ -97,15 +97,19 @@ pub fn local_path(
     };
     let givers_record = match selector {
         Selector::Field(path) => path.record.clone(),
-        Selector::Column { .. } => {
-            record_with_id(&record.expect("a cell of a column has a pseudonym").long())
-        }
+        Selector::Column { .. } => record_with_id(
+            &record
+                .expect("a cell of a column has a pseudonym")
+                .to_full_string(),
+        ),
     };
 
     // The giver sees our pseudonyms of what we lend it. It never sees the pseudonym of a pseudonym.
     let local_pseudonym = giver
-        .pseudonym(&record_with_id(&giver.pseudonym(&givers_record).long()))
-        .long();
+        .pseudonym(&record_with_id(
+            &giver.pseudonym(&givers_record).to_full_string(),
+        ))
+        .to_full_string();
     let letters = &local_pseudonym[Pseudonym::PREFIX.len()..][..ID_LETTERS];
     let field = match selector.field() {
         field if field.is_id() => FieldName::parse("their_id").expect("a plain name"),

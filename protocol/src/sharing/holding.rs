@@ -64,8 +64,9 @@ pub fn apply_granted(
     sweeps::mark_spent(tx, relationship.id, &spent)?;
 
     let listed_recipients = recipients::from_extra(entry.extras().get(), &body.selectors);
-    let weight = budget::cost_bytes(&body.selectors, &[]) + recipients::weight(&listed_recipients);
-    let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
+    let cost_bytes =
+        budget::cost_bytes(&body.selectors, &[]) + recipients::weight(&listed_recipients);
+    let Some(total_bytes) = Budget::TheirGrants.charge(tx, relationship, cost_bytes)? else {
         return Ok(());
     };
 
@@ -75,7 +76,8 @@ pub fn apply_granted(
     grant.lease_ms = body
         .lease_ms
         .map(|lease| lease.clamp(min_lease_ms, max_lease_ms));
-    grant.order = position;
+    // The total only grows, so it orders the grants.
+    grant.order = total_bytes;
     grant.recipients = listed_recipients;
 
     if let Some(payload) = entry.payload() {
@@ -98,6 +100,7 @@ pub fn apply_granted(
 
     grant_history::emit_for_grant(tx, relationship, "granted", &grant, entry.at());
 
+    // A sweep that was made after this grant may have arrived before it.
     if grant.mode != Mode::Give
         && let Some(swept_at) = sweeps::overtaken_at(tx, relationship.id, entry.at(), &spent)?
     {

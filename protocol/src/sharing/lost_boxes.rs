@@ -29,7 +29,7 @@ use crate::{
 
 /// How many relationships one step of [`GiveUpMarket`] looks at, so that others are served in
 /// between.
-const GIVEN_UP_AT_ONCE: usize = 100;
+const PEERS_PER_STEP: usize = 100;
 
 impl Relationship {
     /// Whether the peer lends us anything that it could revoke.
@@ -65,10 +65,10 @@ impl Relationship {
         Recalls::update(tx, self.id, Recalls::forget_post)?;
         tx.note(Note::RecallChanged(self.id));
 
-        self.note_lost_box(tx, &address.market)
+        self.record_lost_box(tx, &address.market)
     }
 
-    fn note_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
+    fn record_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
             let lost = LostBox {
                 market: market.clone(),
@@ -126,9 +126,9 @@ impl Coded for LostBox {}
 /// Lists the markets that were removed and not given up. Boxes stay there while loans run, so their
 /// silence matters.
 #[derive(Debug)]
-pub struct RemovedMarkets;
+pub struct ListRemovedMarkets;
 
-impl Task for RemovedMarkets {
+impl Task for ListRemovedMarkets {
     type Output = Vec<MarketUrl>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<MarketUrl>> {
@@ -136,7 +136,7 @@ impl Task for RemovedMarkets {
     }
 }
 
-/// Counts the boxes at one of the [`RemovedMarkets`] as lost, because it does not answer. They are
+/// Counts the boxes at one of the [`ListRemovedMarkets`] as lost, because it does not answer. They are
 /// still read.
 ///
 /// One step does a part. Its output is the `after` of the next step, or `None` when all is done.
@@ -161,17 +161,17 @@ impl Task for GiveUpMarket {
         let page = tx.scan::<PeerRef>(
             &Key::table(Table::PeersWithBoxes),
             after.as_ref(),
-            GIVEN_UP_AT_ONCE,
+            PEERS_PER_STEP,
         )?;
         for (_, PeerRef(id)) in &page {
             if let Some(peer) = Relationship::find(tx, *id)?
                 && peer.boxes.access_to(&self.market).is_some()
             {
-                peer.note_lost_box(tx, &self.market)?;
+                peer.record_lost_box(tx, &self.market)?;
             }
         }
 
-        let next = page.get(GIVEN_UP_AT_ONCE - 1).map(|(_, PeerRef(id))| *id);
+        let next = page.get(PEERS_PER_STEP - 1).map(|(_, PeerRef(id))| *id);
         if next.is_none() {
             removed.0.retain(|market| *market != self.market);
             removed.save(tx);
@@ -208,7 +208,7 @@ impl Task for ListLostBoxes {
         let mut after = self.after.map(Key::lost_box);
         while views.len() < self.limit {
             let page = tx.scan::<LostBox>(
-                &Key::table(Table::ListLostBoxes),
+                &Key::table(Table::LostBoxes),
                 after.as_ref(),
                 self.limit - views.len(),
             )?;

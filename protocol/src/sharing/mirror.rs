@@ -82,6 +82,10 @@ impl MirrorRow {
     fn load(tx: &Tx<'_>) -> StepResult<Self> {
         Ok(tx.get(&Self::key())?.ok_or(Refusal::NoMirror {})?)
     }
+
+    fn require_exists(tx: &Tx<'_>) -> StepResult<()> {
+        Self::load(tx).map(drop)
+    }
 }
 
 /// A company's latest configuration of its mirror.
@@ -310,8 +314,7 @@ impl Task for RemoveMirror {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        // This refuses if there is no mirror.
-        MirrorRow::load(tx)?;
+        MirrorRow::require_exists(tx)?;
         Setting {
             url: None,
             old_copies_are_gone: self.old_copies_are_gone,

@@ -385,7 +385,7 @@ fn record_ids(
             let pseudonyms = records_in_column(tx, grant.scoped(), index, kind, only, page)?;
             Ok(pseudonyms
                 .iter()
-                .map(|record| format!("{kind}/{}", record.long()))
+                .map(|record| format!("{kind}/{}", record.to_full_string()))
                 .collect())
         }
     }
@@ -476,7 +476,10 @@ mod tests {
                 records_in_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap()
             };
             assert_eq!(after(None), records[..3]);
-            assert_eq!(after(Some(named(&records[4].long()))), records[5..8]);
+            assert_eq!(
+                after(Some(named(&records[4].to_full_string()))),
+                records[5..8]
+            );
             assert_eq!(after(Some("contact/me".to_owned())), records[..3]);
             assert_eq!(
                 after(Some(named("order-7"))),
@@ -492,7 +495,7 @@ mod tests {
                 };
                 records_in_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
             };
-            assert_eq!(one(&records[6].long()), records[6..7]);
+            assert_eq!(one(&records[6].to_full_string()), records[6..7]);
             assert!(one("order-7").is_empty());
         });
     }

@@ -201,7 +201,7 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     ids: |tx| {
         Ok(Login::load_all(tx)?
             .iter()
-            .map(|login| login.id.long())
+            .map(|login| login.id.to_full_string())
             .collect())
     },
     read: |tx, id| {
@@ -286,7 +286,7 @@ impl Task for AddLogin {
             password: self.password,
         };
         tx.put(&Key::login(login.id.into()), &login);
-        SHARED.note_changed(tx, &login.id.long());
+        SHARED.note_changed(tx, &login.id.to_full_string());
         Ok(login)
     }
 }
@@ -303,7 +303,7 @@ impl Task for RemoveLogin {
         let mut logins = Login::find_by_name(tx, &self.0)?;
         for login in &logins {
             tx.delete(&Key::login(login.id.into()));
-            SHARED.note_changed(tx, &login.id.long());
+            SHARED.note_changed(tx, &login.id.to_full_string());
         }
         Ok(logins.pop().ok_or_else(|| Refusal::NoLogin {
             name: self.0.chars().take(NAME_MAX_BYTES).collect(),

@@ -152,6 +152,10 @@ impl System {
         })?)
     }
 
+    fn require_exists(tx: &Tx<'_>, name: &str) -> StepResult<()> {
+        Self::load(tx, name).map(drop)
+    }
+
     /// Whether it has confirmed this customer's present row of the feed.
     pub fn has_confirmed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
         let position = tx
@@ -463,7 +467,7 @@ impl Task for RemoveSystem {
 impl RemoveSystem {
     /// Removes the system, even if it is the mirror, without notifying other shards.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        System::load(tx, &self.0)?;
+        System::require_exists(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
         shred_parts(tx, &Key::table(Table::SystemParts), |row| {
@@ -650,10 +654,7 @@ impl Task for AddKey {
         match system.as_deref() {
             // Such a key could confirm purges that the mirror has not made.
             Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
-            Some(system) => {
-                // This refuses if there is no such system.
-                System::load(tx, system)?;
-            }
+            Some(system) => System::require_exists(tx, system)?,
             None => {}
         }
 

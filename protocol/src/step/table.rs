@@ -280,9 +280,9 @@ tables! {
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Unpadded;
     /// The peers that have not synced since a market lost our box for them.
-    ListLostBoxes = 0xb1, Unpadded;
+    LostBoxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
-    ReadUseTotals = 0xb8, Unpadded;
+    UseTotals = 0xb8, Unpadded;
 }
 
 impl Table {
@@ -587,7 +587,7 @@ keys! {
     unrecognised(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
-    lost_box(id: RelationshipId) = ListLostBoxes[id.as_bytes()];
+    lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) =
@@ -647,7 +647,7 @@ keys! {
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     use_reports_in(relationship: RelationshipId, log: LogId, sequence: u64) =
         UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes()];
-    use_totals(relationship: RelationshipId) = ReadUseTotals[relationship.as_bytes()];
+    use_totals(relationship: RelationshipId) = UseTotals[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
     peer_with_boxes(id: RelationshipId) = PeersWithBoxes[id.as_bytes()];

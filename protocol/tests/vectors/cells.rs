@@ -165,27 +165,30 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         let pseudonym = relationship.pseudonym(&parsed);
         pseudonyms.push(json!({
             "key": hex(&[STUCK; 32]), "kind": parsed.kind.as_str(), "id": parsed.id.as_str(),
-            "pseudonym": hex(pseudonym.as_bytes()), "shown": pseudonym.long(),
+            "pseudonym": hex(pseudonym.as_bytes()), "shown": pseudonym.to_full_string(),
         }));
     }
     let highest = Pseudonym::from_bytes([0xff; 16]);
     assert_eq!(
-        allod_protocol::sharing::reading::parse_pseudonym(&highest.long()),
+        allod_protocol::sharing::reading::parse_pseudonym(&highest.to_full_string()),
         Some(highest)
     );
     let mut unreadable = Vec::new();
     for (name, text) in [
         (
             "a letter that is not of the alphabet",
-            format!("p-{}u", &highest.long()[2..27]),
+            format!("p-{}u", &highest.to_full_string()[2..27]),
         ),
-        ("a capital letter", format!("p-{}Z", &highest.long()[2..27])),
+        (
+            "a capital letter",
+            format!("p-{}Z", &highest.to_full_string()[2..27]),
+        ),
         (
             "more than 128 bits",
             "p-80000000000000000000000000".to_owned(),
         ),
-        ("a letter short", highest.long()[..27].to_owned()),
-        ("another prefix", grant().long()),
+        ("a letter short", highest.to_full_string()[..27].to_owned()),
+        ("another prefix", grant().to_full_string()),
     ] {
         assert_eq!(
             allod_protocol::sharing::reading::parse_pseudonym(&text),

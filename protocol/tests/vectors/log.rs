@@ -600,7 +600,7 @@ pub fn take_head(home: &mut Home, log: &Log, count: usize, millis: u64) {
 fn reads(home: &mut Home, log: &Log, count: usize) -> Json {
     let now = T0 + 500 + u64::try_from(count).unwrap() * 1_000;
     take_head(home, log, count, now);
-    let amount = |number| format!("transaction/{}/amount", record(number).long());
+    let amount = |number| format!("transaction/{}/amount", record(number).to_full_string());
     let shown = [CITY.to_owned(), amount(1), amount(2)].map(|path| {
         let value = read(home, now, &path).ok();
         (path, value.map_or(Json::Null, Json::from))

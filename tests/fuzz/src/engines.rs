@@ -15,8 +15,8 @@ use allod_protocol::{
 };
 use allod_sim::{
     network::NodeId,
-    story::{Terms, set, text_of},
-    world::{Came, Stopped, World},
+    scenario::{GrantOptions, set, text_of},
+    world::{CommandResult, Stopped, World},
 };
 
 /// Steps of one input: a run stays well under a second.
@@ -93,7 +93,7 @@ impl Play {
             return;
         }
 
-        let terms = Terms {
+        let terms = GrantOptions {
             mode: if what & 0x10 == 0 {
                 Mode::Follow
             } else {
@@ -108,9 +108,9 @@ impl Play {
             .grant_command(self.person, self.vendor, &[LENT], &terms);
         self.last = None;
         match self.world.command(self.person, command) {
-            Came::Answer(Ok((view, _))) => self.grant = Some(view.grant),
-            Came::Answer(_) => {}
-            Came::NodeStopped | Came::Nothing => self.unsure = true,
+            CommandResult::Answer(Ok((view, _))) => self.grant = Some(view.grant),
+            CommandResult::Answer(_) => {}
+            CommandResult::NodeStopped | CommandResult::Nothing => self.unsure = true,
         }
     }
 
@@ -129,7 +129,7 @@ impl Play {
         };
 
         match came {
-            Came::Answer(Ok(_)) => {
+            CommandResult::Answer(Ok(_)) => {
                 self.unsure = false;
                 self.last = Some(self.changes);
             }
@@ -140,7 +140,8 @@ impl Play {
     fn read(&mut self) {
         for path in [LENT, KEPT] {
             let command = self.world.get_command(self.person, path);
-            let Came::Answer(Ok((fields, _))) = self.world.command(self.vendor, command) else {
+            let CommandResult::Answer(Ok((fields, _))) = self.world.command(self.vendor, command)
+            else {
                 continue;
             };
 
@@ -160,7 +161,9 @@ impl Play {
     }
 
     fn verify(&mut self, node: NodeId) {
-        if let Came::Answer(Ok((view, _))) = self.world.command(node, view::Verify { peer: None }) {
+        if let CommandResult::Answer(Ok((view, _))) =
+            self.world.command(node, view::Verify { peer: None })
+        {
             assert!(
                 view.ok,
                 "the logs of {} do not hold together: {:?}",

@@ -15,7 +15,7 @@ use std::{
 
 use serde_json::{Value, json};
 
-use super::{Running, find_tool, http::Http, pause, require_tools};
+use super::{BackgroundCommand, find_tool, http::Http, pause, require_tools};
 use crate::free_port;
 
 const TAB: char = '\u{e004}';
@@ -32,7 +32,7 @@ const README_SIDE: (u64, u64) = (560, 740);
 
 /// How a person uses the page.
 #[derive(Clone, Copy, Debug)]
-pub struct Habits {
+pub struct BrowserSetup {
     pub keyboard: bool,
     pub french: bool,
     pub narrow: bool,
@@ -40,10 +40,10 @@ pub struct Habits {
     pub scripts: bool,
 }
 
-impl Habits {
+impl BrowserSetup {
     /// One of the 32 combinations. 0 is mouse, English, wide, light, with scripts.
     #[must_use]
-    pub const fn of(bits: u8) -> Self {
+    pub const fn from_bits(bits: u8) -> Self {
         Self {
             keyboard: bits & 1 != 0,
             french: bits & 2 != 0,
@@ -56,7 +56,7 @@ impl Habits {
 
 /// One browser with a profile of its own.
 pub struct Browser {
-    pub habits: Habits,
+    pub habits: BrowserSetup,
     /// Whether axe-core checks each screen. It needs scripts.
     pub audits: bool,
     /// The JPEG file that its camera sees.
@@ -66,9 +66,9 @@ pub struct Browser {
     findings: RefCell<Vec<String>>,
     host: String,
     session: String,
-    _driver: Running,
+    _driver: BackgroundCommand,
     /// The X server, which only WebKitGTK needs.
-    screen: Option<Running>,
+    screen: Option<BackgroundCommand>,
 }
 
 /// The source of axe-core, as `npm install -g axe-core` leaves it.
@@ -96,18 +96,18 @@ impl Browser {
     /// # Panics
     /// If Chromium is missing.
     #[must_use]
-    pub fn start(place: &Path, habits: Habits) -> Self {
+    pub fn start(place: &Path, habits: BrowserSetup) -> Self {
         Self::start_with(place, habits, None)
     }
 
     /// Like [`Self::start`], with a profile that outlives it.
     #[must_use]
-    pub fn start_with(place: &Path, habits: Habits, profile: Option<&Path>) -> Self {
+    pub fn start_with(place: &Path, habits: BrowserSetup, profile: Option<&Path>) -> Self {
         require_tools(&["chromium", "chromedriver"]);
         let habits = if pictured_documents().is_some() {
-            Habits {
+            BrowserSetup {
                 french: habits.french,
-                ..Habits::of(0)
+                ..BrowserSetup::from_bits(0)
             }
         } else {
             habits
@@ -116,7 +116,7 @@ impl Browser {
         // The driver takes a free port for IPv6, and exits if another program has that port for
         // IPv4.
         let started = (0..3).find_map(|_| {
-            let mut driver = Running::start(
+            let mut driver = BackgroundCommand::start(
                 Command::new("chromedriver")
                     .arg("--port=0")
                     .env("TMPDIR", place)
@@ -184,7 +184,7 @@ impl Browser {
     /// or photographed.
     #[must_use]
     pub fn webkit(place: &Path) -> Self {
-        let mut screen = Running::start(Command::new("Xvfb").args(["-displayfd", "1"]));
+        let mut screen = BackgroundCommand::start(Command::new("Xvfb").args(["-displayfd", "1"]));
         let display = format!(":{}", screen.next_line().trim());
         let port = free_port().to_string();
         let mut driver = Command::new("WebKitWebDriver");
@@ -193,19 +193,26 @@ impl Browser {
             .env("DISPLAY", display)
             .env("HOME", place)
             .env("no_proxy", "*");
-        let driver = Running::start(driver.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1"));
+        let driver =
+            BackgroundCommand::start(driver.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1"));
         super::until("WebKit's driver listens", 30, || {
             Http::to(&format!("127.0.0.1:{port}")).is_ok()
         });
-        let mut browser = Self::driven_by(driver, &port, Habits::of(0), PathBuf::new(), &json!({}));
+        let mut browser = Self::driven_by(
+            driver,
+            &port,
+            BrowserSetup::from_bits(0),
+            PathBuf::new(),
+            &json!({}),
+        );
         browser.screen = Some(screen);
         browser
     }
 
     fn driven_by(
-        driver: Running,
+        driver: BackgroundCommand,
         port: &str,
-        habits: Habits,
+        habits: BrowserSetup,
         camera: PathBuf,
         wanted: &Value,
     ) -> Self {
@@ -258,7 +265,7 @@ impl Browser {
     }
 
     /// Gives the window the size of a phone's screen while `work` runs.
-    pub fn on_a_phone(&self, work: impl FnOnce(&Self)) {
+    pub fn with_phone_size(&self, work: impl FnOnce(&Self)) {
         self.set_window(390, 844);
         work(self);
         self.resize(800);
@@ -308,13 +315,13 @@ impl Browser {
 
     /// Runs a script of the test's. This works also where the page's own scripts are off.
     #[track_caller]
-    pub fn run(&self, script: &str) -> Value {
+    pub fn run_script(&self, script: &str) -> Value {
         self.order("/execute/sync", json!({ "script": script, "args": [] }))
     }
 
     /// Waits until an expression has a value, across changes of page.
     #[track_caller]
-    pub fn until(&self, expression: &str) -> Value {
+    pub fn wait_for_value(&self, expression: &str) -> Value {
         let script = format!("return document.readyState == 'complete' && ({expression}) || null");
         let began = Instant::now();
         loop {
@@ -323,7 +330,7 @@ impl Browser {
                 last => assert!(
                     began.elapsed() < PATIENCE,
                     "{expression}: {last:?} {}",
-                    self.run("return [location.href, document.body.innerText]")
+                    self.run_script("return [location.href, document.body.innerText]")
                 ),
             }
             pause(began);
@@ -333,7 +340,7 @@ impl Browser {
     /// Waits for an element, and returns its address in WebDriver.
     #[track_caller]
     pub fn find(&self, selector: &str) -> String {
-        let found = self.until(&format!("document.querySelector({})", json!(selector)));
+        let found = self.wait_for_value(&format!("document.querySelector({})", json!(selector)));
         format!(
             "/element/{}",
             found["element-6066-11e4-a52e-4f735466cecf"]
@@ -346,7 +353,7 @@ impl Browser {
     #[track_caller]
     pub fn texts(&self, selector: &str) -> Vec<String> {
         self.find(selector);
-        let texts = self.run(&format!(
+        let texts = self.run_script(&format!(
             "return [...document.querySelectorAll({})].map(one => one.textContent)",
             json!(selector)
         ));
@@ -356,7 +363,7 @@ impl Browser {
     /// Waits for a text to appear. With scripts it must appear by itself, and without them the page
     /// is reloaded.
     #[track_caller]
-    pub fn awaits(&self, selector: &str, text: &str) {
+    pub fn wait_for_text(&self, selector: &str, text: &str) {
         let there = format!(
             "[...document.querySelectorAll({})].some(one => one.textContent.includes({}))",
             json!(selector),
@@ -364,24 +371,24 @@ impl Browser {
         );
         let began = Instant::now();
         while !self.habits.scripts
-            && self.run(&format!("return {there}")) == false
+            && self.run_script(&format!("return {there}")) == false
             && began.elapsed() < PATIENCE
         {
             std::thread::sleep(Duration::from_millis(300));
             self.order("/refresh", json!({}));
         }
-        self.until(&there);
+        self.wait_for_value(&there);
     }
 
     /// Types an address, or a path of the site that is open.
     #[track_caller]
     pub fn go(&self, address: &str) {
-        let url = self.run(&format!(
+        let url = self.run_script(&format!(
             "return new URL({}, location).href",
             json!(address)
         ));
         self.order("/url", json!({ "url": url }));
-        self.until("!location.search.includes('launched')");
+        self.wait_for_value("!location.search.includes('launched')");
     }
 
     fn press(&self, key: char) {
@@ -397,7 +404,7 @@ impl Browser {
     fn tab_to(&self, selector: &str) {
         let has_focus = format!("return document.activeElement.matches({})", json!(selector));
         for _ in 0..100 {
-            if self.run(&has_focus) == true {
+            if self.run_script(&has_focus) == true {
                 return;
             }
             self.press(TAB);
@@ -418,7 +425,7 @@ impl Browser {
                 ENTER
             });
         } else {
-            self.run(&format!(
+            self.run_script(&format!(
                 "document.querySelector({}).scrollIntoView({{ block: 'center' }})",
                 json!(selector)
             ));
@@ -431,9 +438,9 @@ impl Browser {
     pub fn follow(&self, selector: &str) {
         self.find(selector);
         // The phone's app keeps its document, and replaces only what is in it.
-        self.run("(document.querySelector('main') ?? document).left = true");
+        self.run_script("(document.querySelector('main') ?? document).left = true");
         self.click(selector);
-        self.until("!(document.querySelector('main') ?? document).left");
+        self.wait_for_value("!(document.querySelector('main') ?? document).left");
     }
 
     /// Puts a text in the place of what a field holds.
@@ -444,7 +451,7 @@ impl Browser {
             self.tab_to(selector);
         }
 
-        self.run(&format!(
+        self.run_script(&format!(
             "const field = document.querySelector({}); field.focus(); field.select()",
             json!(selector)
         ));
@@ -460,7 +467,7 @@ impl Browser {
 
     /// Chooses a file in a file field.
     #[track_caller]
-    pub fn choose(&self, file: &Path) {
+    pub fn choose_file(&self, file: &Path) {
         self.order(
             &format!("{}/value", self.find("[type=file]")),
             json!({ "text": file }),
@@ -479,7 +486,7 @@ impl Browser {
     }
 
     /// Writes what the window shows to a JPEG file.
-    pub fn photograph(&self, file: &Path) {
+    pub fn save_screenshot(&self, file: &Path) {
         self.capture(file, json!({ "format": "jpeg" }));
     }
 
@@ -499,8 +506,8 @@ impl Browser {
     /// Prepares the open screen for a picture, which is to show what a real home does. Returns its
     /// height.
     fn pose(&self) -> Option<u64> {
-        self.run("document.querySelector('aside.demo')?.setAttribute('hidden', '')");
-        self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight").as_u64()
+        self.run_script("document.querySelector('aside.demo')?.setAttribute('hidden', '')");
+        self.run_script("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight").as_u64()
     }
 
     /// Takes the README's picture, if pictures are to be renewed. It has this browser's screen
@@ -529,11 +536,11 @@ impl Browser {
 
         let go_back = self.new_tab();
         self.set_window(2 * width + 60, height + 78);
-        self.run(&format!(
+        self.run_script(&format!(
             "document.write({}); document.close()",
             json!(page)
         ));
-        self.until("[...document.images].every(image => image.complete)");
+        self.wait_for_value("[...document.images].every(image => image.complete)");
         self.capture(&documents.join("loan.png"), json!({ "format": "png" }));
         go_back();
     }
@@ -571,8 +578,8 @@ impl Browser {
     /// Checks the screen that is open. What is found fails the test at its end, so that one run
     /// shows all of it.
     #[track_caller]
-    pub fn look(&self, name: &str) {
-        let mut found = self.run(
+    pub fn audit_screen(&self, name: &str) {
+        let mut found = self.run_script(
             r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch' && !/\/app(_bg.wasm|.js)$/.test(one.name)).reduce((sum, one) => sum + (one.transferSize || 0), 0);
               return [
                 document.documentElement.scrollWidth > innerWidth && 'wider than the window',
@@ -603,11 +610,11 @@ impl Browser {
             && self.audits
         {
             self.resize(
-                self.run("scroll(0, 0); return document.documentElement.scrollHeight")
+                self.run_script("scroll(0, 0); return document.documentElement.scrollHeight")
                     .as_u64()
                     .expect("a height"),
             );
-            self.photograph(&Path::new(&folder).join(format!(
+            self.save_screenshot(&Path::new(&folder).join(format!(
                 "{name}{}.jpg",
                 if self.habits.french { ".fr" } else { "" }
             )));

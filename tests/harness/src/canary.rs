@@ -42,7 +42,7 @@ pub fn files(directory: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 /// # Panics
 /// When there is no such file at all, or one cannot be read.
 #[must_use]
-pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
+pub fn find_canaries(directory: &Path, canaries: &[String]) -> Vec<String> {
     let files = files(directory);
     assert!(!files.is_empty(), "{} holds no file", directory.display());
     let needles = Vec::from_iter(canaries.iter().flat_map(|canary| encodings(canary)));
@@ -68,7 +68,7 @@ pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
 
 /// Whether these bytes hold the text, as it is or as UTF-16.
 #[must_use]
-pub fn holds(bytes: &[u8], text: &str) -> bool {
+pub fn contains_text(bytes: &[u8], text: &str) -> bool {
     !Search::new(&encodings(text)).matches(bytes).is_empty()
 }
 

@@ -52,7 +52,7 @@ impl<'world> Company<'world> {
     /// Writes the URL and a new secret to files in the world. The database is not touched yet.
     #[must_use]
     pub fn at(world: &'world World, url: &str) -> Self {
-        let [url_file, secret_file] = store_files(world.place(), url);
+        let [url_file, secret_file] = store_files(world.directory(), url);
         Self {
             world,
             url_file,
@@ -72,31 +72,31 @@ impl<'world> Company<'world> {
 
     /// Shard 0 of a new company with this name. It runs.
     #[must_use]
-    pub fn first(&self, name: &str) -> Member {
-        self.moves(self.world.home(name, "vendor")).started()
+    pub fn start_first_shard(&self, name: &str) -> Member {
+        self.migrate_in(self.world.home(name, "vendor")).started()
     }
 
     /// Moves the rows of a stopped node in, as shard 0. It does not run yet.
     #[must_use]
-    pub fn moves(&self, node: Node) -> Member {
-        let moved = node.does(&format!("store move {}", self.files()));
-        Member::of(node, &moved, self.world.nowhere("").listen)
+    pub fn migrate_in(&self, node: Node) -> Member {
+        let moved = node.run(&format!("store move {}", self.files()));
+        Member::of(node, &moved, self.world.uninitialised_node("").listen)
     }
 
     /// One more shard, in a home with this name. It does not run yet.
     #[must_use]
     pub fn new_shard(&self, name: &str) -> Member {
         self.joins(
-            self.world.nowhere(name),
+            self.world.uninitialised_node(name),
             "new",
-            self.world.nowhere("").listen,
+            self.world.uninitialised_node("").listen,
         )
     }
 
     /// Another home of the same shard, at the shard's other place. It does not run yet.
     #[must_use]
-    pub fn beside(&self, member: &Member, name: &str) -> Member {
-        let mut node = self.world.nowhere(name);
+    pub fn new_sibling(&self, member: &Member, name: &str) -> Member {
+        let mut node = self.world.uninitialised_node(name);
         node.listen.clone_from(&member.other_place);
         self.joins(node, &member.shard.to_string(), member.listen.clone())
     }
@@ -104,13 +104,13 @@ impl<'world> Company<'world> {
     /// The same, running as a standby.
     #[must_use]
     pub fn standby(&self, member: &Member, name: &str) -> Member {
-        let mut standby = self.beside(member, name);
+        let mut standby = self.new_sibling(member, name);
         standby.stand_by();
         standby
     }
 
     fn joins(&self, node: Node, shard: &str, other_place: Vec<String>) -> Member {
-        let joined = node.does(&format!("store join {} --shard {shard}", self.files()));
+        let joined = node.run(&format!("store join {} --shard {shard}", self.files()));
         Member::of(node, &joined, other_place)
     }
 }
@@ -172,14 +172,14 @@ impl Member {
     /// `writer` or `standby`, as `status` has it. It is empty if `status` gives none.
     #[must_use]
     pub fn role(&self) -> String {
-        self.tries("status")
+        self.try_run("status")
             .ok()
             .and_then(|status| status["role"].as_str().map(str::to_owned))
             .unwrap_or_default()
     }
 
     /// Waits until it is its shard's writer.
-    pub fn awaits_takeover(&self) {
+    pub fn wait_for_takeover(&self) {
         eventually(&format!("the takeover by {}", self.name), TAKEOVER, || {
             (self.role() == "writer").then_some(()).or_else(|| {
                 std::thread::sleep(Duration::from_millis(500));
@@ -206,8 +206,8 @@ impl Member {
 
     /// The secret of a new key, such as `crm --scope feed read:delivery`.
     #[must_use]
-    pub fn key(&self, line: &str) -> String {
-        self.does(&format!("keys add {line}"))["secret"]
+    pub fn create_key(&self, line: &str) -> String {
+        self.run(&format!("keys add {line}"))["secret"]
             .as_str()
             .expect("a secret")
             .to_owned()
@@ -215,9 +215,9 @@ impl Member {
 
     /// Pairs with a person on this shard, and returns their `c-` id.
     #[must_use]
-    pub fn meets(&self, person: &Node) -> String {
+    pub fn pair_with(&self, person: &Node) -> String {
         let name = pair(self, person).scanner;
-        self.does(&format!("peers show '{name}'"))["id"]
+        self.run(&format!("peers show '{name}'"))["id"]
             .as_str()
             .expect("an id")
             .to_owned()
@@ -250,7 +250,7 @@ impl Gateway {
     ///
     /// # Errors
     /// When nothing listens, or no answer comes within `patience`.
-    pub fn tries(
+    pub fn try_call(
         &self,
         key: &str,
         call: &str,
@@ -269,7 +269,7 @@ impl Gateway {
     /// The answer to a call, whatever its status.
     #[track_caller]
     pub fn call(&self, key: &str, call: &str, body: Value) -> Response {
-        self.tries(key, call, &body, Duration::from_secs(100))
+        self.try_call(key, call, &body, Duration::from_secs(100))
             .expect(call)
     }
 
@@ -297,7 +297,7 @@ impl Gateway {
 
     /// The values that a key reads of a person, by their field's name.
     #[track_caller]
-    pub fn lent(&self, key: &str, person: &str) -> Value {
+    pub fn lent_values(&self, key: &str, person: &str) -> Value {
         let lent = self.get(key, &format!("/v1/people/{person}"))["lent"]
             .as_array()
             .expect("a list")

@@ -60,7 +60,7 @@ pub fn connect(node: &Node) -> UnixStream {
 ///
 /// # Panics
 /// When there is none.
-pub fn answer(stream: &mut impl Read) -> Response {
+pub fn read_response(stream: &mut impl Read) -> Response {
     let mut bytes = Vec::new();
     // A connection that is closed with a body unread ends in an error, after its answer.
     drop(stream.read_to_end(&mut bytes));

@@ -26,9 +26,9 @@ impl Demo {
     #[must_use]
     pub fn start(world: &World, lang: &str) -> Self {
         let mut command = world
-            .nowhere("unused")
+            .uninitialised_node("unused")
             .command(&["demo", "--keep", "--json", "--lang", lang]);
-        let kept = Outcome::of(command.env("TMPDIR", world.place()), b"")
+        let kept = Outcome::from_command(command.env("TMPDIR", world.directory()), b"")
             .json()
             .expect("the demo passes");
         let text = |value: &Value| value.as_str().expect("a text").to_owned();
@@ -61,7 +61,7 @@ impl Demo {
 impl Drop for Demo {
     fn drop(&mut self) {
         // The test may have stopped it already.
-        let _ = self.ana.tries("stop");
+        let _ = self.ana.try_run("stop");
         if !std::thread::panicking() {
             until("the demo's folder is removed", 60, || !self.folder.exists());
         }

@@ -16,7 +16,7 @@ pub struct Desktop {
 impl Desktop {
     /// A new account.
     pub fn new(world: &World, name: &str) -> Self {
-        let mut node = world.nowhere(name);
+        let mut node = world.uninitialised_node(name);
         let folder = node.home.clone();
         node.home = folder.join(".local/share/allod");
         fs::create_dir_all(folder.join("bin")).expect("there is room");
@@ -25,16 +25,16 @@ impl Desktop {
             node,
             environment: Vec::new(),
         };
-        desktop.program(
+        desktop.install_fake_program(
             "xdg-open",
             "echo \"$1\" > ~/opening && mv ~/opening ~/opened",
         );
-        desktop.program("systemctl", "exit 1");
+        desktop.install_fake_program("systemctl", "exit 1");
         desktop
     }
 
     /// Puts a shell script in the place of a program.
-    pub fn program(&self, name: &str, script: &str) {
+    pub fn install_fake_program(&self, name: &str, script: &str) {
         let file = self.folder.join("bin").join(name);
         fs::write(&file, format!("#!/bin/sh\n{script}\n")).expect("there is room");
         fs::set_permissions(file, fs::Permissions::from_mode(0o755)).expect("it is ours");
@@ -71,11 +71,11 @@ impl Desktop {
     /// Starts Allod as the menu does, and returns where the browser is sent.
     pub fn launch(&self, arguments: &[&str]) -> String {
         self.allod(arguments);
-        self.opened()
+        self.next_opened_url()
     }
 
     /// Where the browser is sent next.
-    pub fn opened(&self) -> String {
+    pub fn next_opened_url(&self) -> String {
         let file = self.folder.join("opened");
         let link = eventually("the browser is started", 60, || {
             fs::read_to_string(&file).ok()
@@ -85,7 +85,7 @@ impl Desktop {
     }
 
     /// Kills the node. It is no child of the test, so it is found by the home on its command line.
-    pub fn switch_off(&self) {
+    pub fn kill_node(&self) {
         let home = format!("--home\0{}\0run\0", self.node.home.display());
         for process in fs::read_dir("/proc")
             .expect("Linux lists processes")
@@ -107,6 +107,6 @@ impl Desktop {
 
 impl Drop for Desktop {
     fn drop(&mut self) {
-        self.switch_off();
+        self.kill_node();
     }
 }

@@ -190,7 +190,7 @@ impl Http {
     }
 
     /// Follows a one-time link of the page.
-    pub fn entering(link: &str) -> Self {
+    pub fn from_login_link(link: &str) -> Self {
         let (host, path) = link
             .trim_start_matches("http://")
             .split_once('/')

@@ -1,9 +1,9 @@
 //! Drives real nodes from outside, through the program's commands and control socket.
 //!
 //! A [`World`] has its own directory and loopback address, so that tests can run in parallel. It
-//! makes [`Node`]s, which run commands (`does`, `items`, `refused`) and are started, stopped and
-//! killed. A background command, such as a waiting invitation, is a [`Running`]. Everything ends
-//! with the world.
+//! makes [`Node`]s, which run commands (`run`, `items`, `expect_refusal`) and are started, stopped
+//! and killed. A background command, such as a waiting invitation, is a [`BackgroundCommand`]. Everything
+//! ends with the world.
 
 use std::{
     path::{Path, PathBuf},
@@ -12,6 +12,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+pub mod background_command;
 pub mod browser;
 pub mod canary;
 pub mod company;
@@ -29,19 +30,18 @@ pub mod pairing;
 mod port;
 pub mod postgres;
 pub mod raw_store;
-pub mod running;
+pub mod shell_words;
 pub mod terminal;
-pub mod words;
 pub mod world;
 
 pub use self::{
+    background_command::BackgroundCommand,
     company::{Company, Gateway, Member},
     node::Node,
     outcome::{Outcome, Refused},
-    pairing::{Paired, alice_and_shop, lent, pair},
+    pairing::{Paired, alice_and_shop, lent_grant_id, pair},
     port::free_port,
     postgres::Postgres,
-    running::Running,
     world::{Engine, World},
 };
 

@@ -36,7 +36,7 @@ pub struct MailServer {
 }
 
 fn script(verb: &str, place: &Path, more: &[&str]) -> Outcome {
-    Outcome::of(
+    Outcome::from_command(
         Command::new("python3")
             .arg(root().join("tests/mailserver.py"))
             .arg(verb)
@@ -66,9 +66,12 @@ impl MailServer {
             "the mail server needs Dovecot, Postfix and root"
         );
 
-        let ready: Value =
-            serde_json::from_str(&script("up", place.path(), addresses).good().said())
-                .expect("JSON");
+        let ready: Value = serde_json::from_str(
+            &script("up", place.path(), addresses)
+                .expect_success()
+                .stdout_text(),
+        )
+        .expect("JSON");
         let [imaps, imap, smtps, submission] =
             ["imaps", "imap", "smtps", "submission"].map(|name| {
                 ready[name]
@@ -90,17 +93,17 @@ impl MailServer {
     }
 
     pub fn stop(&self) {
-        script("down", self.place.path(), &[]).good();
+        script("down", self.place.path(), &[]).expect_success();
     }
 
     /// Starts it again, with the same mail and ports.
     pub fn resume(&self) {
-        script("up", self.place.path(), &[]).good();
+        script("up", self.place.path(), &[]).expect_success();
     }
 
     /// Gives the inbox a new UIDVALIDITY, and numbers its mail from 1.
     pub fn renumber(&self, address: &str) {
-        script("renumber", self.place.path(), &[address]).good();
+        script("renumber", self.place.path(), &[address]).expect_success();
     }
 
     #[must_use]
@@ -133,7 +136,7 @@ impl MailServer {
 
     /// The words of the command that connects a mailbox, to be checked each second.
     #[must_use]
-    pub fn add_words(&self, address: &str) -> Vec<String> {
+    pub fn add_command_words(&self, address: &str) -> Vec<String> {
         let file = self.place.path().join(format!("password-of-{address}"));
         fs::write(&file, self.password(address) + "\n").expect("ours");
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("ours");
@@ -144,13 +147,13 @@ impl MailServer {
         let file = file.display();
         let servers =
             format!("--imap imaps://localhost:{imaps} --smtp smtp://localhost:{submission}");
-        super::words::words(&format!(
+        super::shell_words::words(&format!(
             "mail add {address} {servers} --ca {ca} --password-file {file} --every 1s --yes"
         ))
     }
 
     pub fn connect(&self, node: &Node, address: &str) -> Value {
-        node.does(&self.add_words(address).join(" "))
+        node.run(&self.add_command_words(address).join(" "))
     }
 
     /// Stores a mail as it is. The server adds no header.

@@ -52,7 +52,7 @@ pub struct Memory(Vec<(String, u64, Vec<u8>)>);
 impl Memory {
     /// `None` if we may not look.
     #[must_use]
-    pub fn of(process: u32) -> Option<Self> {
+    pub fn capture(process: u32) -> Option<Self> {
         let maps = fs::read_to_string(format!("/proc/{process}/maps")).ok()?;
         let mut memory = fs::File::open(format!("/proc/{process}/mem")).ok()?;
         let mut parts = Vec::new();
@@ -79,7 +79,7 @@ impl Memory {
     /// # Panics
     /// If one is shorter than eight bytes, since it could occur by chance.
     #[must_use]
-    pub fn places_of(&self, needles: &[Vec<u8>]) -> Vec<Vec<String>> {
+    pub fn find_all(&self, needles: &[Vec<u8>]) -> Vec<Vec<String>> {
         assert!(
             needles.iter().all(|needle| needle.len() >= 8),
             "it is there by chance"

@@ -67,7 +67,7 @@ impl Network {
 
     /// The prefix that runs a command on a host.
     #[must_use]
-    pub fn inside(&self, host: usize) -> Vec<String> {
+    pub fn command_prefix(&self, host: usize) -> Vec<String> {
         ["ip", "netns", "exec", &self.hosts[host]]
             .map(str::to_owned)
             .to_vec()
@@ -77,7 +77,7 @@ impl Network {
     ///
     /// # Panics
     /// When the firewall takes no rule.
-    pub fn forbid_calls(&self, host: usize, others: &[usize]) {
+    pub fn block_outgoing(&self, host: usize, others: &[usize]) {
         let mut rules =
             "add table inet door\nadd chain inet door out { type filter hook output priority 0; }\n".to_owned();
         for other in others {
@@ -96,7 +96,7 @@ impl Network {
     pub fn firewall(&self, host: usize, rules: &str) {
         let mut nft = Command::new("ip");
         nft.args(["netns", "exec", &self.hosts[host], "nft", "-f", "-"]);
-        let outcome = super::Outcome::of(&mut nft, rules.as_bytes());
+        let outcome = super::Outcome::from_command(&mut nft, rules.as_bytes());
         assert_eq!(outcome.exit, 0, "{outcome}");
     }
 
@@ -104,9 +104,9 @@ impl Network {
     ///
     /// # Panics
     /// When it fails.
-    pub fn on(&self, host: usize, line: &str) {
+    pub fn run_on(&self, host: usize, line: &str) {
         let mut shell = Command::new("ip");
-        let outcome = super::Outcome::of(
+        let outcome = super::Outcome::from_command(
             shell.args(["netns", "exec", &self.hosts[host], "sh", "-ec", line]),
             b"",
         );

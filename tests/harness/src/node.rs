@@ -9,7 +9,7 @@ use std::{
 
 use serde_json::Value;
 
-use super::{Engine, Outcome, Refused, Running, binary, pause, words::words};
+use super::{BackgroundCommand, Engine, Outcome, Refused, binary, pause, shell_words::words};
 
 /// How long a value or a refusal is waited for.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -29,7 +29,7 @@ pub struct Node {
     /// The prefix of its daemon's command line, such as one for a network namespace.
     pub inside: Vec<String>,
     engine: Engine,
-    daemon: Option<Running>,
+    daemon: Option<BackgroundCommand>,
 }
 
 impl Node {
@@ -53,7 +53,7 @@ impl Node {
     /// When `init` refuses.
     pub fn init(&mut self, options: &[&str]) {
         let mut command = self.command(&["init", "--name", &self.name, "--json"]);
-        let made = Outcome::of(command.args(options), b"").json();
+        let made = Outcome::from_command(command.args(options), b"").json();
         let made = made.unwrap_or_else(|refused| panic!("no home: {refused:?}"));
         let phrase: Vec<&str> = made["phrase"]
             .as_array()
@@ -92,32 +92,36 @@ impl Node {
     }
 
     /// Runs a line as a person would type it.
-    pub fn types(&self, line: &str) -> Outcome {
-        self.types_with(line, "")
+    pub fn run_text(&self, line: &str) -> Outcome {
+        self.run_with_stdin(line, "")
     }
 
     /// The same with something on its stdin.
-    pub fn types_with(&self, line: &str, stdin: &str) -> Outcome {
+    pub fn run_with_stdin(&self, line: &str, stdin: &str) -> Outcome {
         let words = words(line);
         let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
-        Outcome::of(&mut self.command(&arguments), stdin.as_bytes())
+        Outcome::from_command(&mut self.command(&arguments), stdin.as_bytes())
     }
 
     /// Its JSON answer, or what refused it.
     ///
     /// # Errors
     /// When it is refused.
-    pub fn tries(&self, line: &str) -> Result<Value, Refused> {
-        self.types(&format!("{line} --json")).json()
+    pub fn try_run(&self, line: &str) -> Result<Value, Refused> {
+        self.run_text(&format!("{line} --json")).json()
     }
 
     /// Its JSON answer.
     ///
     /// # Panics
     /// When it is refused.
-    pub fn does(&self, line: &str) -> Value {
-        self.tries(line).unwrap_or_else(|refused| {
-            panic!("{}: {line}\n{refused:?}\n{}", self.name, self.daemon_said())
+    pub fn run(&self, line: &str) -> Value {
+        self.try_run(line).unwrap_or_else(|refused| {
+            panic!(
+                "{}: {line}\n{refused:?}\n{}",
+                self.name,
+                self.daemon_stderr()
+            )
         })
     }
 
@@ -126,7 +130,7 @@ impl Node {
     /// # Panics
     /// When it is refused, or is no listing.
     pub fn items(&self, line: &str) -> Vec<Value> {
-        let answer = self.does(line);
+        let answer = self.run(line);
         answer["items"]
             .as_array()
             .unwrap_or_else(|| panic!("{}: {line}: no items: {answer}", self.name))
@@ -137,8 +141,8 @@ impl Node {
     ///
     /// # Panics
     /// When nothing does.
-    pub fn refused(&self, line: &str) -> Refused {
-        match self.tries(line) {
+    pub fn expect_refusal(&self, line: &str) -> Refused {
+        match self.try_run(line) {
             Err(refused) => refused,
             Ok(answer) => panic!("{}: {line} was not refused: {answer}", self.name),
         }
@@ -156,19 +160,19 @@ impl Node {
     ///
     /// # Errors
     /// When it is refused.
-    pub fn reads(&self, path: &str, peer: &str) -> Result<Value, Refused> {
-        Ok(self.tries(&format!("get {path} --from '{peer}'"))?["items"][0]["value"].clone())
+    pub fn read_lent(&self, path: &str, peer: &str) -> Result<Value, Refused> {
+        Ok(self.try_run(&format!("get {path} --from '{peer}'"))?["items"][0]["value"].clone())
     }
 
     /// Waits until it reads this value of a peer's.
     ///
     /// # Panics
     /// When it does not come.
-    pub fn awaits(&self, path: &str, peer: &str, value: &str) {
+    pub fn wait_for_value(&self, path: &str, peer: &str, value: &str) {
         let began = Instant::now();
         let mut last = None;
         while began.elapsed() < PATIENCE {
-            let seen = self.reads(path, peer);
+            let seen = self.read_lent(path, peer);
             if matches!(&seen, Ok(seen) if seen.as_str() == Some(value)) {
                 return;
             }
@@ -186,11 +190,11 @@ impl Node {
     ///
     /// # Panics
     /// When it is not.
-    pub fn awaits_refusal(&self, path: &str, peer: &str, code: &str) -> Refused {
+    pub fn wait_for_refusal(&self, path: &str, peer: &str, code: &str) -> Refused {
         let began = Instant::now();
         let mut last = None;
         while began.elapsed() < PATIENCE {
-            match self.reads(path, peer) {
+            match self.read_lent(path, peer) {
                 Err(refused) if refused.code == code => return refused,
                 other => last = Some(other),
             }
@@ -236,7 +240,7 @@ impl Node {
     /// When it does not become ready.
     pub fn start(&mut self) -> Value {
         assert!(self.daemon.is_none(), "{} runs already", self.name);
-        let mut daemon = Running::start(&mut self.daemon_command());
+        let mut daemon = BackgroundCommand::start(&mut self.daemon_command());
         let ready = daemon.next_json();
         assert_eq!(ready["ready"], true, "{ready}");
         self.daemon = Some(daemon);
@@ -278,16 +282,16 @@ impl Node {
     ///
     /// # Panics
     /// When it does not run.
-    pub fn daemon(&mut self) -> &mut Running {
+    pub fn daemon(&mut self) -> &mut BackgroundCommand {
         self.daemon.as_mut().expect("the daemon runs")
     }
 
     /// What its daemon wrote to stderr, if it runs.
     #[must_use]
-    pub fn daemon_said(&self) -> String {
+    pub fn daemon_stderr(&self) -> String {
         self.daemon
             .as_ref()
-            .map(Running::complaints)
+            .map(BackgroundCommand::stderr_text)
             .unwrap_or_default()
     }
 
@@ -296,7 +300,7 @@ impl Node {
     /// # Panics
     /// When it does not run.
     #[must_use]
-    pub fn process(&self) -> u32 {
+    pub fn process_id(&self) -> u32 {
         self.daemon.as_ref().expect("the daemon runs").id()
     }
 
@@ -315,30 +319,30 @@ impl Node {
     pub fn stop(&mut self) -> (i32, String) {
         let mut daemon = self.daemon.take().expect("the daemon runs");
         daemon.signal("TERM");
-        let (exit, _) = daemon.end();
-        (exit, daemon.complaints())
+        let (exit, _) = daemon.wait_for_exit();
+        (exit, daemon.stderr_text())
     }
 
     /// Waits for a daemon that ends by itself, and gives its exit code and what it wrote to stderr.
     ///
     /// # Panics
     /// When it does not run or does not end.
-    pub fn ended(&mut self) -> (i32, String) {
+    pub fn wait_for_exit(&mut self) -> (i32, String) {
         let mut daemon = self.daemon.take().expect("the daemon runs");
-        let (exit, _) = daemon.end();
-        (exit, daemon.complaints())
+        let (exit, _) = daemon.wait_for_exit();
+        (exit, daemon.stderr_text())
     }
 
     /// Kills it and starts it again.
-    pub fn crash(&mut self) {
+    pub fn kill_and_restart(&mut self) {
         self.kill();
         self.start();
     }
 
     /// Starts a command in the background.
-    pub fn begins(&self, line: &str) -> Running {
+    pub fn spawn(&self, line: &str) -> BackgroundCommand {
         let words = words(line);
         let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
-        Running::start(&mut self.command(&arguments))
+        BackgroundCommand::start(&mut self.command(&arguments))
     }
 }

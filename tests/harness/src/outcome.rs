@@ -38,7 +38,7 @@ impl Outcome {
     ///
     /// # Panics
     /// When it cannot be run, or does not end.
-    pub fn of(command: &mut Command, stdin: &[u8]) -> Self {
+    pub fn from_command(command: &mut Command, stdin: &[u8]) -> Self {
         let line = format!("{command:?}");
         command
             .stdin(Stdio::piped())
@@ -67,7 +67,7 @@ impl Outcome {
 
     /// What it wrote to stdout.
     #[must_use]
-    pub fn said(&self) -> String {
+    pub fn stdout_text(&self) -> String {
         String::from_utf8_lossy(&self.stdout).into_owned()
     }
 
@@ -76,7 +76,7 @@ impl Outcome {
     /// # Panics
     /// When it is not.
     #[allow(clippy::must_use_candidate, reason = "often only the success matters")]
-    pub fn good(self) -> Self {
+    pub fn expect_success(self) -> Self {
         assert!(self.exit == 0, "{self}");
         self
     }
@@ -90,7 +90,7 @@ impl Outcome {
     /// When what it wrote is neither.
     pub fn json(&self) -> Result<Value, Refused> {
         if self.exit == 0 {
-            let said = self.said();
+            let said = self.stdout_text();
             let parsed = serde_json::from_str(&said)
                 .or_else(|_| serde_json::from_str(said.lines().last().unwrap_or_default()));
             return Ok(parsed.unwrap_or_else(|error| panic!("no JSON ({error}): {self}")));
@@ -120,7 +120,7 @@ impl fmt::Display for Outcome {
             "{}\nexit {}\n--- stdout\n{}\n--- stderr\n{}",
             self.line,
             self.exit,
-            self.said(),
+            self.stdout_text(),
             self.stderr
         )
     }

@@ -20,14 +20,14 @@ pub struct Paired {
 /// # Panics
 /// When they do not pair, or their words differ.
 pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
-    let mut waiting = inviter.begins("invite --yes --json");
+    let mut waiting = inviter.spawn("invite --yes --json");
     let invitation = waiting.next_json()["invitation"]
         .as_str()
         .expect("an invitation")
         .to_owned();
-    let accepted = scanner.does(&format!("accept {invitation} --yes"));
+    let accepted = scanner.run(&format!("accept {invitation} --yes"));
     let shown = waiting.next_json();
-    assert_eq!(waiting.end().0, 0);
+    assert_eq!(waiting.wait_for_exit().0, 0);
 
     for side in [&accepted, &shown] {
         assert_eq!(side["words"].as_array().map(Vec::len), Some(6), "{side}");
@@ -44,7 +44,11 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
         if std::fs::read_to_string(node.home.join("config.toml"))
             .is_ok_and(|text| text.contains("kind = \"vendor\""))
         {
-            super::Outcome::of(&mut node.command(&["peers", "rename", &name, &name]), b"").good();
+            super::Outcome::from_command(
+                &mut node.command(&["peers", "rename", &name, &name]),
+                b"",
+            )
+            .expect_success();
         }
     }
 
@@ -58,14 +62,14 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
 /// A person and a shop that are paired; the person has a city, an e-mail address and a street.
 pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
-    alice.does("set contact/me/city=Paris contact/me/email=alice@example.org 'contact/me/street=3 rue des Lilas'");
+    let shop = world.company("shop");
+    alice.run("set contact/me/city=Paris contact/me/email=alice@example.org 'contact/me/street=3 rue des Lilas'");
     let names = pair(&alice, &shop);
     (alice, shop, names)
 }
 
 /// The id of what was lent.
-pub fn lent(answer: &Value) -> String {
+pub fn lent_grant_id(answer: &Value) -> String {
     answer["grant"]
         .as_str()
         .unwrap_or_else(|| panic!("no grant: {answer}"))

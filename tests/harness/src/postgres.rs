@@ -14,7 +14,7 @@ use std::{
 
 use tempfile::TempDir;
 
-use super::{Outcome, Running};
+use super::{BackgroundCommand, Outcome};
 
 /// The user and group `nobody`. PostgreSQL refuses to run as root.
 const NOBODY: u32 = 65_534;
@@ -58,7 +58,7 @@ impl Postgres {
                     "--no-sync",
                 ],
             )
-            .good();
+            .expect_success();
         fs::write(server.place.path().join("data/pg_hba.conf"), ACCESS).expect("initdb made it");
         server.resume();
         server
@@ -83,7 +83,7 @@ impl Postgres {
                     "--no-sync",
                 ],
             )
-            .good();
+            .expect_success();
         replica.resume();
         replica
     }
@@ -114,7 +114,7 @@ impl Postgres {
 
     /// The directory of its Unix socket, and of its files.
     #[must_use]
-    pub fn place(&self) -> &Path {
+    pub fn directory(&self) -> &Path {
         self.place.path()
     }
 
@@ -130,7 +130,7 @@ impl Postgres {
     /// When the file can't be written.
     #[must_use]
     pub fn url_file(&self) -> PathBuf {
-        let file = self.place().join("url");
+        let file = self.directory().join("url");
         fs::write(&file, self.url()).expect("the directory is ours");
         file
     }
@@ -156,8 +156,8 @@ impl Postgres {
     }
 
     /// Runs statements through `psql`, up to the first error.
-    pub fn tries(&self, sql: &str) -> Outcome {
-        Outcome::of(&mut self.psql(), sql.as_bytes())
+    pub fn try_sql(&self, sql: &str) -> Outcome {
+        Outcome::from_command(&mut self.psql(), sql.as_bytes())
     }
 
     /// The rows that statements give, one a line, with `|` between the columns.
@@ -165,7 +165,11 @@ impl Postgres {
     /// # Panics
     /// When one fails.
     pub fn sql(&self, sql: &str) -> String {
-        self.tries(sql).good().said().trim_end().to_owned()
+        self.try_sql(sql)
+            .expect_success()
+            .stdout_text()
+            .trim_end()
+            .to_owned()
     }
 
     /// Locks rows, such as `allod.lent WHERE kind = 'contact'`, until the result is dropped.
@@ -173,8 +177,8 @@ impl Postgres {
     /// # Panics
     /// When there is no such row.
     #[must_use]
-    pub fn lock(&self, rows: &str) -> Running {
-        let mut holder = Running::start(&mut self.psql());
+    pub fn lock(&self, rows: &str) -> BackgroundCommand {
+        let mut holder = BackgroundCommand::start(&mut self.psql());
         holder.type_in(&format!(
             "BEGIN; SELECT count(*) FROM (SELECT FROM {rows} FOR UPDATE) x;\n"
         ));
@@ -195,7 +199,7 @@ impl Postgres {
         let options = format!(
             "-p {} -h 127.0.0.1 -k {}",
             self.port,
-            self.place().display()
+            self.directory().display()
         );
         let started = self.as_owner(
             "pg_ctl",
@@ -204,7 +208,7 @@ impl Postgres {
         assert!(
             started.exit == 0,
             "{started}\n{}",
-            fs::read_to_string(self.place().join("log")).unwrap_or_default()
+            fs::read_to_string(self.directory().join("log")).unwrap_or_default()
         );
     }
 
@@ -222,10 +226,10 @@ impl Postgres {
             echo 'ssl = on' >> data/postgresql.conf"
         );
         self.run_as_owner(Command::new("sh").args(["-c", &script]))
-            .good();
+            .expect_success();
         self.stop();
         self.resume();
-        self.place().join("root.pem")
+        self.directory().join("root.pem")
     }
 
     fn psql(&self) -> Command {
@@ -242,7 +246,7 @@ impl Postgres {
         if self.is_root {
             command.uid(NOBODY).gid(NOBODY);
         }
-        Outcome::of(command.current_dir(self.place()), b"")
+        Outcome::from_command(command.current_dir(self.directory()), b"")
     }
 }
 

@@ -48,7 +48,7 @@ pub fn open(node: &Node, engine: Engine) -> Box<dyn Store> {
 /// # Panics
 /// When they do not open.
 #[must_use]
-pub fn opened(node: &Node, engine: Engine, vault: &Vault, table: Table) -> Vec<Vec<u8>> {
+pub fn decrypted_rows(node: &Node, engine: Engine, vault: &Vault, table: Table) -> Vec<Vec<u8>> {
     let rows = stored(node, engine, table);
     rows.iter()
         .map(|(key, row)| open_row(vault, key, row).expect("it opens").1[2..].to_vec())

@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use super::{Node, Running, require_tools, words::words};
+use super::{BackgroundCommand, Node, require_tools, shell_words::words};
 
 /// Starts a line at a terminal.
 #[must_use]
-pub fn at_terminal(node: &Node, line: &str) -> Running {
+pub fn at_terminal(node: &Node, line: &str) -> BackgroundCommand {
     shell(&format!(
         "exec env --default-signal=INT {}",
         in_shell(node, line)
@@ -33,7 +33,7 @@ pub fn in_shell(node: &Node, line: &str) -> String {
 /// # Panics
 /// If `script` is missing.
 #[must_use]
-pub fn shell(line: &str) -> Running {
+pub fn shell(line: &str) -> BackgroundCommand {
     require_tools(&["script"]);
     let mut command = Command::new("script");
     let line = format!("stty cols 100 rows 60; {line}");
@@ -43,5 +43,5 @@ pub fn shell(line: &str) -> Running {
         .env("TZ", "UTC")
         .env("TERM", "xterm")
         .env_remove("ALLOD_HOME");
-    Running::start(&mut command)
+    BackgroundCommand::start(&mut command)
 }

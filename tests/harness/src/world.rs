@@ -79,7 +79,7 @@ impl World {
 
     /// Its directory.
     #[must_use]
-    pub fn place(&self) -> &Path {
+    pub fn directory(&self) -> &Path {
         self.place.path()
     }
 
@@ -95,25 +95,25 @@ impl World {
     }
 
     /// A company's node that runs.
-    pub fn vendor(&self, name: &str) -> Node {
+    pub fn company(&self, name: &str) -> Node {
         self.home(name, "vendor").started()
     }
 
     /// A home without a passphrase, in which no node runs yet.
     pub fn home(&self, name: &str, kind: &str) -> Node {
-        let mut node = self.nowhere(name);
+        let mut node = self.uninitialised_node(name);
         node.init(&["--kind", kind, "--no-passphrase"]);
         node
     }
 
     /// A place for a home, and nothing there yet.
-    pub fn nowhere(&self, name: &str) -> Node {
+    pub fn uninitialised_node(&self, name: &str) -> Node {
         let port = self.next_port.fetch_add(1, Ordering::Relaxed);
         let listen = vec![
             format!("/ip4/{}/udp/{port}/quic-v1", self.host),
             format!("/ip4/{}/tcp/{port}", self.host),
         ];
-        Node::at(name, self.place().join(name), listen, self.engine)
+        Node::at(name, self.directory().join(name), listen, self.engine)
     }
 }
 

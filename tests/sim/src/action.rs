@@ -1,21 +1,21 @@
 //! The random actions of people and vendors in a run, whose results update the model.
 
-mod at_once;
+mod address_change;
+mod announcements;
 mod counter;
+mod delivery_check;
 mod devices;
-mod downloading;
-mod giving;
-mod moving;
-mod passing;
+mod domain_files;
+mod downloads;
+mod gifts;
+mod messages;
+mod offers;
+mod pipelined;
 mod rare;
+mod recipients;
 mod rights;
 mod systems;
-mod telling;
 mod terms;
-mod told;
-mod trading;
-mod vouching;
-mod writing;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -43,8 +43,8 @@ use crate::{
     network::NodeId,
     node::BEGINNING_MS,
     rng::TestRng,
-    story::{all, set, text_of},
-    world::{Came, PATIENCE, World, typed},
+    scenario::{full_page, set, text_of},
+    world::{CommandResult, PATIENCE, World, typed},
 };
 
 /// Fields that people keep, and lend one by one.
@@ -128,20 +128,20 @@ type SideAction = (&'static str, u64, fn(&mut Actors<'_>));
 /// as they are.
 pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rare", 6, |actors| actors.act_rarely()),
-    ("about", 3, |actors| actors.say_whom()),
+    ("about", 3, |actors| actors.assign_subjects()),
     ("gift", 8, |actors| actors.give_or_give_back()),
-    ("telling", 3, telling::act),
+    ("telling", 3, announcements::act),
     ("rights", 8, rights::act),
     ("terms", 12, terms::act),
-    ("moving", 20, moving::act),
+    ("moving", 20, address_change::act),
     ("counter", 16, counter::act),
     ("systems", 6, systems::act),
-    ("downloading", 12, downloading::act),
-    ("passing", 8, passing::act),
-    ("trading", 6, trading::act),
+    ("downloading", 12, downloads::act),
+    ("passing", 8, recipients::act),
+    ("trading", 6, offers::act),
     ("devices", 8, devices::act),
-    ("writing", 8, writing::act),
-    ("vouching", 3, vouching::act),
+    ("writing", 8, messages::act),
+    ("vouching", 3, domain_files::act),
 ];
 
 /// The context in which actions run.
@@ -229,7 +229,7 @@ impl Actors<'_> {
         self.world.crash_after(node, boundaries);
         let done = self.command(node, command);
         self.world.run_for(Duration::from_millis(200));
-        if !self.world.runs(node) {
+        if !self.world.is_running(node) {
             self.world.note_fault(kind);
         }
         done
@@ -254,14 +254,14 @@ impl Actors<'_> {
             } else {
                 PATIENCE
             };
-            (is_read, patience, self.world.give_any(node, command))
+            (is_read, patience, self.world.submit_any(node, command))
         });
 
         let answers = given.map(|(is_read, patience, ticket)| {
-            let answer = match self.world.awaited_within(ticket, patience) {
-                Came::Answer(outcome) => Some(outcome),
-                Came::NodeStopped => None,
-                Came::Nothing => panic!(
+            let answer = match self.world.wait_for_within(ticket, patience) {
+                CommandResult::Answer(outcome) => Some(outcome),
+                CommandResult::NodeStopped => None,
+                CommandResult::Nothing => panic!(
                     "{} did not answer within {patience:?}",
                     self.world.name(node)
                 ),
@@ -269,7 +269,7 @@ impl Actors<'_> {
 
             if is_read && let Some(Ok((output, _))) = &answer {
                 let output: &dyn std::any::Any = &**output;
-                self.model.answered(
+                self.model.record_reads(
                     node,
                     output
                         .downcast_ref::<Vec<FieldView>>()
@@ -291,7 +291,7 @@ impl Actors<'_> {
             let words = words(self.world);
             self.world
                 .trace
-                .say(self.world.now_us, || format!("* {words}"));
+                .log(self.world.now_us, || format!("* {words}"));
         }
     }
 
@@ -368,11 +368,11 @@ impl Actors<'_> {
 
     fn write(&mut self, node: NodeId, path: &str) {
         let text = self.text();
-        let wall = self.world.wall(node);
+        let wall = self.world.wall_clock(node);
         self.say(|world| format!("{} writes {path}", world.name(node)));
         let done = self.command(node, set(path, &text));
         let path: FieldPath = path.parse().expect("a field path");
-        self.model.wrote(
+        self.model.record_write(
             self.world,
             node,
             &path,
@@ -401,7 +401,7 @@ impl Actors<'_> {
     }
 
     /// A company says whom some of its records are about.
-    pub fn say_whom(&mut self) {
+    pub fn assign_subjects(&mut self) {
         let vendors = self
             .world
             .nodes
@@ -450,13 +450,13 @@ impl Actors<'_> {
         for record in &records {
             self.model
                 .abouts
-                .look(self.world, vendor, record, done.span);
+                .observe(self.world, vendor, record, done.span);
         }
     }
 
     fn import(&mut self, node: NodeId) {
         let count = self.rng.between(2, RECORDS);
-        let wall = self.world.wall(node);
+        let wall = self.world.wall_clock(node);
         let mut wrote = Vec::new();
         let items: Vec<ImportItem> = (0..count)
             .map(|record| {
@@ -508,7 +508,7 @@ impl Actors<'_> {
             .into_iter()
             .filter(|(path, _)| !held_back.contains(path))
         {
-            self.model.wrote(
+            self.model.record_write(
                 self.world,
                 node,
                 &path,
@@ -560,7 +560,7 @@ impl Actors<'_> {
             .filter(|other| **other == path || (whole && other.record == path.record))
         {
             self.model
-                .removed(self.world, node, other, done.acknowledged());
+                .record_removal(self.world, node, other, done.acknowledged());
             if let Some(Ok((_, told))) = &done.answer {
                 self.check_copies(node, other, told, None);
             }
@@ -583,7 +583,7 @@ impl Actors<'_> {
         };
         let until = (self.rng.below(4) == 0).then(|| {
             self.world
-                .wall(owner)
+                .wall_clock(owner)
                 .after(self.pace * Duration::from_secs(self.rng.between(30, 20_000)))
         });
         let lease = (mode == Mode::Follow && self.rng.below(2) == 0)
@@ -617,7 +617,7 @@ impl Actors<'_> {
     }
 
     fn gave(&mut self, owner: NodeId, done: &Done<GrantedView>) {
-        self.model.look_at_grants(self.world, owner, done.span);
+        self.model.observe_grants(self.world, owner, done.span);
         if let Some(Ok((view, _))) = &done.answer {
             let known = self
                 .model
@@ -641,7 +641,12 @@ impl Actors<'_> {
 
         let id = grant.id;
         self.say(|world| format!("{} takes back {id}", world.name(owner)));
-        let done = self.command(owner, command::RevokeGrant { grant: id.long() });
+        let done = self.command(
+            owner,
+            command::RevokeGrant {
+                grant: id.to_full_string(),
+            },
+        );
         self.took_back(owner, &done);
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
             let stands = self.model.grants[&id].taken.iter().all(Option::is_some);
@@ -653,7 +658,7 @@ impl Actors<'_> {
     }
 
     fn took_back(&mut self, owner: NodeId, done: &Done<RevokedView>) {
-        self.model.look_at_grants(self.world, owner, done.span);
+        self.model.observe_grants(self.world, owner, done.span);
         if let Some(Ok((view, told))) = &done.answer {
             self.check_taken_back(owner, view, told);
             self.check_said_beside(owner, view, done.span);
@@ -728,7 +733,7 @@ impl Actors<'_> {
             view::ListAsks {
                 direction: Some(AskDirection::In),
                 only_open: false,
-                page: all(),
+                page: full_page(),
             },
         );
 
@@ -775,7 +780,7 @@ impl Actors<'_> {
 
         let until = (self.rng.below(3) == 0).then(|| {
             self.world
-                .wall(person)
+                .wall_clock(person)
                 .after(self.pace * Duration::from_secs(self.rng.between(30, 20_000)))
         });
         let answer = command::AnswerAsk {
@@ -840,7 +845,7 @@ impl Actors<'_> {
 
         let Some(petname) = self
             .world
-            .known_as(reader, &facts.tag)
+            .known_peer_by_tag(reader, &facts.tag)
             .map(|known| known.petname)
         else {
             return;
@@ -857,7 +862,7 @@ impl Actors<'_> {
                     kind: Some(kind.clone()),
                     record: None,
                     from,
-                    page: all(),
+                    page: full_page(),
                 };
                 let Some(Ok((listing, _))) = self.command(reader, list).answer else {
                     return;
@@ -888,7 +893,7 @@ impl Actors<'_> {
         if let Some(Ok((fields, _))) = &done.answer {
             // A chosen offer lends once its terms are accepted, which may have been since the last
             // action.
-            self.model.look_at_choices(self.world);
+            self.model.observe_choices(self.world);
             self.check_read((reader, facts.owner), &petname, &of, &fields[0], done.span);
         }
     }
@@ -989,7 +994,7 @@ impl Actors<'_> {
                 && !put_back
             {
                 // Heads never go back, so the one that it relied on is no newer than this.
-                let heard = self.world.heard_at(reader, petname);
+                let heard = self.world.last_head_time(reader, petname);
                 let in_time = heard
                     .is_some_and(|heard| begun <= heard.after(Duration::from_micros(lease_us)));
                 assert!(
@@ -1035,7 +1040,7 @@ impl Actors<'_> {
 
     /// Whether a node has no relationship with another, or only a closed or pending one.
     fn are_apart(&self, node: NodeId, other: NodeId) -> bool {
-        let known = self.world.known(node, other);
+        let known = self.world.known_peer(node, other);
         known.is_none_or(|known| matches!(known.state, PeerState::Closed | PeerState::Pending))
     }
 
@@ -1074,7 +1079,7 @@ impl Actors<'_> {
         for (node, id, peer) in [(inviter, invited, scanner), (scanner, view.id, inviter)] {
             let mark = self
                 .world
-                .known(node, peer)
+                .known_peer(node, peer)
                 .map(|known| MarkDevice(known.petname));
             if are_devices
                 && !mark.is_some_and(|mark| matches!(self.command(node, mark).answer, Some(Ok(_))))
@@ -1102,7 +1107,7 @@ impl Actors<'_> {
             node,
             command::Forget { peer: petname },
         );
-        self.model.look_at_grants(self.world, node, done.span);
+        self.model.observe_grants(self.world, node, done.span);
     }
 }
 

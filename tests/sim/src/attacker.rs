@@ -1,7 +1,8 @@
 //! An attacker who has everything that a node ever had, and tries every key on every ciphertext.
 //!
 //! ```text
-//! Loot { rows, vaults, frames, draws, keys } -> plunder -> Spoils { plaintexts, cells, keys }
+//! StolenData { rows, vaults, frames, draws, keys }
+//!     -> decrypt_all -> Decrypted { plaintexts, cells, keys }
 //! ```
 //! It knows the layouts of rows, entries and cells and the primitives of `allod-crypto`, and uses
 //! none of the engine's access or time checks. So what it cannot open is protected by the keys
@@ -39,7 +40,7 @@ use entries::Entries;
 
 /// All that fell into the attacker's hands.
 #[derive(Default)]
-pub struct Loot {
+pub struct StolenData {
     /// Each key and stored value, old ones too.
     pub rows: BTreeSet<(Vec<u8>, Vec<u8>)>,
     /// Opened with passphrase or phrase.
@@ -111,7 +112,7 @@ fn cell_keys(key: &SecretKey, record: Option<Pseudonym>) -> Vec<SecretKey> {
 
 /// What the attacker got out of it.
 #[derive(Default)]
-pub struct Spoils {
+pub struct Decrypted {
     /// Everything that opened.
     pub plaintexts: Vec<Vec<u8>>,
     /// The values among them.
@@ -132,13 +133,13 @@ pub struct Spoils {
     pub tries: u64,
 }
 
-impl Spoils {
+impl Decrypted {
     /// Whether a text stands in anything that opened.
     #[must_use]
     pub fn knows(&self, text: &str) -> bool {
         self.plaintexts
             .iter()
-            .any(|plain| holds(plain, text.as_bytes()))
+            .any(|plain| contains_bytes(plain, text.as_bytes()))
     }
 
     /// How many distinct sealed values were found, even where the lender is unknown.
@@ -153,14 +154,14 @@ impl Spoils {
 
     /// Those of the texts that stand in something that opened.
     #[must_use]
-    pub fn known_of<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
+    pub fn known_among<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
         texts.into_iter().filter(|text| self.knows(text)).collect()
     }
 }
 
 /// Whether `plain` contains `wanted`.
 #[must_use]
-pub fn holds(plain: &[u8], wanted: &[u8]) -> bool {
+pub fn contains_bytes(plain: &[u8], wanted: &[u8]) -> bool {
     plain.windows(wanted.len()).any(|window| window == wanted)
 }
 
@@ -208,8 +209,8 @@ impl GrantPlace {
 
 /// Opens all that can be opened.
 #[must_use]
-pub fn plunder(loot: &Loot, search: Search) -> Spoils {
-    let mut spoils = Spoils::default();
+pub fn decrypt_all(loot: &StolenData, search: Search) -> Decrypted {
+    let mut spoils = Decrypted::default();
     let rows = open_rows(loot);
     let relationships: Vec<Relationship> = rows
         .iter()
@@ -319,7 +320,7 @@ impl OpenRow {
     }
 }
 
-fn open_rows(loot: &Loot) -> Vec<OpenRow> {
+fn open_rows(loot: &StolenData) -> Vec<OpenRow> {
     let mut rows = Vec::new();
     for (key, stored) in &loot.rows {
         let Some(table) = Table::from_key(key) else {
@@ -353,7 +354,7 @@ fn open_rows(loot: &Loot) -> Vec<OpenRow> {
 }
 
 /// All keys that a row of this bucket may be sealed under.
-fn row_keys(loot: &Loot, bucket: u8) -> Vec<SecretKey> {
+fn row_keys(loot: &StolenData, bucket: u8) -> Vec<SecretKey> {
     let buckets = loot.vaults.iter().map(|vault| vault.bucket(bucket));
     buckets
         .flat_map(|bucket| [Some(bucket.key()), bucket.previous().map(|(_, key)| key)])
@@ -364,7 +365,7 @@ fn row_keys(loot: &Loot, bucket: u8) -> Vec<SecretKey> {
 
 /// `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, under `grant:16 ‖ selector:2 ‖ record:16`.
 fn held_cells(
-    loot: &Loot,
+    loot: &StolenData,
     relationships: &[Relationship],
     places: &BTreeSet<GrantPlace>,
 ) -> Vec<SealedCell> {

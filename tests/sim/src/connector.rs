@@ -14,7 +14,7 @@ use allod_protocol::{
     step::command::{Command, HeldGrantView, ReadPeople, Usage},
 };
 
-use crate::{World, inspect::intact, network::NodeId, world::Came};
+use crate::{World, inspect::intact, network::NodeId, world::CommandResult};
 
 /// One system, with its copy.
 #[derive(Debug)]
@@ -27,12 +27,12 @@ pub struct Connector {
 
 /// The output of a command, unless it was refused or the node stopped.
 fn output<C: Command>(world: &mut World, node: NodeId, command: C) -> Option<C::Output> {
-    if !world.runs(node) {
+    if !world.is_running(node) {
         return None;
     }
     match world.command(node, command) {
-        Came::Answer(outcome) => outcome.ok().map(|(output, _)| output),
-        Came::NodeStopped | Came::Nothing => None,
+        CommandResult::Answer(outcome) => outcome.ok().map(|(output, _)| output),
+        CommandResult::NodeStopped | CommandResult::Nothing => None,
     }
 }
 
@@ -126,9 +126,9 @@ impl Connector {
                 purposes: None,
                 usage: Usage::Retained,
             };
-            let now = world.done(self.node, read).remove(0).grants;
+            let now = world.run_ok(self.node, read).remove(0).grants;
             let open = world.inspect(self.node, |tx| intact(Grant::load_open_with(tx, *person)));
-            let rest = world.done(
+            let rest = world.run_ok(
                 self.node,
                 ReadFeed {
                     after: self.cursor,
@@ -140,7 +140,9 @@ impl Connector {
             }
 
             for loan in loans {
-                let is_open = open.iter().any(|grant| grant.shown_id.long() == loan.grant);
+                let is_open = open
+                    .iter()
+                    .any(|grant| grant.shown_id.to_full_string() == loan.grant);
                 assert!(is_open, "the feed did not tell that {} ended", loan.grant);
                 let differs = now
                     .iter()

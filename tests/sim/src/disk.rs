@@ -1,7 +1,7 @@
 //! A simulated disk that can crash, fill up, fail, or lie about syncing.
 //!
 //! Like the daemon's home, it holds the store's rows and the vault file. Commits are atomic. An
-//! honest disk syncs every commit, and a lying one syncs none. [`SimDisk::wreckage`] can keep every
+//! honest disk syncs every commit, and a lying one syncs none. [`SimDisk::all_writes`] can keep every
 //! byte ever written, as an append-only store does.
 
 use std::{
@@ -17,7 +17,7 @@ use allod_protocol::step::store::{Batch, Row, StoreFault, View};
 
 /// What the disk does with the next commits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub enum Mood {
+pub enum SyncBehaviour {
     /// Commits are kept.
     #[default]
     Honest,
@@ -27,7 +27,7 @@ pub enum Mood {
 
 /// How a commit, or a vault file, is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refused {
+pub enum WriteFailure {
     /// The disk is full, and nothing was kept.
     Full,
     /// The sync failed, and nothing of it was kept.
@@ -36,7 +36,7 @@ pub enum Refused {
     FailedAndKept,
 }
 
-impl Refused {
+impl WriteFailure {
     /// Whether it was kept all the same.
     fn keeps(self) -> bool {
         self == Self::FailedAndKept
@@ -60,11 +60,11 @@ type Kept = (BTreeMap<Vec<u8>, Vec<u8>>, Vec<u8>);
 pub struct SimDisk {
     rows: BTreeMap<Vec<u8>, Vec<u8>>,
     vault: Vec<u8>,
-    mood: Mood,
+    mood: SyncBehaviour,
     /// What a crash of a lying disk goes back to.
     synced: Option<Box<Kept>>,
-    refuse_next: Option<Refused>,
-    refuse_vault: Option<Refused>,
+    refuse_next: Option<WriteFailure>,
+    refuse_vault: Option<WriteFailure>,
     keeps_wreckage: bool,
     wreckage: BTreeSet<(Vec<u8>, Vec<u8>)>,
     /// How many commits were kept.
@@ -100,7 +100,7 @@ impl SimDisk {
     /// [`StoreFault`] if it was told to refuse.
     pub fn replace_vault(&mut self, bytes: Vec<u8>) -> Result<(), StoreFault> {
         let refused = self.refuse_vault.take();
-        if refused.is_none_or(Refused::keeps) {
+        if refused.is_none_or(WriteFailure::keeps) {
             self.vault = bytes;
         }
         refused.map_or(Ok(()), |how| Err(how.fault()))
@@ -112,7 +112,7 @@ impl SimDisk {
     /// [`StoreFault`] if it was told to refuse.
     pub fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
         let refused = self.refuse_next.take();
-        if refused.is_none_or(Refused::keeps) {
+        if refused.is_none_or(WriteFailure::keeps) {
             for (key, value) in batch.writes() {
                 match value {
                     Some(value) => {
@@ -132,42 +132,42 @@ impl SimDisk {
     }
 
     /// The next commit is refused.
-    pub fn refuse_next(&mut self, how: Refused) {
+    pub fn refuse_next(&mut self, how: WriteFailure) {
         self.refuse_next = Some(how);
     }
 
     /// The next vault file is refused.
-    pub fn refuse_vault(&mut self, how: Refused) {
+    pub fn refuse_vault(&mut self, how: WriteFailure) {
         self.refuse_vault = Some(how);
     }
 
     /// Clears pending failures.
-    pub fn forgive(&mut self) {
+    pub fn clear_failures(&mut self) {
         self.refuse_next = None;
         self.refuse_vault = None;
     }
 
     /// Starts or stops lying. Stopping syncs all unsynced commits.
-    pub fn set_mood(&mut self, mood: Mood) {
+    pub fn set_sync_behaviour(&mut self, mood: SyncBehaviour) {
         if mood != self.mood {
             self.mood = mood;
             self.synced = match mood {
-                Mood::Honest => None,
-                Mood::Lying => Some(Box::new((self.rows.clone(), self.vault.clone()))),
+                SyncBehaviour::Honest => None,
+                SyncBehaviour::Lying => Some(Box::new((self.rows.clone(), self.vault.clone()))),
             };
         }
     }
 
     /// Simulates a power loss.
     pub fn crash(&mut self) {
-        self.forgive();
+        self.clear_failures();
         if let Some(synced) = &self.synced {
             (self.rows, self.vault) = (**synced).clone();
         }
     }
 
     /// Starts recording every write, including those that are later overwritten.
-    pub fn keep_wreckage(&mut self) {
+    pub fn record_all_writes(&mut self) {
         self.keeps_wreckage = true;
         self.wreckage.extend(
             self.rows
@@ -176,10 +176,10 @@ impl SimDisk {
         );
     }
 
-    /// Each key and value that was ever written since [`SimDisk::keep_wreckage`], the present ones
+    /// Each key and value that was ever written since [`SimDisk::record_all_writes`], the present ones
     /// too.
     #[must_use]
-    pub fn wreckage(&self) -> &BTreeSet<(Vec<u8>, Vec<u8>)> {
+    pub fn all_writes(&self) -> &BTreeSet<(Vec<u8>, Vec<u8>)> {
         &self.wreckage
     }
 
@@ -240,7 +240,7 @@ mod tests {
         disk.commit(&one(1, 1)).unwrap();
         disk.crash();
         assert_eq!(disk.get(&[1]).unwrap(), Some(vec![1]));
-        disk.set_mood(Mood::Lying);
+        disk.set_sync_behaviour(SyncBehaviour::Lying);
         disk.commit(&one(1, 2)).unwrap();
         disk.replace_vault(vec![2]).unwrap();
         disk.crash();
@@ -252,9 +252,9 @@ mod tests {
     fn a_refused_commit_is_kept_or_not_and_an_error_either_way() {
         let mut disk = SimDisk::new(vec![]);
         for (how, kept) in [
-            (Refused::Full, false),
-            (Refused::FailedAndLost, false),
-            (Refused::FailedAndKept, true),
+            (WriteFailure::Full, false),
+            (WriteFailure::FailedAndLost, false),
+            (WriteFailure::FailedAndKept, true),
         ] {
             disk.refuse_next(how);
             assert!(disk.commit(&one(9, 9)).is_err(), "{how:?}");
@@ -262,9 +262,9 @@ mod tests {
         }
 
         for (how, kept) in [
-            (Refused::Full, false),
-            (Refused::FailedAndLost, false),
-            (Refused::FailedAndKept, true),
+            (WriteFailure::Full, false),
+            (WriteFailure::FailedAndLost, false),
+            (WriteFailure::FailedAndKept, true),
         ] {
             disk.refuse_vault(how);
             assert!(disk.replace_vault(vec![7]).is_err(), "{how:?}");
@@ -279,10 +279,10 @@ mod tests {
     #[test]
     fn wreckage_holds_what_was_overwritten() {
         let mut disk = SimDisk::new(vec![]);
-        disk.keep_wreckage();
+        disk.record_all_writes();
         disk.commit(&one(1, 1)).unwrap();
         disk.commit(&one(1, 2)).unwrap();
-        assert_eq!(disk.wreckage().len(), 2);
+        assert_eq!(disk.all_writes().len(), 2);
         assert_eq!(disk.rows().len(), 1);
     }
 }

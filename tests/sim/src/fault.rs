@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use crate::{network::Lines, rng::TestRng};
+use crate::{network::LinkQuality, rng::TestRng};
 
 /// Chances are out of a million, each at every action of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Weather {
-    pub lines: Lines,
+pub struct FaultProfile {
+    pub lines: LinkQuality,
     /// Some node crashes a few effects later.
     pub crash: u32,
     /// Some node's next commit is refused.
@@ -34,9 +34,9 @@ pub struct Weather {
     pub backup: u32,
 }
 
-impl Weather {
+impl FaultProfile {
     const CALM: Self = Self {
-        lines: Lines::CALM,
+        lines: LinkQuality::CALM,
         crash: 0,
         refused_commit: 0,
         cut: 0,
@@ -54,13 +54,13 @@ impl Weather {
     /// The faults of a seed: none, one kind, or all kinds. One seed in five also loses and restores
     /// homes.
     #[must_use]
-    pub fn of(seed: u64) -> Self {
+    pub fn from_seed(seed: u64) -> Self {
         let calm = Self::CALM;
         let backup = if seed % 5 == 4 { 60_000 } else { 0 };
         let other = match seed % 8 {
             0 => calm,
             1 => Self {
-                lines: Lines::ROUGH,
+                lines: LinkQuality::ROUGH,
                 ..calm
             },
             2 => Self {
@@ -94,7 +94,7 @@ impl Weather {
                 ..calm
             },
             _ => Self {
-                lines: Lines::ROUGH,
+                lines: LinkQuality::ROUGH,
                 crash: 120_000,
                 refused_commit: 40_000,
                 cut: 50_000,
@@ -114,7 +114,7 @@ impl Weather {
 
     /// How long a node stays down, or a line cut.
     #[must_use]
-    pub fn spell(rng: &mut TestRng) -> Duration {
+    pub fn draw_outage(rng: &mut TestRng) -> Duration {
         match rng.below(4) {
             0 => Duration::from_millis(rng.between(1, 2_000)),
             1 => Duration::from_secs(rng.between(1, 120)),

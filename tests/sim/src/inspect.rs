@@ -27,11 +27,11 @@ use allod_protocol::{
     wire::header::Hash,
 };
 
-use crate::{network::NodeId, story::text_of, whose::Whom, world::World};
+use crate::{network::NodeId, scenario::text_of, subjects::ExpectedSubject, world::World};
 
 /// A relationship as one side stores it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Known {
+pub struct KnownPeer {
     /// The hash of the pairing: both sides have it, and no other relationship has the same.
     pub tag: Hash,
     pub petname: String,
@@ -107,12 +107,12 @@ impl World {
 
     /// All relationships of a node.
     #[must_use]
-    pub fn known_peers(&self, id: NodeId) -> Vec<Known> {
+    pub fn known_peers(&self, id: NodeId) -> Vec<KnownPeer> {
         self.inspect(id, |tx| {
             let all = intact(Relationship::load_all(tx));
             let known = all.into_iter().map(|relationship| {
                 let own = intact(log::load_own(tx, &relationship));
-                Known {
+                KnownPeer {
                     tag: relationship.tag,
                     petname: relationship.petname.clone(),
                     calls_itself: relationship.their_profile.name.clone(),
@@ -131,7 +131,7 @@ impl World {
     /// A node's relationship with another, in any state. Of several, it picks the one that is still
     /// open.
     #[must_use]
-    pub fn known(&self, id: NodeId, other: NodeId) -> Option<Known> {
+    pub fn known_peer(&self, id: NodeId, other: NodeId) -> Option<KnownPeer> {
         let other = self.name(other);
         let known = self
             .known_peers(id)
@@ -146,7 +146,7 @@ impl World {
 
     /// One side of a relationship, in whatever state.
     #[must_use]
-    pub fn known_as(&self, id: NodeId, tag: &Hash) -> Option<Known> {
+    pub fn known_peer_by_tag(&self, id: NodeId, tag: &Hash) -> Option<KnownPeer> {
         self.known_peers(id)
             .into_iter()
             .find(|known| known.tag == *tag)
@@ -155,7 +155,7 @@ impl World {
     /// What a node calls another, if they are paired or were.
     #[must_use]
     pub fn petname(&self, id: NodeId, other: NodeId) -> Option<String> {
-        self.known(id, other)
+        self.known_peer(id, other)
             .filter(|known| known.state != PeerState::Pending)
             .map(|known| known.petname)
     }
@@ -174,7 +174,7 @@ impl World {
 
     /// The id under which a node stores the keys and cells of a grant, if it knows the grant.
     #[must_use]
-    pub fn scoped(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
+    pub fn scoped_grant_id(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
         self.inspect(id, |tx| {
             intact(tx.get::<ShownIdRow>(&Key::shown_grant_id(grant)))
                 .map(|row| row.relationship.scope(grant))
@@ -185,7 +185,7 @@ impl World {
     /// of it.
     #[must_use]
     pub fn copy_of(&self, id: NodeId, grant: GrantId, place: u16) -> (Option<u64>, bool) {
-        let Some(grant) = self.scoped(id, grant) else {
+        let Some(grant) = self.scoped_grant_id(id, grant) else {
             return (None, false);
         };
         self.inspect(id, |tx| {
@@ -219,7 +219,7 @@ impl World {
         record: Option<Pseudonym>,
     ) -> Option<String> {
         self.inspect(id, |tx| {
-            let grant = Grant::find_by_prefix(tx, &grant.long()).ok()?;
+            let grant = Grant::find_by_prefix(tx, &grant.to_full_string()).ok()?;
             intact(reading::stored_value(tx, &grant, place, record))
                 .as_ref()
                 .map(text_of)
@@ -249,7 +249,7 @@ impl World {
     pub fn id_of(&self, id: NodeId, petname: &str) -> String {
         self.inspect(id, |tx| {
             Relationship::resolve(tx, petname)
-                .map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
+                .map_or_else(|_| petname.to_owned(), |peer| peer.id.to_full_string())
         })
     }
 
@@ -261,11 +261,13 @@ impl World {
 
     /// Whom a record of a company is about.
     #[must_use]
-    pub fn whom(&self, id: NodeId, record: &RecordPath) -> Whom {
+    pub fn subject_of(&self, id: NodeId, record: &RecordPath) -> ExpectedSubject {
         self.inspect(id, |tx| match intact(subject::load_subject(tx, record)) {
-            RecordSubject::Nobody => Whom::Nobody,
-            RecordSubject::Ours | RecordSubject::Everybody => Whom::Everybody,
-            RecordSubject::Peer(peer) => Whom::Peer(intact(Relationship::load(tx, peer)).tag),
+            RecordSubject::Nobody => ExpectedSubject::Nobody,
+            RecordSubject::Ours | RecordSubject::Everybody => ExpectedSubject::Everybody,
+            RecordSubject::Peer(peer) => {
+                ExpectedSubject::Peer(intact(Relationship::load(tx, peer)).tag)
+            }
         })
     }
 
@@ -273,7 +275,7 @@ impl World {
     /// about another peer.
     #[must_use]
     pub fn may_have(&self, id: NodeId, peer: &Hash, selector: &Selector, path: &FieldPath) -> bool {
-        self.whom(id, &path.record).goes_to(peer, selector)
+        self.subject_of(id, &path.record).may_reach(peer, selector)
     }
 
     /// The pseudonyms under which a peer sees these records of a node; none if there is no such
@@ -286,7 +288,7 @@ impl World {
             };
             records
                 .iter()
-                .map(|record| relationship.pseudonym(record).long())
+                .map(|record| relationship.pseudonym(record).to_full_string())
                 .collect()
         })
     }
@@ -355,7 +357,7 @@ impl World {
     /// The relationship of a node with another, in whatever state.
     #[must_use]
     pub fn relationship_with(&self, id: NodeId, other: NodeId) -> Option<RelationshipId> {
-        let known = self.known(id, other)?;
+        let known = self.known_peer(id, other)?;
         self.inspect(id, |tx| {
             let all = intact(Relationship::load_all(tx));
             all.into_iter()
@@ -367,7 +369,7 @@ impl World {
     /// What a node has of its relationship with another, if both confirmed it.
     #[must_use]
     pub fn side(&self, id: NodeId, other: NodeId) -> Option<Side> {
-        self.side_of(id, &self.known(id, other)?.tag)
+        self.side_of(id, &self.known_peer(id, other)?.tag)
     }
 
     /// Like [`Self::side`], for the relationship with this tag.
@@ -418,7 +420,7 @@ impl World {
 
     /// When the head that a node relies on from this peer was signed.
     #[must_use]
-    pub fn heard_at(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
+    pub fn last_head_time(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
         self.inspect(id, |tx| {
             let relationship = Relationship::resolve(tx, petname).ok()?;
             intact(log::load_peer(tx, &relationship))

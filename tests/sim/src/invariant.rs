@@ -6,7 +6,7 @@
 //! - I4: heads never go backwards.
 //! - I5: every acknowledged record reads back identical, or the node reports damage.
 //!
-//! Commits are watched as they happen ([`Seen`]). Checks that need the whole home run between the
+//! Commits are watched as they happen ([`ObservedChange`]). Checks that need the whole home run between the
 //! actions of a run.
 
 use std::collections::BTreeMap;
@@ -39,7 +39,7 @@ pub const UNDER_WAY_US: u64 = 60_000_000;
 
 /// A change observed in a commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Seen {
+pub enum ObservedChange {
     Own {
         log: LogId,
         next: u64,
@@ -59,7 +59,7 @@ pub enum Seen {
     },
 }
 
-impl Seen {
+impl ObservedChange {
     /// What a row says, if it is one of those that are watched.
     #[must_use]
     pub fn read(vault: &Vault, writes: &Batch, key: &[u8], stored: &[u8]) -> Option<Self> {
@@ -137,10 +137,10 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
         return;
     };
 
-    model.look_at_choices(world);
+    model.observe_choices(world);
     for (at_us, node, what) in seen {
         match what {
-            Seen::Own { log, next } => {
+            ObservedChange::Own { log, next } => {
                 let known = model.heights.own.entry((node, log)).or_default();
                 assert!(
                     next >= *known,
@@ -148,7 +148,7 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
                 );
                 *known = next;
             }
-            Seen::Their { log, next, head } => {
+            ObservedChange::Their { log, next, head } => {
                 let known = model.heights.their.entry((node, log)).or_default();
                 let (sequence, at) = head.unwrap_or_default();
                 let backwards = next < known.0 || (sequence, at) < (known.1, known.2);
@@ -159,7 +159,7 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
                 );
                 *known = (next, sequence, at);
             }
-            Seen::Cell {
+            ObservedChange::Cell {
                 grant,
                 place,
                 record,
@@ -330,12 +330,12 @@ fn path_of(
     match (facts.selectors.get(usize::from(place))?, record) {
         (Selector::Field(path), None) => Some(path.clone()),
         (Selector::Column { kind, field }, Some(pseudonym)) => {
-            let wanted = pseudonym.long();
+            let wanted = pseudonym.to_full_string();
             if let Some(known) = model.pseudonyms.get(&(facts.peer, wanted.clone())) {
                 return Some(known.field(field.clone()));
             }
 
-            let peer = world.known_as(facts.owner, &facts.tag)?.petname;
+            let peer = world.known_peer_by_tag(facts.owner, &facts.tag)?.petname;
             let ids = model.record_ids(facts.owner, kind).into_iter();
             let records: Vec<RecordPath> = ids
                 .map(|id| RecordPath {
@@ -369,7 +369,7 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
     let without = world.payloads_without_grant(node);
     assert!(without.is_empty(), "I1: {name} would send {without:?}");
 
-    let stray = world.stray_marks(node);
+    let stray = world.find_index_errors(node);
     assert!(stray.is_empty(), "{name} has {stray:?}");
     let stored = world.stored_grants(node, Direction::Given);
     for facts in model

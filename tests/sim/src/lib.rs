@@ -4,10 +4,12 @@
 //! and fixed by one seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
 //!
 //! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`market`]s and the time.
-//! - [`story`] adds the methods that scenarios are written in, and [`inspect`] reads a node's home.
-//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`]
-//!   peer.
-//! - [`invariant`], [`listing`] and [`marks`] check the nodes, with [`model`] as the reference.
+//! - [`scenario`] adds the methods that scenarios are written in, and [`inspect`] reads a node's
+//!   home.
+//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`peer_attack`]s by a
+//!   [`malicious_peer`].
+//! - [`invariant`], [`listing_check`] and [`index_check`] check the nodes, with [`model`] as the
+//!   reference.
 //! - [`attacker`] decrypts all that it can of a stolen home or of recorded traffic.
 //!
 //! A scenario in which Alice lends her city to a shop, and takes it back:
@@ -30,28 +32,28 @@
 //! ```
 
 pub mod action;
-pub mod attack;
 pub mod attacker;
 pub mod connector;
 pub mod disk;
-pub mod evil;
+pub mod disk_attacker;
 pub mod fault;
+pub mod index_check;
 pub mod inspect;
 pub mod invariant;
 pub mod life;
-pub mod listing;
+pub mod listing_check;
+pub mod malicious_peer;
 pub mod market;
-pub mod marks;
-pub mod mischief;
 pub mod model;
 pub mod network;
 pub mod node;
+pub mod offer_fixtures;
+pub mod peer_attack;
 pub mod rng;
-pub mod story;
+pub mod scenario;
+pub mod subjects;
 pub mod theft;
 pub mod trace;
-pub mod trade;
-pub mod whose;
 pub mod world;
 
 pub use world::World;

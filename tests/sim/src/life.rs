@@ -5,7 +5,7 @@
 //! each pair agree, lent values are current, revoked ones are confirmed as deleted, and the nodes
 //! go quiet.
 
-mod alike;
+mod convergence;
 mod gifts;
 mod markets;
 
@@ -25,17 +25,17 @@ use allod_protocol::{
     wire::header::Hash,
 };
 
-pub use self::markets::temper_of;
+pub use self::markets::market_faults_for_seed;
 use crate::{
     action::{Action, Actors, SIDE_ACTIONS},
-    disk::{Refused, SimDisk},
-    fault::Weather,
+    disk::{SimDisk, WriteFailure},
+    fault::FaultProfile,
     invariant::{check_commits, check_home},
-    listing::check_listings,
-    mischief::Mischief,
+    listing_check::check_listings,
     model::{Backup, GrantFacts, Model, Span},
-    network::{Lines, NodeId},
+    network::{LinkQuality, NodeId},
     node::Reach,
+    peer_attack::PeerAttack,
     rng::TestRng,
     world::World,
 };
@@ -67,7 +67,7 @@ pub struct Life {
     rng: TestRng,
     room_rng: TestRng,
     market_rng: TestRng,
-    weather: Weather,
+    weather: FaultProfile,
     next_text: u64,
     pace: u32,
     villain: Option<NodeId>,
@@ -83,11 +83,11 @@ pub struct Life {
 impl Life {
     /// The beginning of the run of a seed.
     #[must_use]
-    pub fn of(seed: u64) -> Self {
+    pub fn from_seed(seed: u64) -> Self {
         let mut rng = TestRng::stream(seed, "life");
         let mut world = World::seeded(seed);
         world.seen = Some(Vec::new());
-        let weather = Weather::of(seed);
+        let weather = FaultProfile::from_seed(seed);
         if weather.replay > 0 {
             world.wiretap = Some(Vec::new());
         }
@@ -97,7 +97,7 @@ impl Life {
         let vendors = rng.between(1, most);
         let mut market_rng = TestRng::stream(seed, "markets");
         let mut reach = |usual, number| {
-            temper_of(seed).map_or(usual, |_| markets::reach(&mut market_rng, number))
+            market_faults_for_seed(seed).map_or(usual, |_| markets::reach(&mut market_rng, number))
         };
         for number in 0..persons {
             let reach = reach(
@@ -146,8 +146,8 @@ impl Life {
     ///
     /// # Panics
     /// If an invariant or a final check fails.
-    pub fn live(&mut self) -> Report {
-        let temper = temper_of(self.world.seed);
+    pub fn run(&mut self) -> Report {
+        let temper = market_faults_for_seed(self.world.seed);
         if temper.is_some() {
             self.choose_markets();
         }
@@ -257,8 +257,8 @@ impl Life {
         // A crashed node restarts some time later.
         for node in 0..self.world.nodes.len() {
             let id = NodeId(node);
-            if !self.world.runs(id) && !self.world.starts_later(id) {
-                let spell = Weather::spell(&mut self.rng);
+            if !self.world.is_running(id) && !self.world.starts_later(id) {
+                let spell = FaultProfile::draw_outage(&mut self.rng);
                 self.world.start_in(id, spell);
             }
         }
@@ -280,9 +280,9 @@ impl Life {
 
         if self.rng.happens(weather.refused_commit) {
             let how = [
-                Refused::Full,
-                Refused::FailedAndLost,
-                Refused::FailedAndKept,
+                WriteFailure::Full,
+                WriteFailure::FailedAndLost,
+                WriteFailure::FailedAndKept,
             ];
             let how = *self.rng.pick(&how).expect("three ways");
             if self.rng.below(4) == 0 {
@@ -298,7 +298,7 @@ impl Life {
         }
 
         self.fill_and_empty_disks(weather.short_of_room);
-        if temper_of(self.world.seed).is_some() {
+        if market_faults_for_seed(self.world.seed).is_some() {
             self.trouble_markets(victim);
         }
 
@@ -312,7 +312,7 @@ impl Life {
         }
 
         if self.rng.happens(weather.moves) && self.world.nodes[victim.0].reach == Reach::Anyone {
-            self.world.move_away(victim);
+            self.world.change_addresses(victim);
         }
 
         if self.rng.happens(weather.clock) {
@@ -355,8 +355,8 @@ impl Life {
     /// replay unchanged.
     fn fill_and_empty_disks(&mut self, chance: u32) {
         for id in self.ids() {
-            if self.world.is_short_of_room(id) && self.room_rng.below(8) == 0 {
-                self.world.room(id, false);
+            if self.world.is_low_on_space(id) && self.room_rng.below(8) == 0 {
+                self.world.set_low_on_space(id, false);
             }
         }
         if self.room_rng.happens(chance) {
@@ -366,7 +366,7 @@ impl Life {
                 .copied()
                 .expect("a world is not empty");
             self.world.note_fault("disk nearly full");
-            self.world.room(victim, true);
+            self.world.set_low_on_space(victim, true);
         }
     }
 
@@ -382,7 +382,7 @@ impl Life {
                     begun_us: self.world.now_us,
                     done_us: self.world.now_us,
                 };
-                self.model.look_at_grants(&self.world, victim, now);
+                self.model.observe_grants(&self.world, victim, now);
                 let backup = self.model.backup(&self.world, victim);
                 self.backups.entry(victim).or_default().push(backup);
                 self.world.note_fault("backup");
@@ -405,7 +405,7 @@ impl Life {
             check_commits(&mut self.world, &mut self.model);
             self.model.learn_pseudonyms(&self.world, victim);
             self.world.restore(victim, backup.disk.clone());
-            self.model.restored(&self.world, victim, &backup);
+            self.model.record_restore(&self.world, victim, &backup);
             self.world.start(victim);
             self.world
                 .run_for(Duration::from_millis(self.rng.between(1, 5_000)));
@@ -414,7 +414,7 @@ impl Life {
 
     /// Resumes the suspended grants to each peer.
     fn resume(&mut self, node: NodeId) {
-        if !self.world.runs(node) {
+        if !self.world.is_running(node) {
             return;
         }
 
@@ -430,7 +430,8 @@ impl Life {
                 .side_of(node, &known.tag)
                 .map(|side| side.shown.doubts)
                 .unwrap_or_default();
-            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node)
+            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits")
+                && self.world.is_running(node)
             {
                 self.world.command(
                     node,
@@ -442,7 +443,7 @@ impl Life {
 
             // One command resumes our own grants, and another ends the peer's pause.
             for is_due in [known.state == PeerState::Restored, known.paused] {
-                if is_due && self.world.runs(node) {
+                if is_due && self.world.is_running(node) {
                     self.world.command(
                         node,
                         command::Resume {
@@ -494,11 +495,11 @@ impl Life {
         }
 
         check_commits(&mut self.world, &mut self.model);
-        let kind = Mischief::draw(&mut self.rng);
-        if kind.is_done(&mut self.world, &mut self.rng, villain, victim) {
-            self.model.tampered(villain);
+        let kind = PeerAttack::draw(&mut self.rng);
+        if kind.try_run(&mut self.world, &mut self.rng, villain, victim) {
+            self.model.mark_tampered(villain);
             check_commits(&mut self.world, &mut self.model);
-            self.model.tampered(villain);
+            self.model.mark_tampered(villain);
         }
     }
 
@@ -514,7 +515,7 @@ impl Life {
                 self.world.nodes[victim.0].disk = old;
                 self.world.note_fault("home put back");
                 check_commits(&mut self.world, &mut self.model);
-                self.model.tampered(victim);
+                self.model.mark_tampered(victim);
                 self.world.start(victim);
             }
         }
@@ -535,17 +536,17 @@ impl Life {
     /// All faults end, and there is time for everything to arrive.
     fn calm_down(&mut self) {
         for id in self.ids() {
-            self.world.room(id, false);
+            self.world.set_low_on_space(id, false);
         }
 
-        self.world.network.lines = Lines::CALM;
+        self.world.network.lines = LinkQuality::CALM;
         self.world.heal();
         self.calm_markets();
         for id in self.ids() {
             if self.world.nodes[id.0].clock_ahead_ms != 0 {
                 self.world.set_clock_ahead(id, 0);
             }
-            self.world.nodes[id.0].disk.forgive();
+            self.world.nodes[id.0].disk.clear_failures();
             self.world.recover(id);
         }
 
@@ -559,7 +560,7 @@ impl Life {
             }
             self.world.run_for(Duration::from_secs(2_700));
         }
-        if temper_of(self.world.seed).is_some() {
+        if market_faults_for_seed(self.world.seed).is_some() {
             self.wait_for_posts();
         }
 
@@ -586,7 +587,7 @@ impl Life {
             done_us: self.world.now_us,
         };
         for id in self.ids() {
-            self.model.look_at_grants(&self.world, id, span);
+            self.model.observe_grants(&self.world, id, span);
         }
     }
 
@@ -629,7 +630,7 @@ impl Life {
         let mut honest = self.ids();
         honest.retain(|id| !self.model.is_tampered(*id));
         for id in &honest {
-            let view = self.world.done(*id, view::Verify { peer: None });
+            let view = self.world.run_ok(*id, view::Verify { peer: None });
             let known = self.world.known_peers(*id);
             let bad: Vec<_> = view
                 .gaps
@@ -662,7 +663,7 @@ impl Life {
 
                 let there = self
                     .world
-                    .known_as(other, &known.tag)
+                    .known_peer_by_tag(other, &known.tag)
                     .is_some_and(|there| there.state != PeerState::Pending);
                 let both = ((*id, other), &known.tag);
                 let meet = self.find_each_other(both) && !self.wait_for_each_other(both);
@@ -701,7 +702,7 @@ impl Life {
 
     /// Whether a node can be dialled where another believes it to be.
     fn finds(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
-        let known = self.world.known_as(from, tag);
+        let known = self.world.known_peer_by_tag(from, tag);
         known.is_some_and(|known| self.world.found_at(&known.addresses) == Some(to))
             || self.finds_box(from, to, tag)
     }
@@ -713,14 +714,14 @@ impl Life {
         for (back, away) in [(one, other), (other, one)] {
             if self
                 .world
-                .known_as(back, tag)
+                .known_peer_by_tag(back, tag)
                 .is_some_and(|known| known.waits)
             {
                 waits = true;
                 // Its own backup may be from before they met.
                 let there = self
                     .world
-                    .known_as(away, tag)
+                    .known_peer_by_tag(away, tag)
                     .filter(|known| known.state != PeerState::Pending);
                 let Some(there) = there else { continue };
 
@@ -743,7 +744,11 @@ impl Life {
         waits
     }
 
-    fn is_of_tampered(&self, facts: &[(&str, String)], known: &[crate::inspect::Known]) -> bool {
+    fn is_of_tampered(
+        &self,
+        facts: &[(&str, String)],
+        known: &[crate::inspect::KnownPeer],
+    ) -> bool {
         let peer = facts
             .iter()
             .find(|(name, _)| *name == "peer")
@@ -759,7 +764,8 @@ impl Life {
         let owner = self.world.name(facts.owner).to_owned();
         let peer = self.world.name(facts.peer).to_owned();
         let given = self.world.stored_grants(facts.owner, Direction::Given);
-        let known = [facts.owner, facts.peer].map(|node| self.world.known_as(node, &facts.tag));
+        let known =
+            [facts.owner, facts.peer].map(|node| self.world.known_peer_by_tag(node, &facts.tag));
         let [Some(at_owner), Some(at_peer)] = known else {
             return;
         };
@@ -777,7 +783,7 @@ impl Life {
         for (place, selector) in facts.selectors.iter().enumerate() {
             let place = u16::try_from(place).expect("few");
             let cells = self.world.inspect(facts.peer, |tx| {
-                let Some(grant) = self.world.scoped(facts.peer, facts.id) else {
+                let Some(grant) = self.world.scoped_grant_id(facts.peer, facts.id) else {
                     return 0;
                 };
                 tx.scan_raw(&Key::cells_of(grant, place), None, usize::MAX)
@@ -809,12 +815,12 @@ impl Life {
                     "{peer} kept cells of {selector}, which {owner} lends no more"
                 );
             } else if facts.mode == Mode::Follow
-                && given.is_active(self.world.wall(facts.owner))
+                && given.is_active(self.world.wall_clock(facts.owner))
                 && !closed
             {
                 self.check_followed(facts, &at_peer.petname, selector, cells);
             } else if facts.mode == Mode::Give
-                && given.is_active(self.world.wall(facts.owner))
+                && given.is_active(self.world.wall_clock(facts.owner))
                 && !closed
             {
                 self.check_given(facts, selector);

@@ -17,11 +17,11 @@ use allod_protocol::{
 use crate::network::{NodeId, Process};
 
 /// One box at one market.
-pub type Place = (MarketUrl, BoxName);
+pub type BoxLocation = (MarketUrl, BoxName);
 
 /// What the markets do wrong. Chances are out of a million, for each post.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Temper {
+pub struct MarketFaults {
     /// They refuse it.
     pub refuses: u32,
     /// They say that they stored it, and did not.
@@ -41,7 +41,7 @@ pub struct Temper {
     pub stonewalls: bool,
 }
 
-impl Temper {
+impl MarketFaults {
     pub const FLAKY: Self = Self {
         refuses: 100_000,
         drops: 0,
@@ -63,7 +63,7 @@ impl Temper {
 #[derive(Clone, Debug)]
 pub struct Posted {
     pub from: NodeId,
-    pub to: Place,
+    pub to: BoxLocation,
     pub at_us: u64,
     pub bytes: Vec<u8>,
 }
@@ -71,15 +71,15 @@ pub struct Posted {
 /// All markets of a world.
 #[derive(Clone, Debug, Default)]
 pub struct SimMarkets {
-    pub temper: Temper,
+    pub temper: MarketFaults,
     /// The markets that do not answer.
     pub down: BTreeSet<MarketUrl>,
     /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
-    pub boxes: BTreeMap<Place, BTreeMap<[u8; 16], usize>>,
+    pub boxes: BTreeMap<BoxLocation, BTreeMap<[u8; 16], usize>>,
     /// Who reads each box, or did so last.
-    pub readers: BTreeMap<Place, (Process, BoxAudience)>,
+    pub readers: BTreeMap<BoxLocation, (Process, BoxAudience)>,
     /// The box that each link came through.
-    pub links: BTreeMap<Link, Place>,
+    pub links: BTreeMap<Link, BoxLocation>,
     /// Every post ever, stored or not.
     pub posted: Vec<Posted>,
     /// Which node has called which market.
@@ -89,7 +89,7 @@ pub struct SimMarkets {
 impl SimMarkets {
     /// The open boxes of a node, and whom each serves.
     #[must_use]
-    pub fn boxes_of(&self, node: NodeId) -> Vec<(Place, BoxAudience)> {
+    pub fn boxes_of(&self, node: NodeId) -> Vec<(BoxLocation, BoxAudience)> {
         let own = self
             .readers
             .iter()

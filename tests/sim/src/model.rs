@@ -26,7 +26,7 @@ use crate::{
     invariant::{Heights, UNDER_WAY_US},
     network::NodeId,
     node::BEGINNING_MS,
-    whose::Abouts,
+    subjects::SubjectHistory,
     world::World,
 };
 
@@ -118,7 +118,7 @@ pub struct Model {
     /// How many values a node has read under a grant, by the grant's id as its answers show it.
     handed: BTreeMap<(NodeId, String), u64>,
     /// Whom the records of companies are about.
-    pub abouts: Abouts,
+    pub abouts: SubjectHistory,
     /// The newest version that ever was in its holder's home, by grant.
     pub held_through: BTreeMap<GrantId, u64>,
     /// The newest version that a revocation said was handed over, by grant and selector. No market
@@ -134,7 +134,7 @@ pub struct Model {
 
 impl Model {
     /// Marks a node whose home was rolled back, of which nothing is expected any more.
-    pub fn tampered(&mut self, node: NodeId) {
+    pub fn mark_tampered(&mut self, node: NodeId) {
         self.tampered.insert(node);
         self.heights.forget(node);
     }
@@ -157,14 +157,14 @@ impl Model {
     }
 
     /// Counts the lent values in a command's answer as uses.
-    pub fn answered(&mut self, node: NodeId, fields: &[FieldView]) {
+    pub fn record_reads(&mut self, node: NodeId, fields: &[FieldView]) {
         for grant in fields.iter().filter_map(|field| field.grant.clone()) {
             *self.handed.entry((node, grant)).or_default() += 1;
         }
     }
 
     /// Counts each selector of which a download holds a value as one use.
-    pub fn downloaded(&mut self, node: NodeId, loan: &HeldGrantView) {
+    pub fn record_download(&mut self, node: NodeId, loan: &HeldGrantView) {
         let has_value = |selector: &&Selector| {
             loan.records.iter().any(|(record, fields)| {
                 let is_covered = match selector {
@@ -182,7 +182,7 @@ impl Model {
 
     /// How many values a node was handed under a grant.
     #[must_use]
-    pub fn handed(&self, node: NodeId, grant: GrantId) -> u64 {
+    pub fn delivered_count(&self, node: NodeId, grant: GrantId) -> u64 {
         self.handed
             .get(&(node, grant.to_string()))
             .copied()
@@ -216,7 +216,7 @@ impl Model {
     }
 
     /// Records a restore, in which a node loses what it wrote, lent and revoked since the backup.
-    pub fn restored(&mut self, world: &World, node: NodeId, backup: &Backup) {
+    pub fn record_restore(&mut self, world: &World, node: NodeId, backup: &Backup) {
         self.heights.forget(node);
         if self.is_tampered(node) {
             return;
@@ -301,7 +301,7 @@ impl Model {
         let Some(since) = since.filter(|since| at_us > **since + UNDER_WAY_US) else {
             return false;
         };
-        let known = world.known_as(facts.owner, &facts.tag);
+        let known = world.known_peer_by_tag(facts.owner, &facts.tag);
         known.is_some_and(|known| known.state == PeerState::Restored) && *since > 0
     }
 
@@ -374,7 +374,7 @@ impl Model {
         let records = Vec::from_iter(paths.map(|(_, path)| path.record.clone()));
         let given = self.grants.values().filter(|facts| facts.owner == owner);
         for (peer, tag) in BTreeSet::from_iter(given.map(|facts| (facts.peer, facts.tag))) {
-            let Some(known) = world.known_as(owner, &tag) else {
+            let Some(known) = world.known_peer_by_tag(owner, &tag) else {
                 continue;
             };
             let named = world.pseudonyms(owner, &known.petname, &records);
@@ -392,7 +392,7 @@ impl Model {
     /// # Panics
     /// If the command was acknowledged and the home does not say so (I5).
     #[allow(clippy::too_many_arguments)] // One write's whole story, once.
-    pub fn wrote(
+    pub fn record_write(
         &mut self,
         world: &World,
         owner: NodeId,
@@ -439,7 +439,7 @@ impl Model {
     ///
     /// # Panics
     /// If the command was acknowledged and the home still holds it (I5).
-    pub fn removed(
+    pub fn record_removal(
         &mut self,
         world: &World,
         owner: NodeId,
@@ -461,7 +461,7 @@ impl Model {
             begun_us: world.now_us,
             done_us: world.now_us,
         };
-        self.abouts.look(world, owner, &path.record, now);
+        self.abouts.observe(world, owner, &path.record, now);
         if gone && let Some(field) = self.fields.get_mut(&(owner, path.clone())) {
             field.removed = true;
             for version in field
@@ -476,7 +476,7 @@ impl Model {
 
     /// Learns of the grants that choices made by themselves, and of those that a device had taken
     /// back.
-    pub fn look_at_choices(&mut self, world: &World) {
+    pub fn observe_choices(&mut self, world: &World) {
         for (person, begun_us) in self.choosers.clone() {
             let is_new = |row: &allod_protocol::sharing::grant::Grant| {
                 self.grants.get(&row.id).is_none_or(|facts| {
@@ -493,7 +493,7 @@ impl Model {
                 .iter()
                 .any(is_new)
             {
-                self.look_at_grants(
+                self.observe_grants(
                     world,
                     person,
                     Span {
@@ -507,7 +507,7 @@ impl Model {
     }
 
     /// Updates the model with the grants and revocations in a node's home.
-    pub fn look_at_grants(&mut self, world: &World, owner: NodeId, span: Span) {
+    pub fn observe_grants(&mut self, world: &World, owner: NodeId, span: Span) {
         let peers: BTreeMap<_, _> = world.inspect(owner, |tx| {
             let all = Relationship::load_all(tx).unwrap_or_default();
             let named = |one: Relationship| (one.id, (one.their_profile.name.clone(), one.tag));

@@ -23,7 +23,7 @@ pub struct Process {
 
 /// How lines behave. Chances are out of a million.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lines {
+pub struct LinkQuality {
     /// The shortest delay of a message, in microseconds.
     pub least_us: u64,
     /// The longest.
@@ -38,7 +38,7 @@ pub struct Lines {
     pub silent: u32,
 }
 
-impl Lines {
+impl LinkQuality {
     /// A good line: nothing is lost.
     pub const CALM: Self = Self {
         least_us: 5_000,
@@ -101,7 +101,7 @@ pub struct Waiting {
 /// All links and all that is under way over them.
 #[derive(Debug)]
 pub struct Network {
-    pub lines: Lines,
+    pub lines: LinkQuality,
     pub links: BTreeMap<Link, Connection>,
     pub exchanges: BTreeMap<Exchange, OpenRequest>,
     pub waiting: BTreeMap<(Process, OutboundId), Waiting>,
@@ -116,7 +116,7 @@ impl Network {
     #[must_use]
     pub fn new() -> Self {
         Self {
-            lines: Lines::CALM,
+            lines: LinkQuality::CALM,
             links: BTreeMap::new(),
             exchanges: BTreeMap::new(),
             waiting: BTreeMap::new(),

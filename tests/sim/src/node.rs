@@ -94,7 +94,7 @@ impl SimNode {
         }
 
         let mut disk = self.disk.clone();
-        disk.forgive();
+        disk.clear_failures();
         disk.commit(&changes).expect("the disk is whole");
         disk
     }

@@ -34,11 +34,11 @@ use crate::{
     disk::SimDisk,
     inspect::intact,
     life::Report,
-    market::{Temper, url},
+    market::{MarketFaults, url},
     network::NodeId,
     node::Reach,
     rng::TestRng,
-    story::{all, set},
+    scenario::{full_page, set},
     world::{World, micros},
 };
 
@@ -76,7 +76,7 @@ pub struct Theft {
 impl Theft {
     /// The beginning of the run of a seed.
     #[must_use]
-    pub fn of(seed: u64) -> Self {
+    pub fn from_seed(seed: u64) -> Self {
         let mut rng = TestRng::stream(seed, "theft");
         let mut world = World::seeded(seed);
         let shop_reach = if rng.below(2) == 0 {
@@ -116,12 +116,12 @@ impl Theft {
     ///
     /// # Panics
     /// If an invariant or a final check fails.
-    pub fn live(&mut self) -> Report {
+    pub fn run(&mut self) -> Report {
         self.meet();
         self.world.markets.temper = if self.rng.below(2) == 0 {
-            Temper::LYING
+            MarketFaults::LYING
         } else {
-            Temper::default()
+            MarketFaults::default()
         };
         for _ in 0..ACTIONS {
             self.act();
@@ -154,7 +154,7 @@ impl Theft {
         let ana = self.devices[0];
         self.world.add_market(self.shop, MARKETS[0]);
         self.world
-            .done(self.shop, ManageDomain::Prove("shop.example".to_owned()));
+            .run_ok(self.shop, ManageDomain::Prove("shop.example".to_owned()));
         self.world.pair(self.shop, ana);
         for field in FIELDS {
             self.world.set(ana, field, "first");
@@ -250,7 +250,7 @@ impl Theft {
             device,
             vec![grant],
             command::RevokeGrant {
-                grant: grant.long(),
+                grant: grant.to_full_string(),
             },
         );
     }
@@ -296,7 +296,7 @@ impl Theft {
     ) {
         loans.retain(|grant| self.is_readable(*grant));
         let before = self.given(device);
-        if self.world.outcome(device, command).is_ok() {
+        if self.world.try_run(device, command).is_ok() {
             self.revoked
                 .extend(loans.into_iter().map(|grant| (device, grant)));
         }
@@ -380,7 +380,7 @@ impl Theft {
             .pick(&self.her_backups)
             .expect("one was made at the beginning")
             .clone();
-        self.world.put_back(device, backup);
+        self.world.stop_and_restore(device, backup);
         self.devices.push(device);
     }
 
@@ -390,7 +390,7 @@ impl Theft {
             .pick(&self.shop_backups)
             .expect("one was made at the beginning")
             .clone();
-        self.world.put_back(self.shop, backup);
+        self.world.stop_and_restore(self.shop, backup);
         if self.has_first_market_ended {
             self.world.add_market(self.shop, MARKETS[1]);
         }
@@ -433,7 +433,7 @@ impl Theft {
         self.read_domain(device);
         let markets = self.world.peer(device, self.shop).other_markets;
         if !markets.is_empty() {
-            self.world.done(
+            self.world.run_ok(
                 device,
                 FollowMarkets {
                     peer: "shop".to_owned(),
@@ -452,7 +452,7 @@ impl Theft {
             .world
             .would_answer(device, domain::NextCheck(Some("shop".to_owned())))
         {
-            self.world.done(
+            self.world.run_ok(
                 device,
                 RecordCheck(
                     check,
@@ -502,7 +502,7 @@ impl Theft {
         let listing = view::ListGrants {
             direction: Some(Direction::Given),
             peer: None,
-            page: all(),
+            page: full_page(),
         };
         let views = self
             .world
@@ -550,7 +550,7 @@ impl Theft {
     }
 
     fn calm_down(&mut self) {
-        self.world.markets.temper = Temper::default();
+        self.world.markets.temper = MarketFaults::default();
         if let Some(thief) = self.thief {
             self.world.stop(thief);
             self.world.nodes[thief.0].took_over.clear();

@@ -53,7 +53,7 @@ impl Trace {
     }
 
     /// Adds a line to the readable log.
-    pub fn say(&mut self, at_us: u64, words: impl FnOnce() -> String) {
+    pub fn log(&mut self, at_us: u64, words: impl FnOnce() -> String) {
         if let Some(lines) = &mut self.lines {
             let line = format!("{} {}", clock(at_us), words());
             if self.shown {

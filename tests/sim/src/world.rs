@@ -5,8 +5,8 @@
 //! then performs the effects. It can crash between any two of these ([`World::crash_after`]), which
 //! loses uncommitted writes and remaining effects.
 
-mod errands;
-mod lines;
+mod market_calls;
+mod transport;
 mod turn;
 
 use std::{
@@ -36,10 +36,10 @@ use allod_protocol::{
 use turn::Together;
 
 use crate::{
-    disk::{Mood, SimDisk},
-    evil::Strays,
-    invariant::Seen,
-    market::{Place, SimMarkets},
+    disk::{SimDisk, SyncBehaviour},
+    invariant::ObservedChange,
+    malicious_peer::StrayAnswers,
+    market::{BoxLocation, SimMarkets},
     network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
     rng::TestRng,
@@ -60,12 +60,12 @@ enum Coming {
     },
     DialledBoxes {
         from: Process,
-        places: Vec<Place>,
+        places: Vec<BoxLocation>,
         outbound_id: OutboundId,
     },
     /// A market hands out a post, by its index, perhaps with one bit flipped.
     Collect {
-        place: Place,
+        place: BoxLocation,
         index: usize,
         flipped: Option<u64>,
     },
@@ -121,14 +121,14 @@ pub enum Stopped {
 }
 
 /// A command that was given, with the way to read its answer.
-pub struct Given<T> {
+pub struct PendingCommand<T> {
     ticket: Ticket,
     read: fn(Answer<AnyOutput>) -> Answer<T>,
 }
 
-impl<T> Copy for Given<T> {}
+impl<T> Copy for PendingCommand<T> {}
 
-impl<T> Clone for Given<T> {
+impl<T> Clone for PendingCommand<T> {
     fn clone(&self) -> Self {
         *self
     }
@@ -141,7 +141,7 @@ pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Answer<T> {
 
 /// The result of a command.
 #[derive(Debug)]
-pub enum Came<T> {
+pub enum CommandResult<T> {
     Answer(Outcome<T>),
     /// The node stopped before it answered: nobody knows whether it was done.
     NodeStopped,
@@ -167,7 +167,7 @@ pub struct World {
     pub wiretap: Option<Vec<Frame>>,
     /// What was committed about heads and cells, if anybody watches, with the time of the commit or
     /// of its post.
-    pub seen: Option<Vec<(u64, NodeId, Seen)>>,
+    pub seen: Option<Vec<(u64, NodeId, ObservedChange)>>,
     /// All hints that were gossiped: by whom.
     pub published: Vec<(NodeId, Vec<u8>)>,
     pub steps: u64,
@@ -180,7 +180,7 @@ pub struct World {
     answers: BTreeMap<u64, Outcome>,
     asked: BTreeMap<u64, Process>,
     /// Answers to requests from outside this world.
-    pub(crate) strays: Strays,
+    pub(crate) strays: StrayAnswers,
     /// Nodes whose disk was tampered with: they may report damage.
     may_be_damaged: BTreeSet<NodeId>,
     /// Nodes whose disk is nearly full.
@@ -212,7 +212,7 @@ impl World {
             known: BTreeMap::new(),
             answers: BTreeMap::new(),
             asked: BTreeMap::new(),
-            strays: Strays::default(),
+            strays: StrayAnswers::default(),
             may_be_damaged: BTreeSet::new(),
             short_of_room: BTreeSet::new(),
         }
@@ -257,7 +257,7 @@ impl World {
 
     /// Whether a node runs.
     #[must_use]
-    pub fn runs(&self, node: NodeId) -> bool {
+    pub fn is_running(&self, node: NodeId) -> bool {
         self.nodes[node.0].engine.is_some()
     }
 
@@ -277,7 +277,7 @@ impl World {
 
     /// Starts a node from what its disk holds.
     pub fn start(&mut self, id: NodeId) {
-        if self.runs(id) {
+        if self.is_running(id) {
             return;
         }
 
@@ -295,7 +295,7 @@ impl World {
         let node = &mut self.nodes[id.0];
         node.boot += 1;
         node.booted_us = now_us;
-        self.trace.say(now_us, || format!("{} starts", node.name));
+        self.trace.log(now_us, || format!("{} starts", node.name));
         let vault = node.vault();
         let settings = node.settings();
         let now = node.now(now_us);
@@ -329,14 +329,14 @@ impl World {
         }
 
         self.listens(id);
-        if self.is_short_of_room(id) {
+        if self.is_low_on_space(id) {
             self.receive(id, Event::DiskLow { is_low: true });
         }
         self.run(id);
     }
 
     /// A node's disk is nearly full, or is not any more.
-    pub fn room(&mut self, id: NodeId, is_short: bool) {
+    pub fn set_low_on_space(&mut self, id: NodeId, is_short: bool) {
         let changed = if is_short {
             self.short_of_room.insert(id)
         } else {
@@ -354,7 +354,7 @@ impl World {
 
     /// Whether a node's disk is nearly full.
     #[must_use]
-    pub fn is_short_of_room(&self, id: NodeId) -> bool {
+    pub fn is_low_on_space(&self, id: NodeId) -> bool {
         self.short_of_room.contains(&id)
     }
 
@@ -377,8 +377,8 @@ impl World {
         } = review::load_pending(&tx).expect("a backup holds together");
         let ids = keys
             .iter()
-            .map(|key| key.id.long())
-            .chain(codes.iter().map(|(code, _)| code.long()));
+            .map(|key| key.id.to_full_string())
+            .chain(codes.iter().map(|(code, _)| code.to_full_string()));
         for id in ids.chain(systems.map(|_| review::SYSTEMS.to_owned())) {
             review::Approve(id)
                 .run(&mut tx)
@@ -391,15 +391,15 @@ impl World {
 
     /// Like [`Self::restore`], but a company has not approved its keys, codes and systems yet.
     pub fn restore_unreviewed(&mut self, id: NodeId, backup: SimDisk) {
-        assert!(!self.runs(id), "a home in use is not put back");
+        assert!(!self.is_running(id), "a home in use is not put back");
         self.note_fault("restore");
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
-        self.trace.say(now_us, || {
+        self.trace.log(now_us, || {
             format!("{} is put back from a backup", node.name)
         });
         node.disk = backup;
-        node.disk.forgive();
+        node.disk.clear_failures();
         node.disk = node.backup();
         let vault = node.vault();
         let now = node.now(now_us);
@@ -434,10 +434,10 @@ impl World {
 
     /// Stops a node in good order.
     pub fn stop(&mut self, id: NodeId) {
-        if !self.runs(id) {
+        if !self.is_running(id) {
             return;
         }
-        self.trace.say(self.now_us, || {
+        self.trace.log(self.now_us, || {
             format!("{} is stopped", self.nodes[id.0].name)
         });
         let mut batch = Together::default();
@@ -448,12 +448,12 @@ impl World {
 
     /// Simulates a power loss.
     pub fn crash(&mut self, id: NodeId) {
-        if !self.runs(id) {
+        if !self.is_running(id) {
             return;
         }
 
         self.trace
-            .say(self.now_us, || format!("{} crashes", self.nodes[id.0].name));
+            .log(self.now_us, || format!("{} crashes", self.nodes[id.0].name));
         self.note_fault("crash");
         self.stops.push((id, Stopped::Crashed));
         self.nodes[id.0].disk.crash();
@@ -478,7 +478,7 @@ impl World {
 
     /// Restarts a node if it crashed, and cancels a planned crash. Returns whether it had crashed.
     pub fn recover(&mut self, id: NodeId) -> bool {
-        let crashed = !self.runs(id);
+        let crashed = !self.is_running(id);
         self.nodes[id.0].crashes_after = None;
         self.start(id);
         crashed
@@ -495,7 +495,7 @@ impl World {
     }
 
     fn faulted(&mut self, id: NodeId, fault: StoreFault) {
-        self.trace.say(self.now_us, || {
+        self.trace.log(self.now_us, || {
             format!("{} stops: {fault}", self.nodes[id.0].name)
         });
         let allowed =
@@ -570,7 +570,7 @@ impl World {
                 place,
                 index,
                 flipped,
-            } => self.hand_out(&place, index, flipped),
+            } => self.deliver_post(&place, index, flipped),
             Coming::Request {
                 link,
                 to,
@@ -669,14 +669,14 @@ impl World {
 
     /// A node's wall clock jumps.
     pub fn set_clock_ahead(&mut self, id: NodeId, ahead_ms: i64) {
-        self.trace.say(self.now_us, || {
+        self.trace.log(self.now_us, || {
             format!(
                 "the clock of {} is {ahead_ms} ms ahead",
                 self.nodes[id.0].name
             )
         });
         self.nodes[id.0].clock_ahead_ms = ahead_ms;
-        if self.runs(id) {
+        if self.is_running(id) {
             let wait = self.chance.below(30_000_000);
             let process = self.nodes[id.0].process();
             self.plan(wait, Coming::Look(process));
@@ -686,67 +686,74 @@ impl World {
     // Commands.
 
     /// Gives a command and does not wait.
-    pub fn give<C: Command>(&mut self, id: NodeId, command: C) -> Given<C::Output> {
-        Given {
-            ticket: self.give_any(id, command.into_any()).ticket,
+    pub fn submit<C: Command>(&mut self, id: NodeId, command: C) -> PendingCommand<C::Output> {
+        PendingCommand {
+            ticket: self.submit_any(id, command.into_any()).ticket,
             read: typed,
         }
     }
 
     /// Gives one of several commands of different types.
-    pub fn give_any(&mut self, id: NodeId, command: AnyCommand) -> Given<AnyOutput> {
+    pub fn submit_any(&mut self, id: NodeId, command: AnyCommand) -> PendingCommand<AnyOutput> {
         self.sequence += 1;
         let ticket = Ticket(self.sequence);
         let process = self.nodes[id.0].process();
         if self.trace.is_read() {
             let words = format!("{} is told {command:?}", self.nodes[id.0].name);
-            self.trace.say(self.now_us, || words);
+            self.trace.log(self.now_us, || words);
         }
-        if self.runs(id) {
+        if self.is_running(id) {
             self.asked.insert(ticket.0, process);
             self.receive(id, Event::Command { ticket, command });
         }
 
-        Given {
+        PendingCommand {
             ticket,
             read: |answer| answer,
         }
     }
 
     /// A command's result so far.
-    pub fn came_of<T>(&mut self, Given { ticket, read }: Given<T>) -> Came<T> {
+    pub fn result_of<T>(
+        &mut self,
+        PendingCommand { ticket, read }: PendingCommand<T>,
+    ) -> CommandResult<T> {
         if let Some(outcome) = self.answers.remove(&ticket.0) {
             self.asked.remove(&ticket.0);
-            return Came::Answer(outcome.map(read));
+            return CommandResult::Answer(outcome.map(read));
         }
         match self.asked.get(&ticket.0) {
-            Some(process) if self.is_there(*process) => Came::Nothing,
+            Some(process) if self.is_there(*process) => CommandResult::Nothing,
             _ => {
                 self.asked.remove(&ticket.0);
-                Came::NodeStopped
+                CommandResult::NodeStopped
             }
         }
     }
 
     /// Gives a command and waits for what comes of it, a minute at most.
-    pub fn command<C: Command>(&mut self, id: NodeId, command: C) -> Came<C::Output> {
-        let ticket = self.give(id, command);
-        self.awaited(ticket)
+    pub fn command<C: Command>(&mut self, id: NodeId, command: C) -> CommandResult<C::Output> {
+        let ticket = self.submit(id, command);
+        self.wait_for(ticket)
     }
 
     /// Waits for what comes of a command that was given, a minute at most.
-    pub fn awaited<T>(&mut self, ticket: Given<T>) -> Came<T> {
-        self.awaited_within(ticket, PATIENCE)
+    pub fn wait_for<T>(&mut self, ticket: PendingCommand<T>) -> CommandResult<T> {
+        self.wait_for_within(ticket, PATIENCE)
     }
 
-    /// Like [`Self::awaited`], for a command that may take longer.
-    pub fn awaited_within<T>(&mut self, ticket: Given<T>, patience: Duration) -> Came<T> {
+    /// Like [`Self::wait_for`], for a command that may take longer.
+    pub fn wait_for_within<T>(
+        &mut self,
+        ticket: PendingCommand<T>,
+        patience: Duration,
+    ) -> CommandResult<T> {
         let end = self.now_us + micros(patience);
         loop {
-            match self.came_of(ticket) {
-                Came::Nothing if self.now_us <= end => {
+            match self.result_of(ticket) {
+                CommandResult::Nothing if self.now_us <= end => {
                     if !self.step() {
-                        return Came::Nothing;
+                        return CommandResult::Nothing;
                     }
                 }
                 came => return came,
@@ -755,8 +762,8 @@ impl World {
     }
 
     /// A node's disk lies from here on, or stops lying.
-    pub fn set_mood(&mut self, id: NodeId, mood: Mood) {
-        self.nodes[id.0].disk.set_mood(mood);
+    pub fn set_sync_behaviour(&mut self, id: NodeId, mood: SyncBehaviour) {
+        self.nodes[id.0].disk.set_sync_behaviour(mood);
     }
 }
 

@@ -16,11 +16,11 @@ use allod_protocol::{
 use allod_store::EngineName;
 
 use super::{
-    ENGINES, floor_key,
+    ENGINES, fixtures, floor_key,
     measure::{Series, Spread, print, print_alone, verdict},
+    memory_pair::{Pair, Who, grant, item, path, petname},
     node::Dir,
-    pair::{Pair, Who, grant, item, path, petname},
-    prepared, wire,
+    tcp_pair,
 };
 
 /// Iterations of both.
@@ -40,7 +40,7 @@ pub fn run() {
 
 /// A person who lends one field, and the vendor that follows it.
 pub fn lent() -> Pair {
-    let mut pair = prepared::with_records(1_000, VALUE_BYTES);
+    let mut pair = fixtures::with_records(1_000, VALUE_BYTES);
     let selector = Selector::Field(path(FIELD));
     pair.command(
         Who::Person,
@@ -65,7 +65,7 @@ pub const FIELD: &str = "contact/me/city";
 fn measure(prepared: &Pair, engine: EngineName) {
     let dir = Dir::new();
     let moved = |who: &str, node: &super::node::Node| node.moved_to(engine, &dir.at(who));
-    let (mut near, far) = wire::connect(
+    let (mut near, far) = tcp_pair::connect(
         moved("person", &prepared.person),
         moved("vendor", &prepared.vendor),
     );
@@ -74,12 +74,12 @@ fn measure(prepared: &Pair, engine: EngineName) {
     for number in 0..ITERATIONS {
         far.forget();
         let key = floor_key(number as u64 % 1_000);
-        let row = prepared::text(number, FLOOR_BYTES).into_bytes();
+        let row = fixtures::text(number, FLOOR_BYTES).into_bytes();
         let start = Instant::now();
         let floor = near.commit_send_commit(&key, &row, &far) - start;
 
         far.forget();
-        let text = prepared::text(number, VALUE_BYTES);
+        let text = fixtures::text(number, VALUE_BYTES);
         let start = Instant::now();
         let outcome = near.command(command::Set {
             items: vec![item(path(FIELD), &text)],
@@ -99,10 +99,10 @@ fn measure(prepared: &Pair, engine: EngineName) {
 
     let mut vendor = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
-    let fields = vendor.ask(command::Get::new(paths, Some(prepared::owner())));
+    let fields = vendor.ask(command::Get::new(paths, Some(fixtures::owner())));
     assert_eq!(
         fields[0].value,
-        Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)),
+        Value::text(fixtures::text(ITERATIONS - 1, VALUE_BYTES)),
         "the newest arrived"
     );
 

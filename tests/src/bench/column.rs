@@ -19,11 +19,11 @@ use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
 use super::{
-    ENGINES, floor_key,
+    ENGINES, fixtures, floor_key,
     measure::{Series, print, verdict},
+    memory_pair::{column, grant, petname},
     node::{Dir, Node},
-    pair::{column, grant, petname},
-    prepared, wire,
+    tcp_pair,
 };
 
 /// Rows of the column, and the size of each value.
@@ -36,16 +36,16 @@ const CHUNK: usize = 900;
 
 /// Measures and prints.
 pub fn run() {
-    let prepared = prepared::with_records(ROWS, VALUE_BYTES);
+    let prepared = fixtures::with_records(ROWS, VALUE_BYTES);
     for engine in ENGINES {
         measure(&prepared, engine);
     }
 }
 
-fn measure(prepared: &super::pair::Pair, engine: EngineName) {
+fn measure(prepared: &super::memory_pair::Pair, engine: EngineName) {
     let dir = Dir::new();
     let moved = |who: &str, node: &Node| node.moved_to(engine, &dir.at(who));
-    let (mut near, far) = wire::connect(
+    let (mut near, far) = tcp_pair::connect(
         moved("person", &prepared.person),
         moved("vendor", &prepared.vendor),
     );
@@ -62,7 +62,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
         let start = Instant::now();
         near.command(grant(
             &petname(0),
-            vec![column(prepared::COLUMN)],
+            vec![column(fixtures::COLUMN)],
             Mode::Follow,
         ))
         .expect("it is lent");
@@ -94,7 +94,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
 }
 
 fn check(vendor: &mut Node) {
-    let selector: Selector = column(prepared::COLUMN);
+    let selector: Selector = column(fixtures::COLUMN);
     let page = allod_protocol::step::command::Page {
         limit: ROWS + 1,
         after: None,
@@ -102,7 +102,7 @@ fn check(vendor: &mut Node) {
     let command = command::List {
         kind: Some(selector.kind().clone()),
         record: None,
-        from: Some(prepared::owner()),
+        from: Some(fixtures::owner()),
         page,
     };
     let listed = vendor.ask(command);
@@ -111,7 +111,7 @@ fn check(vendor: &mut Node) {
     let path: Path = format!("{}/amount", listed.items[0].id)
         .parse()
         .expect("what is listed is a path");
-    vendor.ask(command::Get::new(vec![path], Some(prepared::owner())));
+    vendor.ask(command::Get::new(vec![path], Some(fixtures::owner())));
 }
 
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {

@@ -212,7 +212,7 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
         .get("/v1/peers/Camille%20Martin", &[])
         .map_err(|fault| format!("{fault:?}"))?;
     let one = format!("/customers/{}", customer["id"].as_str().unwrap_or_default());
-    let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
+    let mut http = Http::from_login_link(link["url"].as_str().unwrap_or_default());
     let by_value = "/customers?purpose=delivery&q=77";
 
     let of_all = [

@@ -16,9 +16,9 @@ use serde_json::{Value, json};
 use tokio::runtime::{Builder, Runtime};
 
 use super::{
+    fixtures,
     measure::{Series, Spread, line, print, print_alone, verdict},
     node::Dir,
-    prepared,
 };
 use crate::real::{self, pairing, process::Node};
 
@@ -65,7 +65,7 @@ fn measure(engine: &str, binary: &Path) {
     for page in 0..FIELDS / 100 {
         let item = |number| {
             json!({ "path": format!("note/n{number}/text"), "type": "text",
-            "text": prepared::text(number, 200) })
+            "text": fixtures::text(number, 200) })
         };
         let items: Vec<Value> = (page * 100..(page + 1) * 100).map(item).collect();
         person
@@ -146,7 +146,7 @@ fn target(number: usize, owner: &str) -> String {
 fn change(engine: &str, person: &Node) {
     let api = person.api();
     let times = (0..CHANGES).map(|number| {
-        let text = prepared::text(number, 20);
+        let text = fixtures::text(number, 20);
         let items = json!({ "items": [{ "path": format!("note/n{number}/text"), "type": "text", "text": text }] });
         let start = Instant::now();
         let written = api.post("/v1/set", &items).expect("it is set");
@@ -189,8 +189,9 @@ fn columns(engine: &str, person: &Node, peer: &str) {
     let api = person.api();
     for start in (0..ROWS).step_by(500) {
         let item = |number| {
-            let record = prepared::record(number);
-            json!({ "path": format!("{record}/amount"), "type": "text", "text": prepared::text(number, 20) })
+            let record = fixtures::record(number);
+            let text = fixtures::text(number, 20);
+            json!({ "path": format!("{record}/amount"), "type": "text", "text": text })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
         api.post("/v1/set", &json!({ "items": items }))
@@ -200,7 +201,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
     let times: Vec<f64> = (0..COLUMNS)
         .map(|_| {
             let start = Instant::now();
-            lend(person, peer, &[prepared::COLUMN.to_owned()]);
+            lend(person, peer, &[fixtures::COLUMN.to_owned()]);
             start.elapsed().as_secs_f64()
         })
         .collect();
@@ -222,8 +223,9 @@ fn rest(engine: &str, binary: &Path) {
     person.must_start();
     for start in (0..1_000).step_by(500) {
         let item = |number| {
-            let record = prepared::record(number);
-            json!({ "path": format!("{record}/amount"), "type": "text", "text": prepared::text(number, 100) })
+            let record = fixtures::record(number);
+            let text = fixtures::text(number, 100);
+            json!({ "path": format!("{record}/amount"), "type": "text", "text": text })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
         person

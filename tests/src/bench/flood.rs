@@ -30,8 +30,8 @@ use serde_json::json;
 use super::{
     end_to_end::binary,
     measure::{Series, line, print, verdict},
+    memory_pair::{Pair, Who, column, customer, grant, item, path, petname},
     node::Dir,
-    pair::{Pair, Who, column, customer, grant, item, path, petname},
 };
 use crate::real::process::Node;
 
@@ -134,7 +134,7 @@ pub fn run_with(uses: usize) {
     let nodes = [("few", FEW_USES), ("many", uses)]
         .map(|(name, uses)| reported_to(&binary, &dir.at(name), uses));
     let mut browsers = nodes.each_ref().map(|node| {
-        Http::entering(
+        Http::from_login_link(
             node.api().post("/v1/open", &json!({})).expect("a link")["url"]
                 .as_str()
                 .expect("a link"),

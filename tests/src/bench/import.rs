@@ -10,10 +10,9 @@ use allod_protocol::step::{command::NodeKind, effect::Effect};
 use allod_store::EngineName;
 
 use super::{
-    ENGINES,
+    ENGINES, fixtures,
     measure::{Series, line, print, verdict},
     node::{Dir, Kept, Node},
-    prepared,
 };
 
 const RECORDS: usize = 10_000;
@@ -42,9 +41,9 @@ fn measure(engine: EngineName) {
     let mut figures = Duration::ZERO;
     let mut sealing = Duration::ZERO;
 
-    for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {
+    for page in fixtures::pages(RECORDS, FIELDS, VALUE_BYTES) {
         let fields: usize = page.iter().map(|item| item.fields.len()).sum();
-        let (_, event) = node.event_of(prepared::import(page));
+        let (_, event) = node.event_of(fixtures::import(page));
         let start = Instant::now();
         let (writes, effects) = node.handle(event);
         sealing += start.elapsed();

@@ -45,9 +45,9 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
         server.renumber(ANA);
         let ana = world.person("ana");
         let began = Instant::now();
-        ana.does(
+        ana.run(
             &server
-                .add_words(ANA)
+                .add_command_words(ANA)
                 .join(" ")
                 .replace("--every 1s", "--every 1h"),
         );
@@ -62,7 +62,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
         );
 
         let ratio = figure / floor;
-        let status = fs::read_to_string(format!("/proc/{}/status", ana.process()));
+        let status = fs::read_to_string(format!("/proc/{}/status", ana.process_id()));
         let peak = |status: String| {
             status
                 .split_once("VmHWM:")?
@@ -85,8 +85,8 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
 }
 
 fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
-    let copy = world.place().join("copy");
-    let settings = world.place().join("mbsyncrc");
+    let copy = world.directory().join("copy");
+    let settings = world.directory().join("mbsyncrc");
     let port = server.imaps;
     let password = server.password(ANA);
     let ca = server.ca.display();

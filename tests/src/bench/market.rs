@@ -11,7 +11,7 @@ mod load;
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
 use allod_core::{domain_file::format_key, market::json::MarketInfo};
-use allod_harness::{Running, market::seller_key};
+use allod_harness::{BackgroundCommand, market::seller_key};
 use allod_market::{BoardFilter, Config, Internet, Market, Outside};
 use allod_protocol::model::{
     market::{MarketAccess, MarketUrl, NamedBy},
@@ -133,10 +133,11 @@ impl Place {
             .collect()
     }
 
-    fn start(&self) -> Running {
+    fn start(&self) -> BackgroundCommand {
         let mut command = Command::new(std::env::current_exe().expect("this program has a path"));
-        let mut market = Running::start(command.arg(CHILD).arg(&self.home).arg(&self.port));
-        market.line_with("ready");
+        let mut market =
+            BackgroundCommand::start(command.arg(CHILD).arg(&self.home).arg(&self.port));
+        market.wait_for_line("ready");
         market
     }
 }

@@ -15,10 +15,9 @@ use allod_protocol::{
 use allod_store::EngineName;
 
 use super::{
-    ENGINES, machine,
+    ENGINES, fixtures, machine,
     measure::{line, verdict},
     node::{Dir, Kept, Node},
-    prepared,
 };
 
 /// The first argument of the child.
@@ -62,14 +61,14 @@ pub fn measure(engine: EngineName, relationships: usize) -> f64 {
     let dir = Dir::new();
     let home = dir.at("home");
     let mut node = Node::create("shop", NodeKind::Company, Kept::OnDisk(engine), &home);
-    for page in prepared::pages(RECORDS, 1, 100) {
-        node.ask(prepared::import(page));
+    for page in fixtures::pages(RECORDS, 1, 100) {
+        node.ask(fixtures::import(page));
     }
 
     for start in (0..relationships).step_by(AT_ONCE) {
         let names =
             (start..(start + AT_ONCE).min(relationships)).map(|number| format!("customer{number}"));
-        let batch = prepared::relationships(&node, names);
+        let batch = fixtures::relationships(&node, names);
         node.commit(&batch);
     }
 

@@ -4,8 +4,8 @@
 //! ```text
 //! event -> engine.handle -> store.commit -> effects, in order -> engine.message_bytes
 //! ```
-//! What differs from the daemon is the network, which [`super::pair`] and [`super::wire`] stand in
-//! for.
+//! What differs from the daemon is the network, which [`super::memory_pair`] and
+//! [`super::tcp_pair`] stand in for.
 
 use std::{
     path::{Path, PathBuf},

@@ -19,10 +19,11 @@ use serde_json::json;
 
 use super::{
     end_to_end::binary,
+    fixtures,
     measure::{Seconds, Series, line, print, verdict},
+    memory_pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
     node::Dir,
-    pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
-    prepared, unlock,
+    unlock,
 };
 use crate::real::process::Node;
 
@@ -95,8 +96,8 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
     }
 
     let mut node = pair.person.moved_to(engine, &home.join("store"));
-    for page in prepared::pages(records, 10, 40) {
-        node.ask(prepared::import(page));
+    for page in fixtures::pages(records, 10, 40) {
+        node.ask(fixtures::import(page));
     }
 
     node.keep_vault(&home.join("vault"));
@@ -121,7 +122,7 @@ pub fn run() {
     unlock::measure(&binary, &mut node, engine.as_str(), PAYMENTS);
     let api = node.api().within(Duration::from_secs(600));
     let engine = engine.as_str();
-    let mut http = Http::entering(
+    let mut http = Http::from_login_link(
         api.post("/v1/open", &json!({})).expect("a link")["url"]
             .as_str()
             .expect("a link"),
@@ -168,7 +169,7 @@ pub fn run() {
         .as_str()
         .expect("an ask")
         .to_owned();
-    let shop = prepared::shop(1);
+    let shop = fixtures::shop(1);
     for path in [
         "/",
         "/asks",

@@ -29,11 +29,10 @@ use getrandom::SysRng;
 use rand_core::{Rng, UnwrapErr};
 
 use super::{
-    ENGINES, floor_key,
+    ENGINES, fixtures, floor_key,
     measure::{Series, print, verdict},
+    memory_pair::{Pair, Who, grant, path, petname},
     node::{Dir, Node},
-    pair::{Pair, Who, grant, path, petname},
-    prepared,
 };
 
 /// Values that are lent, and their size.
@@ -50,8 +49,8 @@ const AAD_BYTES: usize = 180;
 
 /// Measures and prints.
 pub fn run() {
-    let mut pair = prepared::with_records(VALUES, VALUE_BYTES);
-    prepared::lend_column(&mut pair);
+    let mut pair = fixtures::with_records(VALUES, VALUE_BYTES);
+    fixtures::lend_column(&mut pair);
     let column = column_paths(&pair.vendor);
     assert_eq!(column.len(), VALUES, "the vendor holds the column");
 
@@ -119,7 +118,7 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
 
 /// So many reads through the engine, with commands that stand ready as the API hands them over.
 fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
-    let from = prepared::owner();
+    let from = fixtures::owner();
     let mut events: Vec<Event> = picks
         .iter()
         .map(|pick| {
@@ -246,7 +245,7 @@ fn column_paths(vendor: &Node) -> Vec<FieldPath> {
             pseudonym.copy_from_slice(&key[19..35]);
             path(&format!(
                 "transaction/{}/amount",
-                Pseudonym::from_bytes(pseudonym).long()
+                Pseudonym::from_bytes(pseudonym).to_full_string()
             ))
         })
         .collect()
@@ -254,9 +253,9 @@ fn column_paths(vendor: &Node) -> Vec<FieldPath> {
 
 /// A vendor to whom fields are lent one by one, as many in a grant as one holds.
 fn lent_one_by_one() -> (Pair, Vec<FieldPath>) {
-    let mut pair = prepared::with_records(SINGLE_VALUES, VALUE_BYTES);
+    let mut pair = fixtures::with_records(SINGLE_VALUES, VALUE_BYTES);
     let paths: Vec<FieldPath> = (0..SINGLE_VALUES)
-        .map(|number| path(&format!("{}/amount", prepared::record(number))))
+        .map(|number| path(&format!("{}/amount", fixtures::record(number))))
         .collect();
     for some in paths.chunks(256) {
         let selectors = some.iter().cloned().map(Selector::Field).collect();

@@ -22,11 +22,10 @@ use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
 use super::{
-    ENGINES, floor_key,
+    ENGINES, fixtures, floor_key,
     measure::{Series, Spread, line, print, verdict},
+    memory_pair::{Pair, Who, column, grant, path, petname},
     node::{Dir, Node},
-    pair::{Pair, Who, column, grant, path, petname},
-    prepared,
 };
 
 /// Iterations of each case: each lends afresh, so that what is taken back is all that this vendor
@@ -40,16 +39,16 @@ const MANY: usize = 10_000;
 
 /// Measures and prints.
 pub fn run() {
-    let mut pair = prepared::with_records(MANY, 20);
+    let mut pair = fixtures::with_records(MANY, 20);
     let dir = Dir::new();
     let mut crowds: Vec<Crowd> = Vec::new();
     let mut met = 0;
     for others in OTHERS {
         while met < others {
             met += 1;
-            let batch = prepared::relationships(&pair.person, std::iter::once(petname(met)));
+            let batch = fixtures::relationships(&pair.person, std::iter::once(petname(met)));
             pair.person.commit(&batch);
-            let selector = Selector::Field(path(&format!("{}/amount", prepared::record(0))));
+            let selector = Selector::Field(path(&format!("{}/amount", fixtures::record(0))));
             pair.command(
                 Who::Person,
                 grant(&petname(met), vec![selector], Mode::Follow),
@@ -98,8 +97,8 @@ impl Crowd {
     /// Lends few cells and many, and revokes both while the vendor is offline.
     fn one(&mut self, number: usize) {
         let few =
-            (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", prepared::record(n)))));
-        let grants = [few.collect(), vec![column(prepared::COLUMN)]]
+            (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", fixtures::record(n)))));
+        let grants = [few.collect(), vec![column(fixtures::COLUMN)]]
             .map(|selectors| lend(&mut self.pair, selectors));
         self.pair.cut();
         self.pair.settle();

@@ -7,7 +7,7 @@ mod change;
 pub mod clones;
 pub mod company;
 mod large;
-mod spread;
+mod scaling;
 
 use std::path::PathBuf;
 
@@ -56,7 +56,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
         change::measure(&company());
     }
     if is_wanted("spread") {
-        spread::measure(&company(), &company())?;
+        scaling::measure(&company(), &company())?;
     }
     if is_wanted("large") {
         large::measure(&company(), customers, kept.as_deref())?;

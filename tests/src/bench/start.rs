@@ -28,11 +28,10 @@ use allod_protocol::{
 use allod_store::EngineName;
 
 use super::{
-    ENGINES,
+    ENGINES, fixtures,
     measure::{Seconds, Spread, line, print_alone, verdict},
+    memory_pair::{item, path},
     node::{Dir, Kept, Node},
-    pair::{item, path},
-    prepared,
 };
 
 /// The first argument of the child.
@@ -60,8 +59,8 @@ fn measure(engine: EngineName) {
     let home = dir.at("home");
     let mut node = Node::create("alice", NodeKind::Person, Kept::OnDisk(engine), &home);
     let start = Instant::now();
-    for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {
-        node.ask(prepared::import(page));
+    for page in fixtures::pages(RECORDS, FIELDS, VALUE_BYTES) {
+        node.ask(fixtures::import(page));
     }
     let imported = start.elapsed().as_secs_f64();
     let size_mb = node.store().size_bytes() as f64 / 1e6;
@@ -203,7 +202,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     }
 
     let mut node = opened(engine, home.as_ref(), vault.as_ref());
-    let wanted = path(&format!("{}/field3", prepared::record(RECORDS / 2)));
+    let wanted = path(&format!("{}/field3", fixtures::record(RECORDS / 2)));
     let get = command::Get::new(vec![FieldOrRecord::Field(wanted)], None);
     let fields = node.ask(get);
     assert_eq!(fields.len(), 1);
@@ -216,7 +215,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
 
     loop {
         for number in 0..RECORDS {
-            let field = path(&format!("{}/field4", prepared::record(number)));
+            let field = path(&format!("{}/field4", fixtures::record(number)));
             node.ask(command::Set {
                 items: vec![item(field, "changed")],
                 about: Vec::new(),

@@ -31,10 +31,9 @@ use super::{
     ENGINES,
     change::FIELD,
     end_to_end::{binary, lend},
-    floor_key,
+    fixtures, floor_key,
     measure::{Series, line, print, verdict},
     node::Dir,
-    prepared,
 };
 use crate::real::{pairing, process::Node};
 
@@ -67,7 +66,7 @@ fn measure(engine: EngineName, binary: &Path) {
     let [person, vendor] =
         ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &market));
     let set = |number| {
-        let item = json!({ "path": FIELD, "type": "text", "text": prepared::text(number, 20) });
+        let item = json!({ "path": FIELD, "type": "text", "text": fixtures::text(number, 20) });
         person
             .api()
             .post("/v1/set", &json!({ "items": [item] }))
@@ -227,7 +226,7 @@ impl Side {
         let mut batch = Batch::new();
         batch.put(
             floor_key(number as u64),
-            prepared::text(number, ROW_BYTES).into_bytes(),
+            fixtures::text(number, ROW_BYTES).into_bytes(),
         );
         self.store.commit(&batch).expect("the disk takes it");
         let frame = Post::Frame(vec![7; FRAME_BYTES]).encode();

@@ -13,8 +13,8 @@ use std::{
 };
 
 use super::{
+    fixtures,
     measure::{Seconds, Spread, line, print_alone, verdict},
-    prepared,
 };
 use crate::real::{api::items, process::Node};
 
@@ -26,7 +26,7 @@ const GOAL_MIB: f64 = 150.0;
 /// with its books made.
 pub fn measure(binary: &Path, node: &mut Node, engine: &str, payments: usize) {
     let file = node.home.join("bank.csv");
-    fs::write(&file, prepared::statement(payments)).expect("the disk takes it");
+    fs::write(&file, fixtures::statement(payments)).expect("the disk takes it");
     let import = Command::new(binary)
         .arg("--home")
         .arg(&node.home)
@@ -83,7 +83,7 @@ fn search(node: &Node) {
     let found = node
         .api()
         .within(Duration::from_secs(600))
-        .get("/v1/search", &[("q", &prepared::shop(1))]);
+        .get("/v1/search", &[("q", &fixtures::shop(1))]);
     assert!(
         !items(&found.expect("the index is filled")).is_empty(),
         "the shop was paid"

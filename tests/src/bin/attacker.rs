@@ -13,7 +13,7 @@
 use std::{collections::BTreeMap, fs, path::PathBuf, process::ExitCode};
 
 use allod_protocol::{model::codec::Coded, wire::body::CellContent};
-use allod_sim::attacker::{Loot, carve, holds};
+use allod_sim::attacker::{StolenData, carve, contains_bytes};
 use allod_tests::stolen_home::{Way, loot_home};
 
 struct Wanted {
@@ -67,7 +67,7 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
     let (mut loot, mut files) =
         loot_home(&wanted.home, &wanted.way).map_err(|error| error.to_string())?;
     for older in &wanted.older {
-        let (Loot { rows, vaults, .. }, old_files) = loot_home(older, &wanted.way)
+        let (StolenData { rows, vaults, .. }, old_files) = loot_home(older, &wanted.way)
             .map_err(|error| format!("{}: {error}", older.display()))?;
         loot.rows.extend(rows);
         loot.vaults.extend(vaults);
@@ -116,7 +116,9 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
     let mut any = false;
     for text in &wanted.find {
         let opened = spoils.knows(text);
-        let plain = files.iter().any(|file| holds(file, text.as_bytes()));
+        let plain = files
+            .iter()
+            .any(|file| contains_bytes(file, text.as_bytes()));
         println!(
             "{text}: {}",
             if plain {

@@ -15,8 +15,8 @@ use std::{
 };
 
 use allod_tests::real::{
-    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, company, damage, disk, hints, hostile,
-    kill, network, power, relay, scanners,
+    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, company, damage, disk, hint_flood,
+    hostile, kill, network, pairing_race, power_cut, relay,
 };
 
 type Family = (&'static str, fn(&Plan) -> Findings);
@@ -27,14 +27,14 @@ const FAMILIES: &[Family] = &[
     ("company", company::run),
     ("update", company::update),
     ("disk", disk::run),
-    ("power", power::run),
+    ("power", power_cut::run),
     ("damage", damage::run),
     ("clock", clock::run),
     ("hostile", hostile::run),
     ("network", network::run),
     ("relay", relay::run),
-    ("scanners", scanners::run),
-    ("hints", hints::run),
+    ("scanners", pairing_race::run),
+    ("hints", hint_flood::run),
 ];
 
 fn main() -> ExitCode {

@@ -21,18 +21,18 @@ use std::{
 
 use serde_json::json;
 
-mod honest;
+mod honest_pair;
 
-pub(super) use honest::{Honest, Watch};
+pub(super) use honest_pair::{Honest, Watch};
 
 use super::{
     Findings, Form, Plan,
     api::{Api, items},
+    cpu_affinity::Processors,
     kill::{spoke_of_a_panic, verified},
     pairing::{Pair, pair},
     process::Node,
-    processors::Processors,
-    raw::{Asker, Raw, Rpc, Score, Speaks, connect_from, frame, own_address},
+    raw_peer::{Asker, Raw, Rpc, Score, Speaks, connect_from, frame, own_address},
     rng::TestRng,
 };
 

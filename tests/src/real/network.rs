@@ -6,8 +6,8 @@
 //! of its own, which the search must find.
 //!
 //! Loss comes from nft's random numbers, and delay from a small program between tap devices
-//! (`delay.py`), since not every kernel has netem. `tests/tests/processes/roads.rs` tests a vendor
-//! behind a firewall.
+//! (`delay.py`), since not every kernel has netem. `tests/tests/processes/network_paths.rs` tests a
+//! vendor behind a firewall.
 
 use std::{
     collections::BTreeSet,

@@ -129,7 +129,7 @@ impl Node {
     /// # Errors
     /// What refused it, in a sentence.
     pub fn does(&self, words: &[&str]) -> Result<Value, String> {
-        let done = Outcome::of(
+        let done = Outcome::from_command(
             Command::new(&self.exe)
                 .arg("--home")
                 .arg(&self.home)
@@ -150,7 +150,7 @@ impl Node {
     /// Runs `store` with these words, and with the files of a URL and a secret.
     ///
     /// # Errors
-    /// As [`Node::does`].
+    /// As [`Node::run`].
     pub fn store(&self, words: &[&str], files: &[PathBuf; 2]) -> Result<Value, String> {
         let [url, secret] = files
             .each_ref()

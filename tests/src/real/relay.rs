@@ -2,9 +2,9 @@
 //!
 //! Both nodes listen on all addresses. The relay binds exactly those that they announced, which
 //! takes precedence, and reaches the nodes at an unannounced loopback address. So all traffic
-//! passes through it. As [`middle`] it terminates both libp2p connections, whose keys prove nothing
-//! here, and sees the frames of pairing and sessions. As [`wire`] it forwards bytes, like anybody
-//! on the path.
+//! passes through it. As [`libp2p_proxy`] it terminates both libp2p connections, whose keys prove
+//! nothing here, and sees the frames of pairing and sessions. As [`tcp_proxy`] it forwards bytes,
+//! like anybody on the path.
 //!
 //! In both, a person keeps writing, lending and revoking while the relay first forwards everything,
 //! then alters much of it, and then replays frames to both sides. Last, frames are replayed to idle
@@ -30,8 +30,8 @@ use allod_network::Channel;
 use serde_json::{Value, json};
 
 use self::{
-    middle::{Middle, Seen},
-    wire::{Tapped, Wire},
+    libp2p_proxy::{Middle, Seen},
+    tcp_proxy::{Tapped, Wire},
 };
 use super::{
     Findings, Form, Plan,
@@ -45,9 +45,9 @@ use super::{
     workload::{self, Sizes},
 };
 
-pub mod change;
-pub mod middle;
-pub mod wire;
+pub mod libp2p_proxy;
+pub mod mutation;
+pub mod tcp_proxy;
 
 /// Both sides are in sync within this time once the attack stops.
 const LEVEL_WITHIN: Duration = Duration::from_secs(10);
@@ -282,7 +282,7 @@ impl<'a> Story<'a> {
             move || {
                 runtime.block_on(async {
                     let all = (0..REPEATERS)
-                        .map(|one| middle::replay(&behind, &seen, rng.split(one), each));
+                        .map(|one| libp2p_proxy::replay(&behind, &seen, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }
@@ -365,7 +365,7 @@ impl<'a> Story<'a> {
             move || {
                 runtime.block_on(async {
                     let all = (0..REPEATERS)
-                        .map(|one| wire::play(&behind, &tapped, rng.split(one), each));
+                        .map(|one| tcp_proxy::play(&behind, &tapped, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }

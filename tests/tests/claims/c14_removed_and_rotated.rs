@@ -8,7 +8,7 @@ use allod_crypto::Vault;
 use allod_protocol::step::table::Table;
 use allod_sim::{
     World,
-    attacker::{Loot, Search, carve, plunder, simulated::Exposed},
+    attacker::{Search, StolenData, carve, decrypt_all, simulated::Exposed},
 };
 use allod_tests::{
     real::process::Node,
@@ -29,7 +29,7 @@ const REMOVED: [&str; 4] = [
 fn after_a_removal_no_byte_ever_written_opens_the_value() {
     let mut world = World::seeded(14_000);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for (path, text) in [
@@ -59,9 +59,9 @@ fn after_a_removal_no_byte_ever_written_opens_the_value() {
     world.set(alice, "transaction/1/amount", "CANARY-of-the-record!");
     world.settle();
     let before = world.nodes[alice.0].vault();
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Keys);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Keys);
     assert_eq!(
-        spoils.known_of(REMOVED).len(),
+        spoils.known_among(REMOVED).len(),
         REMOVED.len(),
         "the attacker is too weak"
     );
@@ -72,12 +72,12 @@ fn after_a_removal_no_byte_ever_written_opens_the_value() {
     world.settle();
 
     let loot = world.stolen_disk_with_old_bytes(alice);
-    let spoils = plunder(&loot, Search::Everything);
+    let spoils = decrypt_all(&loot, Search::Everything);
     assert!(
         spoils.knows("CANARY-kept!"),
         "what was not removed still opens"
     );
-    let open = spoils.known_of(REMOVED);
+    let open = spoils.known_among(REMOVED);
     println!(
         "{} rows ever written, {} plaintexts, {} of 4 removed values",
         loot.rows.len(),
@@ -89,7 +89,9 @@ fn after_a_removal_no_byte_ever_written_opens_the_value() {
     let mut control = world.stolen_disk_with_old_bytes(alice);
     control.vaults.push(before);
     assert_eq!(
-        plunder(&control, Search::Keys).known_of(REMOVED).len(),
+        decrypt_all(&control, Search::Keys)
+            .known_among(REMOVED)
+            .len(),
         REMOVED.len()
     );
 }
@@ -128,8 +130,8 @@ fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
 
     world.settle();
     let mut loot = world.stolen_disk_with_old_bytes(alice);
-    let known = |loot: &Loot| {
-        let spoils = plunder(loot, Search::Keys);
+    let known = |loot: &StolenData| {
+        let spoils = decrypt_all(loot, Search::Keys);
         (0..16)
             .flat_map(canaries)
             .filter(|canary| spoils.knows(canary))
@@ -144,7 +146,7 @@ fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
 fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     let mut world = World::seeded(14_300);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for (path, text) in [("city", "CANARY-removed!"), ("name", "CANARY-kept!")] {
@@ -156,12 +158,13 @@ fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     world.revoke(alice, &grant);
     world.settle();
     assert!(
-        plunder(&world.stolen_disk_with_old_bytes(alice), Search::Keys).knows("CANARY-removed!")
+        decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Keys)
+            .knows("CANARY-removed!")
     );
 
     world.remove(alice, "contact/me/city");
     world.settle();
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
     assert!(spoils.knows("CANARY-kept!"));
     assert!(!spoils.knows("CANARY-removed!"));
 }
@@ -170,7 +173,7 @@ fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
 fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
     let mut world = World::seeded(14_200);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -180,12 +183,12 @@ fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
     world.grant(alice, shop, ["contact/*/id"]);
     world.settle();
     assert!(
-        plunder(&world.stolen_disk_with_old_bytes(alice), Search::Keys).knows("CANARY-removed")
+        decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Keys).knows("CANARY-removed")
     );
 
     world.remove(alice, "contact/CANARY-removed");
     world.settle();
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
     assert!(spoils.knows("CANARY-kept"));
     assert!(!spoils.knows("CANARY-removed"));
 }
@@ -194,7 +197,7 @@ fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
 fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
     let mut world = World::seeded(14_201);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -208,7 +211,7 @@ fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
     world.remove(alice, "contact/CANARY-removed");
     world.start(shop);
     world.run_for(std::time::Duration::from_secs(400));
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
     assert!(spoils.knows("CANARY-kept"));
     assert!(!spoils.knows("CANARY-removed"));
 }
@@ -217,7 +220,7 @@ fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
 fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again() {
     let mut world = World::seeded(14_202);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -232,7 +235,7 @@ fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again()
     world.settle();
     world.revoke(alice, &grant);
     world.settle();
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
     assert!(spoils.knows("CANARY-kept"));
     assert!(!spoils.knows("CANARY-removed"));
 }
@@ -241,7 +244,7 @@ fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again()
 fn what_a_holder_was_told_to_drop_is_gone_from_its_old_bytes_too() {
     let mut world = World::seeded(14_100);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(shop);
     world.pair(alice, shop);
     world.set(alice, "contact/me/name", "CANARY-kept!");
@@ -249,18 +252,18 @@ fn what_a_holder_was_told_to_drop_is_gone_from_its_old_bytes_too() {
     world.grant(alice, shop, ["contact/me/city", "contact/me/name"]);
     world.settle();
     assert!(
-        plunder(&world.stolen_disk_with_old_bytes(shop), Search::Keys).knows("CANARY-removed!")
+        decrypt_all(&world.stolen_disk_with_old_bytes(shop), Search::Keys).knows("CANARY-removed!")
     );
 
     world.remove(alice, "contact/me/city");
     world.settle();
-    let spoils = plunder(&world.stolen_disk_with_old_bytes(shop), Search::Everything);
+    let spoils = decrypt_all(&world.stolen_disk_with_old_bytes(shop), Search::Everything);
     assert!(spoils.knows("CANARY-kept!"));
     assert!(!spoils.knows("CANARY-removed!"));
 }
 
 /// Waits until a node has no long work left, and returns what its home holds. The node is stopped.
-fn home_at_rest(node: &mut Node) -> (Loot, Vec<Vec<u8>>) {
+fn home_at_rest(node: &mut Node) -> (StolenData, Vec<Vec<u8>>) {
     let mut found = None;
     until("no work is left", || {
         assert!(node.stop().is_ok());
@@ -362,7 +365,7 @@ fn nothing_that_real_stores_still_hold_opens_with_the_present_vaults() {
             let (mut loot, files) = home_at_rest(node);
             let bytes: usize = files.iter().map(Vec::len).sum();
             let (carved, spoils) = carve(&mut loot, &files, &names);
-            let open = spoils.known_of(gone.iter().map(String::as_str));
+            let open = spoils.known_among(gone.iter().map(String::as_str));
             println!(
                 "{engine}, {}: {bytes} bytes, {carved:?}, {} of {} gone values open",
                 node.name,
@@ -383,7 +386,7 @@ fn nothing_that_real_stores_still_hold_opens_with_the_present_vaults() {
             let (mut loot, files) = home_at_rest(node);
             loot.vaults.push(before);
             let (carved, spoils) = carve(&mut loot, &files, &names);
-            let open = spoils.known_of(gone.iter().map(String::as_str));
+            let open = spoils.known_among(gone.iter().map(String::as_str));
             println!(
                 "{engine}, {}, with the old vault: {carved:?}, {} of {} open",
                 node.name,

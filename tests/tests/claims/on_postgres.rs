@@ -5,7 +5,7 @@ use std::{collections::HashMap, fs, path::Path};
 use allod_crypto::Vault;
 use allod_harness::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
 use allod_protocol::{sharing::mirror::DatabaseUrl, step::table::Table};
-use allod_sim::attacker::{Loot, Search, plunder};
+use allod_sim::attacker::{Search, StolenData, decrypt_all};
 use allod_store::postgres::{Database, DatabaseTarget, Secret};
 use data_encoding::HEXLOWER;
 use serde_json::json;
@@ -98,11 +98,11 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
     ));
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &url(&postgres, &format!("shop:{PASSWORD}"), "shop"));
-    let mut before = world.vendor("Ownname");
-    before.does(&format!("set {CANARY}/{CANARY}/{CANARY}={CANARY}"));
+    let mut before = world.company("Ownname");
+    before.run(&format!("set {CANARY}/{CANARY}/{CANARY}={CANARY}"));
     before.stop();
-    let mut shop = company.moves(before);
-    let mut spare = company.beside(&shop, "spare");
+    let mut shop = company.migrate_in(before);
+    let mut spare = company.new_sibling(&shop, "spare");
     for member in [&mut shop, &mut spare] {
         member
             .environment
@@ -112,22 +112,22 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
     let first_vault = vault(&postgres, "shop", &company);
 
     let ana = world.person(&format!("{CANARY}-ana"));
-    let person = shop.meets(&ana);
-    shop.does(&format!("systems add {CANARY}"));
-    let key = shop.key(&format!(
+    let person = shop.pair_with(&ana);
+    shop.run(&format!("systems add {CANARY}"));
+    let key = shop.create_key(&format!(
         "{CANARY} --system {CANARY} --scope connect give read:care"
     ));
     let path = format!("{CANARY}/{CANARY}/{CANARY}");
-    ana.does(&format!(
+    ana.run(&format!(
         "set {path}={CANARY} contact/me/note={}",
         CANARY.repeat(1_000)
     ));
-    let grant = ana.does(&format!(
+    let grant = ana.run(&format!(
         "grant Ownname {path} contact/me/note --purpose care --yes"
     ))["grant"]
         .clone();
     until("the values", 60, || {
-        spare.gateway.lent(&key, &person)[CANARY] == CANARY
+        spare.gateway.lent_values(&key, &person)[CANARY] == CANARY
     });
     shop.gateway.ok(
         &key,
@@ -139,9 +139,9 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         &format!("PUT /v1/people/{person}/records/invoice/{CANARY}"),
         json!({ "fields": { "text": CANARY } }),
     );
-    ana.does(&format!("revoke {}", grant.as_str().unwrap()));
+    ana.run(&format!("revoke {}", grant.as_str().unwrap()));
     until("the revocation", 60, || {
-        shop.gateway.lent(&key, &person) == json!({})
+        shop.gateway.lent_values(&key, &person) == json!({})
     });
 
     let words = shop.phrase.split(' ').take(3).collect::<Vec<_>>().join(" ");
@@ -160,12 +160,12 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         for part in ["cmdline", "environ"] {
             found.extend(finder.in_bytes(
                 part,
-                &fs::read(format!("/proc/{}/{part}", member.process())).unwrap(),
+                &fs::read(format!("/proc/{}/{part}", member.process_id())).unwrap(),
             ));
         }
 
         let shown = ["status", "doctor", "status --json", "doctor --json"]
-            .map(|line| member.types(line).to_string());
+            .map(|line| member.run_text(line).to_string());
         assert!(!shown.concat().contains(PASSWORD), "{shown:?}");
 
         let (exit, said) = member.stop();
@@ -185,7 +185,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
     );
     postgres.sql("\\c shop\nCREATE TABLE control AS SELECT 'planted-control'::bytea; CHECKPOINT");
     let (control, in_database): (Vec<_>, Vec<_>) = Finder::of(&secrets)
-        .in_files(postgres.place())
+        .in_files(postgres.directory())
         .into_iter()
         .partition(|found| found.starts_with("planted"));
     assert_eq!([found, in_database].concat(), [""; 0]);
@@ -196,7 +196,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         "{control:?}"
     );
     assert!(
-        fs::read_to_string(postgres.place().join("log"))
+        fs::read_to_string(postgres.directory().join("log"))
             .unwrap()
             .contains("parameters: $1")
     );
@@ -217,10 +217,10 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         )
         .unwrap();
         let join = world
-            .nowhere("other")
-            .types(&format!("store join {} --shard 0", company.files()));
+            .uninitialised_node("other")
+            .run_text(&format!("store join {} --shard 0", company.files()));
 
-        for refused in [join, shop.types("run"), shop.types("doctor")] {
+        for refused in [join, shop.run_text("run"), shop.run_text("doctor")] {
             let said = refused.to_string();
             assert!(
                 (refused.exit != 0 || said.contains("not ok: PostgreSQL"))
@@ -236,27 +236,32 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
-    let shop = company.first("shop");
+    let shop = company.start_first_shard("shop");
     let ana = world.person("Ana");
-    let person = shop.meets(&ana);
-    let key = shop.key("desk --scope read:care");
-    ana.does("set contact/me/city=CANARY-revoked contact/me/name=CANARY-kept");
-    let grant = ana.does("grant shop contact/me/city --purpose care --yes")["grant"]
+    let person = shop.pair_with(&ana);
+    let key = shop.create_key("desk --scope read:care");
+    ana.run("set contact/me/city=CANARY-revoked contact/me/name=CANARY-kept");
+    let grant = ana.run("grant shop contact/me/city --purpose care --yes")["grant"]
         .as_str()
         .unwrap()
         .to_owned();
-    ana.does("grant shop contact/me/name --purpose care --yes");
+    ana.run("grant shop contact/me/name --purpose care --yes");
     until("the values", 60, || {
-        shop.gateway.lent(&key, &person).as_object().unwrap().len() == 2
+        shop.gateway
+            .lent_values(&key, &person)
+            .as_object()
+            .unwrap()
+            .len()
+            == 2
     });
-    let dump = Outcome::of(&mut postgres.client("pg_dump"), b"")
-        .good()
-        .said();
+    let dump = Outcome::from_command(&mut postgres.client("pg_dump"), b"")
+        .expect_success()
+        .stdout_text();
     postgres.sql(&format!("CREATE DATABASE old;\n\\c old\n{dump}"));
 
-    ana.does(&format!("revoke {grant}"));
+    ana.run(&format!("revoke {grant}"));
     until("the purge", 60, || {
-        ana.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+        ana.run(&format!("grants show {grant}"))["purge"] == "confirmed"
     });
     let present = eventually("the reseal", 60, || {
         Some(rows(&postgres, "postgres")).filter(|rows| {
@@ -269,11 +274,11 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let opened_with = |database: &str| {
         let rows = all_rows.iter().cloned().collect();
         let vaults = vec![vault(&postgres, database, &company)];
-        let spoils = plunder(
-            &Loot {
+        let spoils = decrypt_all(
+            &StolenData {
                 rows,
                 vaults,
-                ..Loot::default()
+                ..StolenData::default()
             },
             Search::Everything,
         );

@@ -11,8 +11,8 @@ use std::{
 
 use allod_crypto::backup::BACKUP_HEADER_BYTES;
 use allod_harness::{
-    Engine, Node, Outcome, World, alice_and_shop, canary, control, lent, on_both_engines, pair,
-    until,
+    Engine, Node, Outcome, World, alice_and_shop, canary, control, lent_grant_id, on_both_engines,
+    pair, until,
 };
 use allod_tests::real::clock::Clock;
 use serde_json::Value;
@@ -32,7 +32,7 @@ on_both_engines![
 
 /// A value that nearly fills one part of a backup.
 fn long_value(world: &World) -> PathBuf {
-    let path = world.place().join("long");
+    let path = world.directory().join("long");
     fs::write(&path, "long ".repeat(50_000)).unwrap();
     path
 }
@@ -42,15 +42,16 @@ fn with_records(world: &World, name: &str) -> Node {
     let node = world.person(name);
     let long = long_value(world);
     for number in 0..4 {
-        node.does(&format!("set note/{number}/text:text=@{}", long.display()));
+        node.run(&format!("set note/{number}/text:text=@{}", long.display()));
     }
-    node.does("set contact/me/city=Paris contact/me/name=Ana");
+    node.run("set contact/me/city=Paris contact/me/name=Ana");
     node
 }
 
 /// The records, as an export shows them.
 fn records(node: &Node) -> Value {
-    let document: Value = serde_json::from_str(&node.types("export").good().said()).unwrap();
+    let document: Value =
+        serde_json::from_str(&node.run_text("export").expect_success().stdout_text()).unwrap();
     document["records"].clone()
 }
 
@@ -61,11 +62,11 @@ pub fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcom
         backup.display(),
         engine.word()
     );
-    to.types_with(&line, words)
+    to.run_with_stdin(&line, words)
 }
 
 fn state_of(node: &Node, peer: &str) -> String {
-    node.does(&format!("peers show {peer}"))["state"]
+    node.run(&format!("peers show {peer}"))["state"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -83,7 +84,7 @@ fn put_back(world: &World, mut lost: Node, backup: &Path, engine: Engine) -> Nod
     let before = listens(&lost);
     lost.kill();
     fs::remove_dir_all(&lost.home).unwrap();
-    let mut back = world.nowhere("back");
+    let mut back = world.uninitialised_node("back");
     back.listen.clone_from(&lost.listen);
     restored(&back, backup, &lost.phrase, engine)
         .json()
@@ -101,33 +102,33 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    alice.does("set contact/me/phone=1");
+    alice.run("set contact/me/phone=1");
     let give = |field: &str| {
-        lent(&alice.does(&format!(
+        lent_grant_id(&alice.run(&format!(
             "grant shop contact/me/{field} --purpose care --yes"
         )))
     };
     let kept = give("city");
     let taken = give("phone");
-    shop.awaits("contact/me/phone", from, "1");
-    let file = world.place().join("alice.backup");
-    alice.does(&format!("backup {}", file.display()));
-    alice.does(&format!("revoke {taken} --yes"));
-    alice.does("set contact/me/city=Lyon");
+    shop.wait_for_value("contact/me/phone", from, "1");
+    let file = world.directory().join("alice.backup");
+    alice.run(&format!("backup {}", file.display()));
+    alice.run(&format!("revoke {taken} --yes"));
+    alice.run("set contact/me/city=Lyon");
     give("email");
-    shop.awaits("contact/me/email", from, "alice@example.org");
+    shop.wait_for_value("contact/me/email", from, "alice@example.org");
 
     let back = put_back(&world, alice, &file, engine);
     until("the shop was heard", 30, || {
-        back.tries("resume shop --yes").is_ok()
+        back.try_run("resume shop --yes").is_ok()
     });
     assert_eq!(state_of(&back, "shop"), "paired");
-    shop.awaits_refusal("contact/me/city", from, "lease_over");
-    shop.does(&format!("resume '{from}' --yes"));
+    shop.wait_for_refusal("contact/me/city", from, "lease_over");
+    shop.run(&format!("resume '{from}' --yes"));
     // The state is that of the backup, except for what was revoked or lent since.
-    shop.awaits("contact/me/city", from, "Paris");
+    shop.wait_for_value("contact/me/city", from, "Paris");
     for gone in ["phone", "email"] {
-        shop.awaits_refusal(&format!("contact/me/{gone}"), from, "revoked");
+        shop.wait_for_refusal(&format!("contact/me/{gone}"), from, "revoked");
     }
     let grants = back.items("grants --given");
     let state = |id: &str| {
@@ -140,50 +141,50 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
         (state(&kept), state(&taken)),
         (Some("active".into()), Some("revoked".into()))
     );
-    back.does("set contact/me/city=Nice");
-    shop.awaits("contact/me/city", from, "Nice");
+    back.run("set contact/me/city=Nice");
+    shop.wait_for_value("contact/me/city", from, "Nice");
     for node in [&back, &shop] {
-        assert_eq!(node.does("log --verify")["ok"], true);
+        assert_eq!(node.run("log --verify")["ok"], true);
     }
-    let twice = back.refused("resume shop --yes");
+    let twice = back.expect_refusal("resume shop --yes");
     assert_eq!((twice.exit, twice.code.as_str()), (1, "conflict"));
 }
 
 fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let world = World::new(engine);
     let (alice, mut shop, names) = alice_and_shop(&world);
-    let given = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
-    shop.does("set offer/one/price=9");
-    shop.does(&format!(
+    let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
+    shop.run("set offer/one/price=9");
+    shop.run(&format!(
         "grant '{}' offer/one/price --purpose care --yes",
         names.inviter
     ));
-    alice.awaits("offer/one/price", "shop", "9");
-    let file = world.place().join("alice.backup");
-    alice.does(&format!("backup {}", file.display()));
+    alice.wait_for_value("offer/one/price", "shop", "9");
+    let file = world.directory().join("alice.backup");
+    alice.run(&format!("backup {}", file.display()));
     shop.stop();
     let back = put_back(&world, alice, &file, engine);
     assert_eq!(state_of(&back, "shop"), "restored");
 
-    let refused = back.refused("resume shop --yes");
+    let refused = back.expect_refusal("resume shop --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
-    let refused = back.refused("grant shop contact/me/email --purpose care --yes");
+    let refused = back.expect_refusal("grant shop contact/me/email --purpose care --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (1, "conflict"));
 
     // What the shop lends may have been taken back since.
-    let refused = back.reads("offer/one/price", "shop").unwrap_err();
+    let refused = back.read_lent("offer/one/price", "shop").unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (5, "lease_over"));
-    let doctor = String::from_utf8(back.types("doctor --json").stdout).unwrap();
+    let doctor = String::from_utf8(back.run_text("doctor --json").stdout).unwrap();
     assert!(doctor.contains("doctor-peers-restored"), "{doctor}");
     assert_eq!(back.items("grants --given")[0]["state"], "suspended");
 
     // Revoking works while the peer is offline.
-    back.does(&format!("revoke {given} --yes"));
+    back.run(&format!("revoke {given} --yes"));
     shop.start();
-    shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
-    shop.does(&format!("resume '{}' --yes", names.inviter));
-    back.awaits("offer/one/price", "shop", "9");
+    shop.wait_for_refusal("contact/me/city", &names.inviter, "revoked");
+    shop.run(&format!("resume '{}' --yes", names.inviter));
+    back.wait_for_value("offer/one/price", "shop", "9");
     until("nothing waits any more", 20, || {
         state_of(&back, "shop") == "paired"
     });
@@ -193,34 +194,37 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    alice.does("grant shop contact/me/city --purpose care --yes");
-    shop.awaits("contact/me/city", from, "Paris");
-    let file = world.place().join("shop.backup");
-    shop.does(&format!("backup {}", file.display()));
-    alice.does("grant shop contact/me/email --purpose care --yes");
-    shop.awaits("contact/me/email", from, "alice@example.org");
+    alice.run("grant shop contact/me/city --purpose care --yes");
+    shop.wait_for_value("contact/me/city", from, "Paris");
+    let file = world.directory().join("shop.backup");
+    shop.run(&format!("backup {}", file.display()));
+    alice.run("grant shop contact/me/email --purpose care --yes");
+    shop.wait_for_value("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
-    alice.does("set contact/me/city=Lyon");
+    alice.run("set contact/me/city=Lyon");
     until("alice has paused", 60, || {
-        alice.does("peers show shop")["doubts"][0]["id"] == "doubt-paused"
+        alice.run("peers show shop")["doubts"][0]["id"] == "doubt-paused"
     });
 
     for line in ["doctor", "peers show shop", "doctor --lang fr"] {
         assert!(
             alice
-                .types(line)
-                .good()
-                .said()
+                .run_text(line)
+                .expect_success()
+                .stdout_text()
                 .contains("allod resume shop"),
             "{line}"
         );
     }
-    assert_eq!(alice.refused("resume shop --backup --yes").code, "conflict");
-    assert!(alice.tries("resume shop").is_err(), "nobody said yes");
+    assert_eq!(
+        alice.expect_refusal("resume shop --backup --yes").code,
+        "conflict"
+    );
+    assert!(alice.try_run("resume shop").is_err(), "nobody said yes");
 
     super::page::presses(&alice, "/", "/companies/shop/resume");
-    back.awaits("contact/me/city", from, "Lyon");
-    back.awaits("contact/me/email", from, "alice@example.org");
+    back.wait_for_value("contact/me/city", from, "Lyon");
+    back.wait_for_value("contact/me/email", from, "alice@example.org");
     assert_eq!(state_of(&back, from), "paired");
     assert!(
         alice
@@ -243,15 +247,15 @@ fn parts(backup: &[u8]) -> Vec<usize> {
 fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     let world = World::new(engine);
     let alice = with_records(&world, "alice");
-    let mut shop = world.vendor("shop");
+    let mut shop = world.company("shop");
     pair(&alice, &shop);
-    alice.does("set contact/me/city=Lyon");
-    alice.does("set contact/former/city=Nice");
-    alice.does("remove contact/former --yes");
+    alice.run("set contact/me/city=Lyon");
+    alice.run("set contact/former/city=Nice");
+    alice.run("remove contact/former --yes");
     let then = records(&alice);
     let versions = alice.items("history contact/me/city");
-    let file = world.place().join("alice.backup");
-    let made = alice.does(&format!("backup {}", file.display()));
+    let file = world.directory().join("alice.backup");
+    let made = alice.run(&format!("backup {}", file.display()));
     let about = fs::metadata(&file).unwrap();
     assert_eq!(
         (made["records"].as_u64(), made["bytes"].as_u64()),
@@ -277,21 +281,21 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         ]
     );
     // Afterwards: none of it is in the backup.
-    alice.does("set contact/me/city=Nantes contact/later/city=Brest");
-    alice.does("remove note/0 --yes");
+    alice.run("set contact/me/city=Nantes contact/later/city=Brest");
+    alice.run("remove note/0 --yes");
 
     // A peer could not tell which of several restored copies is the real one.
     shop.stop();
-    let second = world.place().join("second.pass");
+    let second = world.directory().join("second.pass");
     fs::write(&second, "second horse battery\n").unwrap();
-    let words = world.place().join("words");
+    let words = world.directory().join("words");
     fs::write(
         &words,
         format!("{}\n", alice.phrase.replacen(' ', "\n", 5).to_uppercase()),
     )
     .unwrap();
     for to in [Engine::Sled, Engine::Redb] {
-        let mut back = world.nowhere(&format!("back-{}", to.word()));
+        let mut back = world.uninitialised_node(&format!("back-{}", to.word()));
         let line = format!(
             "restore {} --phrase-file {} --passphrase-file {} --engine {}",
             file.display(),
@@ -299,7 +303,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
             second.display(),
             to.word()
         );
-        let said = back.does(&line);
+        let said = back.run(&line);
         assert_eq!(
             (said["records"].as_u64(), said["peers"].as_u64()),
             (Some(5), Some(1))
@@ -323,7 +327,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
             assert_eq!(mode & 0o777, expected, "{name}");
         }
 
-        let refused = Outcome::of(&mut back.daemon_command(), b"")
+        let refused = Outcome::from_command(&mut back.daemon_command(), b"")
             .json()
             .unwrap_err();
         assert_eq!(refused.exit, 6, "it opens by its own passphrase");
@@ -332,17 +336,20 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         back.start();
         assert_eq!(records(&back), then);
         assert_eq!(back.items("history contact/me/city"), versions);
-        assert_eq!(back.does("status")["store"]["engine"], to.word());
+        assert_eq!(back.run("status")["store"]["engine"], to.word());
         assert_eq!(back.items("peers").len(), 1);
-        assert_eq!(back.does("log --verify")["ok"], true);
+        assert_eq!(back.run("log --verify")["ok"], true);
 
         // It is a home like any other: it can be written, backed up, and locked.
-        back.does("set contact/me/city=Rennes");
-        back.does(&format!(
+        back.run("set contact/me/city=Rennes");
+        back.run(&format!(
             "backup {}",
-            world.place().join(format!("again-{}", to.word())).display()
+            world
+                .directory()
+                .join(format!("again-{}", to.word()))
+                .display()
         ));
-        back.crash();
+        back.kill_and_restart();
         assert_eq!(back.get("contact/me/city"), "Rennes");
 
         back.stop();
@@ -357,11 +364,11 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
     let world = World::new(engine);
     let alice = with_records(&world, "alice");
     let bob = world.person("bob");
-    let place = world.place().join("backups");
+    let place = world.directory().join("backups");
     fs::create_dir(&place).unwrap();
     let backup_of = |node: &Node, name: &str| {
         let path = place.join(name);
-        node.does(&format!("backup {}", path.display()));
+        node.run(&format!("backup {}", path.display()));
         fs::read(path).unwrap()
     };
     let whole = backup_of(&alice, "whole");
@@ -409,7 +416,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         ),
         ("bytes behind it", [&whole[..], b"more"].concat()),
     ];
-    let nowhere = world.nowhere("nowhere");
+    let nowhere = world.uninitialised_node("nowhere");
     let file = place.join("case");
 
     for (case, bytes) in cases {
@@ -478,16 +485,16 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         .unwrap_err();
     assert_eq!(refused.code, "conflict");
     fs::remove_file(nowhere.home.join("thesis.tex")).unwrap();
-    restored(&nowhere, &place.join("whole"), &alice.phrase, engine).good();
+    restored(&nowhere, &place.join("whole"), &alice.phrase, engine).expect_success();
 }
 
 fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
     let world = World::new(engine);
     let alice = with_records(&world, "alice");
-    let file = world.place().join("file");
-    let pipe = world.place().join("pipe");
-    let words = world.place().join("words");
-    alice.does(&format!("backup {}", file.display()));
+    let file = world.directory().join("file");
+    let pipe = world.directory().join("pipe");
+    let words = world.directory().join("words");
+    alice.run(&format!("backup {}", file.display()));
     fs::write(&words, &alice.phrase).unwrap();
     assert!(
         Command::new("mkfifo")
@@ -499,7 +506,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
 
     let bytes = fs::read(&file).unwrap();
     let most = parts(&bytes)[3] + 10;
-    let mut back = world.nowhere("back");
+    let mut back = world.uninitialised_node("back");
     for signal in ["KILL", "INT", "TERM", "KILL"] {
         let line = format!(
             "restore {} --phrase-file {} --no-passphrase --engine {}",
@@ -507,7 +514,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
             words.display(),
             engine.word()
         );
-        let mut restoring = back.begins(&line);
+        let mut restoring = back.spawn(&line);
         let mut half = File::options().write(true).open(&pipe).unwrap();
         half.write_all(&bytes[..most]).unwrap();
         until("it is in the middle", 20, || {
@@ -519,17 +526,17 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
             .find(|(name, _)| *name == signal)
             .unwrap()
             .1;
-        assert_eq!(restoring.end().0, expected, "{signal}");
+        assert_eq!(restoring.wait_for_exit().0, expected, "{signal}");
 
         drop(half);
         assert!(!back.home.join("vault").exists());
-        let refused = Outcome::of(&mut back.daemon_command(), b"")
+        let refused = Outcome::from_command(&mut back.daemon_command(), b"")
             .json()
             .unwrap_err();
         assert!(refused.message.contains("was interrupted"), "{refused:?}");
     }
 
-    restored(&back, &file, &alice.phrase, engine).good();
+    restored(&back, &file, &alice.phrase, engine).expect_success();
     back.start();
     assert_eq!(records(&back), records(&alice));
 }
@@ -557,23 +564,23 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
 
     let writer = thread::spawn(move || {
         for mut write in writes {
-            Outcome::of(&mut write, b"").good();
+            Outcome::from_command(&mut write, b"").expect_success();
         }
     });
-    until("writes go on", 20, || alice.tries("get pair/0/a").is_ok());
+    until("writes go on", 20, || alice.try_run("get pair/0/a").is_ok());
     let files: Vec<PathBuf> = (0..4)
-        .map(|number| world.place().join(format!("{number}.backup")))
+        .map(|number| world.directory().join(format!("{number}.backup")))
         .collect();
     for file in &files {
-        alice.does(&format!("backup {}", file.display()));
+        alice.run(&format!("backup {}", file.display()));
     }
     assert!(!writer.is_finished(), "they went on meanwhile");
 
     writer.join().unwrap();
     let mut rounds = Vec::new();
     for (number, file) in files.iter().enumerate() {
-        let mut back = world.nowhere(&format!("back-{number}"));
-        restored(&back, file, &alice.phrase, engine).good();
+        let mut back = world.uninitialised_node(&format!("back-{number}"));
+        restored(&back, file, &alice.phrase, engine).expect_success();
         back.start();
         let mut seen: Vec<String> = Vec::new();
         for record in 0..RECORDS {
@@ -589,14 +596,14 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
         seen.dedup();
         assert_eq!(seen.len(), 1, "one round alone: {seen:?}");
         rounds.push(seen.remove(0).parse::<u32>().unwrap());
-        assert_eq!(back.does("log --verify")["ok"], true);
+        assert_eq!(back.run("log --verify")["ok"], true);
     }
     assert!(rounds.is_sorted(), "{rounds:?}");
 }
 
 fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
     let world = World::new(engine);
-    let mut alice = world.nowhere("alice");
+    let mut alice = world.uninitialised_node("alice");
     alice.name = "Canaryalice".to_owned();
     alice.init(&["--no-passphrase"]);
     alice.start();
@@ -606,11 +613,11 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
         let field = format!("canaryfield{number:03}x");
         let id = format!("canary-id-{number:03}x");
         alice
-            .types_with(
+            .run_with_stdin(
                 &format!("set canarykind/{id}/{field}"),
                 &format!("{value}\n"),
             )
-            .good();
+            .expect_success();
         canaries.extend([value, field, id]);
     }
 
@@ -623,24 +630,30 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
             .windows(3)
             .map(|three| three.join(" ")),
     );
-    let place = world.place().join("backups");
+    let place = world.directory().join("backups");
     fs::create_dir(&place).unwrap();
     let file = place.join("alice.backup");
-    alice.does(&format!("backup {}", file.display()));
-    let back = world.nowhere("back");
-    restored(&back, &file, &alice.phrase, engine).good();
-    assert_eq!(canary::found(&place, &canaries), Vec::<String>::new());
+    alice.run(&format!("backup {}", file.display()));
+    let back = world.uninitialised_node("back");
+    restored(&back, &file, &alice.phrase, engine).expect_success();
+    assert_eq!(
+        canary::find_canaries(&place, &canaries),
+        Vec::<String>::new()
+    );
 
     // The settings name the node.
     fs::remove_file(back.home.join("config.toml")).unwrap();
-    assert_eq!(canary::found(&back.home, &canaries), Vec::<String>::new());
+    assert_eq!(
+        canary::find_canaries(&back.home, &canaries),
+        Vec::<String>::new()
+    );
 }
 
 #[test]
 fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     let world = World::new(Engine::Sled);
     let alice = with_records(&world, "alice");
-    let place = world.place().join("backups");
+    let place = world.directory().join("backups");
     fs::create_dir(&place).unwrap();
     let file = place.join("alice.backup");
 
@@ -651,38 +664,40 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
         .args(["-c", "ulimit -f 500; exec \"$0\" \"$@\""])
         .arg(plain.get_program())
         .args(plain.get_args());
-    let refused = Outcome::of(&mut limited, b"").json().unwrap_err();
+    let refused = Outcome::from_command(&mut limited, b"").json().unwrap_err();
     assert!(
         refused.exit == 1 && refused.message.contains("couldn’t be read or written"),
         "{refused:?}"
     );
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
 
-    let refused = alice.refused(&format!(
+    let refused = alice.expect_refusal(&format!(
         "backup {}",
         place.join("no/alice.backup").display()
     ));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
 
     // A socket stands in for a device, and is no loss if the test overwrites it.
-    let socket = world.place().join("socket");
+    let socket = world.directory().join("socket");
     drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
     for no_file in [&socket, &place] {
         for force in ["", " --force"] {
             let line = format!("backup {}{force}", no_file.display());
-            assert_eq!(alice.refused(&line).code, "already_exists", "{line}");
+            assert_eq!(alice.expect_refusal(&line).code, "already_exists", "{line}");
         }
     }
-    assert_eq!(alice.refused("backup -").exit, 2);
+    assert_eq!(alice.expect_refusal("backup -").exit, 2);
 
     fs::write(&file, "something else").unwrap();
     assert_eq!(
-        alice.refused(&format!("backup {}", file.display())).code,
+        alice
+            .expect_refusal(&format!("backup {}", file.display()))
+            .code,
         "already_exists"
     );
     assert_eq!(fs::read(&file).unwrap(), b"something else");
 
-    alice.does(&format!("backup {} --force", file.display()));
+    alice.run(&format!("backup {} --force", file.display()));
     assert!(fs::read(&file).unwrap().starts_with(b"ALLODBAK"));
     assert_eq!(
         fs::metadata(&file).unwrap().permissions().mode() & 0o777,
@@ -696,29 +711,29 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
     let world = World::new(Engine::Sled);
     let (mut alice, old) = sealed_home(&world);
     alice.start();
-    alice.does("set contact/me/city=Paris");
-    let file = world.place().join("alice.backup");
-    alice.does(&format!("backup {}", file.display()));
+    alice.run("set contact/me/city=Paris");
+    let file = world.directory().join("alice.backup");
+    alice.run(&format!("backup {}", file.display()));
     alice.stop();
-    let mut back = world.nowhere("back");
-    restored(&back, &file, &alice.phrase, Engine::Sled).good();
+    let mut back = world.uninitialised_node("back");
+    restored(&back, &file, &alice.phrase, Engine::Sled).expect_success();
     back.start();
     assert_eq!(back.get("contact/me/city"), "Paris");
 
     back.stop();
     // Nothing of the old passphrase is in a home that another one opens.
-    let mut other = world.nowhere("other");
-    let new = world.place().join("new.pass");
+    let mut other = world.uninitialised_node("other");
+    let new = world.directory().join("new.pass");
     fs::write(&new, "new horse battery\n").unwrap();
     let line = format!(
         "restore {} --passphrase-file {}",
         file.display(),
         new.display()
     );
-    other.types_with(&line, &alice.phrase).good();
+    other.run_with_stdin(&line, &alice.phrase).expect_success();
     other.run_with = vec!["--passphrase-file".to_owned(), old];
     assert_eq!(
-        Outcome::of(&mut other.daemon_command(), b"")
+        Outcome::from_command(&mut other.daemon_command(), b"")
             .json()
             .unwrap_err()
             .exit,
@@ -735,12 +750,22 @@ fn a_locked_node_gives_no_backup() {
     let world = World::new(Engine::Sled);
     let (mut alice, _) = sealed_home(&world);
     alice.start();
-    alice.does("lock");
-    let file = world.place().join("alice.backup");
-    assert_eq!(alice.refused(&format!("backup {}", file.display())).exit, 6);
+    alice.run("lock");
+    let file = world.directory().join("alice.backup");
+    assert_eq!(
+        alice
+            .expect_refusal(&format!("backup {}", file.display()))
+            .exit,
+        6
+    );
     assert!(!file.exists());
     alice.stop();
-    assert_eq!(alice.refused(&format!("backup {}", file.display())).exit, 3);
+    assert_eq!(
+        alice
+            .expect_refusal(&format!("backup {}", file.display()))
+            .exit,
+        3
+    );
 }
 
 #[test]
@@ -755,10 +780,10 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
     dawdler.read_exact(&mut first).unwrap();
     assert_eq!(&first, b"HTTP/1.1 200 OK");
 
-    alice.does("set contact/me/city=Lyon");
+    alice.run("set contact/me/city=Lyon");
     assert_eq!(alice.get("contact/me/city"), "Lyon");
-    let file = world.place().join("alice.backup");
-    let refused = alice.refused(&format!("backup {}", file.display()));
+    let file = world.directory().join("alice.backup");
+    let refused = alice.expect_refusal(&format!("backup {}", file.display()));
     assert_eq!(
         refused.code, "conflict",
         "one at a time, each as large as the store: {refused:?}"
@@ -766,7 +791,7 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
 
     drop(dawdler);
     until("it is given up", 30, || {
-        alice.tries(&format!("backup {}", file.display())).is_ok()
+        alice.try_run(&format!("backup {}", file.display())).is_ok()
     });
 }
 
@@ -774,25 +799,25 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
 fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let file = world.place().join("alice.backup");
-    alice.does(&format!("backup {}", file.display()));
-    let nowhere = world.nowhere("nowhere");
-    let refused = nowhere.refused(&format!("restore {}", file.display()));
+    let file = world.directory().join("alice.backup");
+    alice.run(&format!("backup {}", file.display()));
+    let nowhere = world.uninitialised_node("nowhere");
+    let refused = nowhere.expect_refusal(&format!("restore {}", file.display()));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (6, "locked"),
         "no terminal and no file for the passphrase"
     );
 
-    let refused = nowhere.refused(&format!("restore {} --no-passphrase", file.display()));
+    let refused = nowhere.expect_refusal(&format!("restore {} --no-passphrase", file.display()));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (1, "invalid"),
         "no words"
     );
 
-    let missing = world.place().join("missing");
-    let refused = nowhere.refused(&format!(
+    let missing = world.directory().join("missing");
+    let refused = nowhere.expect_refusal(&format!(
         "restore {} --no-passphrase --phrase-file {}",
         file.display(),
         missing.display()
@@ -801,12 +826,12 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     assert!(!nowhere.home.exists());
 
     let said = nowhere
-        .types_with(
+        .run_with_stdin(
             &format!("restore {} --no-passphrase", file.display()),
             &alice.phrase,
         )
-        .good()
-        .said();
+        .expect_success()
+        .stdout_text();
     assert!(
         said.contains("allod start") && !said.contains("paused"),
         "{said}"
@@ -820,12 +845,12 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
     ana.start();
-    ana.does("set contact/me/city=Paris contact/me/name=Ana");
-    let folder = world.place().join("stick");
+    ana.run("set contact/me/city=Paris contact/me/name=Ana");
+    let folder = world.directory().join("stick");
     for wrong in [&folder, &ana.home] {
-        ana.refused(&format!("backups set {}", wrong.display()));
+        ana.expect_refusal(&format!("backups set {}", wrong.display()));
     }
-    assert_eq!(ana.does("backups")["folder"], Value::Null);
+    assert_eq!(ana.run("backups")["folder"], Value::Null);
 
     fs::create_dir(&folder).unwrap();
     let files = |shown: &Value| {
@@ -837,9 +862,9 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
                 .map(|one| one["file"].clone()),
         )
     };
-    let first = ana.does(&format!("backups set {} --keep 2", folder.display()));
+    let first = ana.run(&format!("backups set {} --keep 2", folder.display()));
     let first_file = files(&first)[0].clone();
-    let said = ana.does("remove contact/me/city")["backup_until"]
+    let said = ana.run("remove contact/me/city")["backup_until"]
         .as_str()
         .unwrap()[..19]
         .to_owned();
@@ -851,7 +876,7 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     );
 
     // A copy of the home must leave the files of the real one alone.
-    let mut beside = world.nowhere("beside");
+    let mut beside = world.uninitialised_node("beside");
     restored(
         &beside,
         Path::new(first_file.as_str().unwrap()),
@@ -864,7 +889,7 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     assert_eq!(
         (
             beside.get("contact/me/city"),
-            &beside.does("backups")["folder"]
+            &beside.run("backups")["folder"]
         ),
         ("Paris".into(), &Value::Null)
     );
@@ -873,13 +898,13 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
         ana.stop();
         clock.set(shift);
         ana.start();
-        until(shift, 60, || is_done(&ana.does("backups")));
+        until(shift, 60, || is_done(&ana.run("backups")));
     };
     later("+25h", &|shown| files(shown).len() == 2);
     later("+50h", &|shown| {
         files(shown).len() == 2 && !files(shown).contains(&first_file)
     });
-    fs::rename(&folder, world.place().join("unplugged")).unwrap();
+    fs::rename(&folder, world.directory().join("unplugged")).unwrap();
     later("+75h", &|shown| shown["problem"] == "missing");
     assert!(
         !folder.exists(),

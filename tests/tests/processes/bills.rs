@@ -11,7 +11,7 @@ use std::{
 use allod_harness::{
     Engine, Node, World, eventually, mail::MailServer, pair, require_tools, until,
 };
-use allod_tests::papers::{self, Invoice};
+use allod_tests::sample_bills::{self, Invoice};
 use data_encoding::BASE64_MIME;
 use jiff::{
     Span, Timestamp,
@@ -130,7 +130,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     mails.push(bill("Eauvive", 5, 1));
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
-    ana.does("mail sync");
+    ana.run("mail sync");
     assert_eq!(ana.items("documents").len(), 5);
     Today::of(&ana).item("€50.00");
 }
@@ -140,7 +140,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let bill = |reference, total, iban| {
         invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x()
     };
@@ -179,7 +179,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
             "Belvoir",
             "belvoir.example",
             "pass",
-            &papers::hostile()[0].1,
+            &sample_bills::hostile()[0].1,
         ),
     ];
     server.put_many(ANA, "INBOX", &mails);
@@ -193,7 +193,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
         ),
     );
     server.connect(&ana, ANA);
-    ana.does("mail sync");
+    ana.run("mail sync");
 
     let said = |reference| {
         let bill = find(&ana, reference);
@@ -237,7 +237,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     assert_eq!(ana.items("documents --company Belvoir").len(), 2);
     assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
     assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
-    let table = ana.types("documents").good().said();
+    let table = ana.run_text("documents").expect_success().stdout_text();
     let news = today(&ana).concat();
     assert!(
         table
@@ -253,13 +253,13 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     );
 
     assert_eq!(
-        ana.refused(&format!("documents confirm {}", id(&ana, "A-3")))
+        ana.expect_refusal(&format!("documents confirm {}", id(&ana, "A-3")))
             .exit,
         2
     );
-    ana.does(&format!("documents confirm {} --yes", id(&ana, "A-3")));
-    ana.does(&format!("documents paid {} --undo", id(&ana, "A-2")));
-    ana.does(&format!("documents paid {}", id(&ana, "A-4")));
+    ana.run(&format!("documents confirm {} --yes", id(&ana, "A-3")));
+    ana.run(&format!("documents paid {} --undo", id(&ana, "A-2")));
+    ana.run(&format!("documents paid {}", id(&ana, "A-4")));
     assert_eq!(
         [said("A-2"), said("A-4")],
         [
@@ -268,23 +268,23 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
         ]
     );
     let plain = id(&ana, "B-77");
-    let saved = world.place().join("saved.pdf");
+    let saved = world.directory().join("saved.pdf");
     assert_eq!(
-        ana.refused(&format!("documents correct {plain} --amount much"))
+        ana.expect_refusal(&format!("documents correct {plain} --amount much"))
             .code,
         "invalid"
     );
     let guessed =
-        ana.does(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
+        ana.run(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
     assert!(
         guessed.contains("date") && !guessed.contains("amount"),
         "{guessed}"
     );
-    ana.does(&format!("remove {} --yes", id(&ana, "A-1")));
+    ana.run(&format!("remove {} --yes", id(&ana, "A-1")));
 
     // The same files come again in new mails, and one more comes while all amounts are lent.
     pair(&shop, &ana);
-    ana.does("grant shop 'document/*/amount' --purpose payment --yes");
+    ana.run("grant shop 'document/*/amount' --purpose payment --yes");
     let late = bill("A-6", "35.25", ACCOUNT);
     let again = [
         ("ovhcloud.com", &files[0]),
@@ -293,7 +293,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     ];
     let again = again.map(|(domain, file)| mail("OVHcloud", domain, "pass", file));
     server.put_many(ANA, "INBOX", &again);
-    ana.does("mail sync");
+    ana.run("mail sync");
     assert_eq!(
         (ana.items("documents").len(), &find(&ana, "B-77")["amount"]),
         (7, &json!("46.20"))
@@ -310,9 +310,9 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     };
     assert_eq!(ana.items("list document").len(), 6);
     lent(5);
-    assert_eq!(ana.does("documents accept --yes")["accepted"], 1);
+    assert_eq!(ana.run("documents accept --yes")["accepted"], 1);
     lent(6);
-    ana.does(&format!(
+    ana.run(&format!(
         "documents save {} --to {}",
         id(&ana, "A-6"),
         saved.display()
@@ -342,20 +342,20 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
         &files.map(|file| mail("Ondelle", "ondelle.example", "none", &file)),
     );
     server.connect(&ana, ANA);
-    ana.does("mail sync");
+    ana.run("mail sync");
 
     let shown = |reference| {
-        ana.types(&format!("documents show {}", id(&ana, reference)))
-            .good()
-            .said()
+        ana.run_text(&format!("documents show {}", id(&ana, reference)))
+            .expect_success()
+            .stdout_text()
     };
     assert!(shown("U-1").contains("because its sender isn’t confirmed"));
     assert!(
         shown("U-3").contains("Before you pay"),
         "an old date does not make a new mail old"
     );
-    ana.does(&format!("documents confirm {} --yes", id(&ana, "U-1")));
-    ana.does(&format!(
+    ana.run(&format!("documents confirm {} --yes", id(&ana, "U-1")));
+    ana.run(&format!(
         "documents correct {} --due {}",
         id(&ana, "U-2"),
         day(-30)
@@ -380,17 +380,18 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
         .as_str()
         .unwrap();
     assert_eq!(
-        ana.refused(&format!("import --undo {}", &bills[..10])).exit,
+        ana.expect_refusal(&format!("import --undo {}", &bills[..10]))
+            .exit,
         2
     );
     assert_eq!(ana.items("documents").len(), 3);
-    ana.does(&format!("import --undo {bills} --yes"));
+    ana.run(&format!("import --undo {bills} --yes"));
     server.put_many(
         ANA,
         "INBOX",
         &[mail("Ondelle", "ondelle.example", "pass", &bill("U-4", 5))],
     );
-    ana.does("mail sync");
+    ana.run("mail sync");
     assert_eq!(find(&ana, "U-4")["state"], "due");
 }
 
@@ -398,15 +399,15 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let file = world.place().join("bill.pdf");
+    let file = world.directory().join("bill.pdf");
     let bill = Invoice {
         direct_debit: true,
         ..invoice("Belvoir Ltd", "W-1", "64.20", [day(-60), day(3)], "")
     };
     fs::write(&file, bill.plain_pdf()).unwrap();
-    ana.does(&format!("import {} --yes", file.display()));
+    ana.run(&format!("import {} --yes", file.display()));
     let id = id(&ana, "W-1");
-    ana.does(&format!("documents confirm {id} --yes"));
+    ana.run(&format!("documents confirm {id} --yes"));
     let news = today(&ana).concat();
     assert!(
         news.starts_with("Check a bill") && news.contains("It looks like it will be taken"),
@@ -420,7 +421,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
             .concat()
             .starts_with("A bill from Belvoir Ltd is due")
     );
-    ana.does(&format!("documents correct {id} --direct-debit true"));
+    ana.run(&format!("documents correct {id} --direct-debit true"));
     assert_eq!(today(&ana), [""; 0]);
 }
 
@@ -451,7 +452,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         if week == 0 {
             server.connect(&ana, ANA);
         }
-        ana.does("mail sync");
+        ana.run("mail sync");
         let news = today(&ana);
         then(&ana);
         ana.stop();
@@ -468,7 +469,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         );
     }
     let news = monday(0, &|ana| {
-        drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3"))))
+        drop(ana.run(&format!("documents confirm {} --yes", id(ana, "F-3"))))
     });
     let never = |sender| {
         format!(
@@ -527,7 +528,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         ondelle("F12", "290.00", 6, OTHER_ACCOUNT),
     );
     let news = monday(2, &|ana| {
-        drop(ana.does(&format!("remove {} --yes", id(ana, "F12"))))
+        drop(ana.run(&format!("remove {} --yes", id(ana, "F12"))))
     });
     let warning = "Check a bill from ondelle.example€290.00The bank account is different from the one Allod has for Ondelle.";
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");

@@ -1,27 +1,27 @@
 //! Tests of the page in a real browser: the main job from the menu entry on, all other screens, and
 //! attacks.
 
-mod answers;
+mod ambiguous_tables;
 mod assistant;
 mod bills;
 mod buying;
-mod computed;
+mod company_page;
+mod company_shards;
+mod computed_answers;
 mod corrections;
-mod counter;
+mod counter_codes;
 mod customer;
 mod demo;
 mod figures;
 mod gifts;
 mod health;
 mod letters;
-mod moved;
+mod moved_company;
 mod other_screens;
 mod register;
+mod rights_answers;
 mod rules;
 mod selling;
-mod shop;
-mod shop_shards;
-mod tables;
 mod terms;
 
 use std::{
@@ -33,7 +33,7 @@ use std::{
 
 use allod_harness::{
     Engine, Node, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     desktop::Desktop,
 };
 use allod_tests::bench::page::crowd;
@@ -119,15 +119,15 @@ fn all_screens_with_every_combination_of_habits() {
 fn the_screens_of_money_and_energy() {
     for habits in &RUNS[..2] {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(*habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(*habits));
         let ana = super::insights::household(&world);
         browser.audits = browser.habits.scripts;
         if browser.habits.french {
             super::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
         }
 
-        browser.go(ana.does("open --print")["url"].as_str().unwrap());
-        browser.look("today-quiet");
+        browser.go(ana.run("open --print")["url"].as_str().unwrap());
+        browser.audit_screen("today-quiet");
         for screen in [
             "insights",
             "contracts",
@@ -140,17 +140,17 @@ fn the_screens_of_money_and_energy() {
             } else {
                 "table"
             });
-            browser.look(&screen.replace('/', "-"));
+            browser.audit_screen(&screen.replace('/', "-"));
         }
     }
 }
 
 fn main_job(habits: u8, code: Code, all_screens: bool) {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(habits));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = all_screens && browser.habits.scripts;
     let desktop = Desktop::new(&world, "ana");
-    let shop = world.vendor("Trois Ponts");
+    let shop = world.company("Trois Ponts");
     let mut visit = Visit {
         browser,
         desktop,
@@ -175,10 +175,10 @@ fn main_job(habits: u8, code: Code, all_screens: bool) {
 
 /// Goes from the 24 words of the first visit to the next step, and returns them.
 fn type_the_words_back(browser: &Browser) -> Vec<String> {
-    browser.look("first-words");
+    browser.audit_screen("first-words");
     let words = browser.texts(".words li");
     browser.follow(BUTTON);
-    browser.look("first-check");
+    browser.audit_screen("first-check");
     for label in browser.texts("label[for^=w]") {
         let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
         browser.fill(&format!("#w{number}"), &words[number - 1]);
@@ -199,19 +199,19 @@ impl Visit {
     fn first(&mut self) {
         let browser = &self.browser;
         browser.go(&self.desktop.launch(&[]));
-        browser.look("first");
+        browser.audit_screen("first");
         browser.follow(self.says("[value=en]", "[value=fr]"));
-        browser.look("first-who");
+        browser.audit_screen("first-who");
         browser.follow("[value=person]");
-        browser.look("first-name");
+        browser.audit_screen("first-name");
         browser.fill("#name", ANA);
         browser.follow(BUTTON);
-        browser.look("first-passphrase");
+        browser.audit_screen("first-passphrase");
         browser.fill("#p1", PASSPHRASE);
         browser.fill("#p2", PASSPHRASE);
         browser.follow(BUTTON);
         self.words = type_the_words_back(browser);
-        browser.look("first-details");
+        browser.audit_screen("first-details");
         if browser.audits {
             self.see("/", "today-empty");
             browser.go("/first/details");
@@ -221,8 +221,8 @@ impl Visit {
         browser.fill("#phone", "06 39 98 12 34");
         browser.fill("#email", "ana@example.org");
         browser.follow(BUTTON);
-        browser.awaits("h1", self.says("What’s next", "Et maintenant"));
-        browser.look("first-now");
+        browser.wait_for_text("h1", self.says("What’s next", "Et maintenant"));
+        browser.audit_screen("first-now");
     }
 
     fn address(&self, lines: [&str; 3]) {
@@ -234,23 +234,23 @@ impl Visit {
 
     fn connect(&self, code: Code) {
         let browser = &self.browser;
-        let picture = self.world.place().join("code.png");
+        let picture = self.world.directory().join("code.png");
         let mut inviting = self
             .shop
-            .begins(&format!("invite --yes --json --png {}", picture.display()));
+            .spawn(&format!("invite --yes --json --png {}", picture.display()));
         let text = inviting.next_json()["invitation"]
             .as_str()
             .unwrap()
             .to_owned();
         browser.follow("main a[href='/connect']");
-        browser.look("connect");
+        browser.audit_screen("connect");
         assert_eq!(
-            browser.run("return !!document.querySelector('[data-camera] button')"),
+            browser.run_script("return !!document.querySelector('[data-camera] button')"),
             browser.habits.scripts
         );
 
         let origin = browser
-            .run("return location.origin")
+            .run_script("return location.origin")
             .as_str()
             .unwrap()
             .to_owned();
@@ -263,7 +263,7 @@ impl Visit {
                     [fs::read(&picture).unwrap(), vec![0; 3 << 20]].concat(),
                 )
                 .unwrap();
-                browser.choose(&picture);
+                browser.choose_file(&picture);
             }
             Code::DesktopLink => {
                 browser.go(&self.desktop.launch(&["open", &format!("web+allod:{text}")]))
@@ -278,7 +278,7 @@ impl Visit {
             }
             Code::Camera => {
                 browser.go(&format!("file://{}", picture.display()));
-                browser.photograph(&browser.camera);
+                browser.save_screenshot(&browser.camera);
                 browser.go(&format!("{origin}/connect"));
             }
         }
@@ -289,61 +289,63 @@ impl Visit {
             BUTTON
         });
         let words = browser.texts(".words li");
-        browser.look("connect-words");
+        browser.audit_screen("connect-words");
         browser.follow("[value=yes]");
         assert_eq!(inviting.next_json()["words"], serde_json::json!(words));
-        browser.awaits("#said", "Trois Ponts");
-        browser.look("company-empty");
+        browser.wait_for_text("#said", "Trois Ponts");
+        browser.audit_screen("company-empty");
     }
 
     fn lend_a_part(&self) {
         let browser = &self.browser;
         browser.follow("a.brand");
-        self.shop.does(&format!(
+        self.shop.run(&format!(
             "ask '{ANA}' contact/me/name contact/me/street contact/me/postcode contact/me/city contact/me/phone \
              --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason '{}'",
             self.says("To bring you your lamp.", "Pour vous livrer votre lampe.")
         ));
-        browser.awaits(".needs", self.says("5 details", "5 informations"));
+        browser.wait_for_text(".needs", self.says("5 details", "5 informations"));
         browser.follow(".needs .button");
         browser.click("input[value$=phone]");
         browser.click("input[value$=email]");
-        browser.look("ask");
+        browser.audit_screen("ask");
         browser.follow("button.counts");
-        browser.awaits("#said mark", "mail");
-        browser.look("ask-lent");
+        browser.wait_for_text("#said mark", "mail");
+        browser.audit_screen("ask-lent");
         browser.follow("a.brand");
-        self.shop.awaits("contact/me/city", ANA, "Paris");
-        self.shop.awaits("contact/me/email", ANA, "ana@example.org");
+        self.shop.wait_for_value("contact/me/city", ANA, "Paris");
         self.shop
-            .awaits_refusal("contact/me/phone", ANA, "no_grant");
-        browser.awaits(".happened", self.says("Ponts used", "Ponts a utilisé"));
-        browser.look("today-quiet");
+            .wait_for_value("contact/me/email", ANA, "ana@example.org");
+        self.shop
+            .wait_for_refusal("contact/me/phone", ANA, "no_grant");
+        browser.wait_for_text(".happened", self.says("Ponts used", "Ponts a utilisé"));
+        browser.audit_screen("today-quiet");
     }
 
     fn move_house(&self) {
         let browser = &self.browser;
         browser.follow("a[href='/move']");
-        browser.look("move");
+        browser.audit_screen("move");
         self.address(["8 rue des Glycines", "69003", "Lyon"]);
-        browser.run("document.querySelector('#on').value = '2024-01-15'");
+        browser.run_script("document.querySelector('#on').value = '2024-01-15'");
         browser.follow(BUTTON);
-        self.shop.awaits("contact/me/city", ANA, "Lyon");
-        browser.awaits(".ledger .best", "");
-        browser.look("move-checklist");
+        self.shop.wait_for_value("contact/me/city", ANA, "Lyon");
+        browser.wait_for_text(".ledger .best", "");
+        browser.audit_screen("move-checklist");
     }
 
     fn take_back(&self) {
         let browser = &self.browser;
         browser.follow(".ledger a");
-        browser.look("company");
+        browser.audit_screen("company");
         browser.follow("a[href$=email]");
-        browser.look("take-back");
+        browser.audit_screen("take-back");
         browser.follow(BUTTON);
-        self.shop.awaits_refusal("contact/me/email", ANA, "revoked");
-        self.shop.awaits("contact/me/name", ANA, ANA);
-        browser.awaits(".way li:last-child:not(.ahead)", "");
-        browser.look("taken-back");
+        self.shop
+            .wait_for_refusal("contact/me/email", ANA, "revoked");
+        self.shop.wait_for_value("contact/me/name", ANA, ANA);
+        browser.wait_for_text(".way li:last-child:not(.ahead)", "");
+        browser.audit_screen("taken-back");
     }
 }
 
@@ -377,13 +379,13 @@ fn site(html: String) -> (u16, mpsc::Receiver<String>) {
 #[test]
 fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
     let world = World::new(Engine::Sled);
-    let browser = Browser::start(world.place(), Habits::of(0));
+    let browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     let mut desktop = Desktop::new(&world, "ana");
     desktop.node.init(&["--no-passphrase"]);
     let launched = desktop.launch(&[]);
     browser.go(&launched);
     let name = browser
-        .run("return location.hostname")
+        .run_script("return location.hostname")
         .as_str()
         .unwrap()
         .to_owned();
@@ -391,21 +393,21 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
         !launched.contains(&name),
         "every user can read the browser's command line: {launched}"
     );
-    assert_eq!(browser.run("return document.cookie"), "");
+    assert_eq!(browser.run_script("return document.cookie"), "");
 
     // Even with the token.
     let (port, requests) = site(
         browser
-            .run("const form = document.forms[0]; form.action += ''; return form.outerHTML")
+            .run_script("const form = document.forms[0]; form.action += ''; return form.outerHTML")
             .as_str()
             .unwrap()
             .to_owned(),
     );
     for host in ["127.0.0.1", "localhost", "other.localhost"] {
-        browser.run(&format!("location = 'http://{host}:{port}'"));
-        browser.until(&format!("location.hostname == '{host}'"));
+        browser.run_script(&format!("location = 'http://{host}:{port}'"));
+        browser.wait_for_value(&format!("location.hostname == '{host}'"));
         browser.follow("button");
-        browser.awaits("h1", "from its icon");
+        browser.wait_for_text("h1", "from its icon");
     }
 
     let requests: String = requests.try_iter().collect();
@@ -415,7 +417,7 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
             && !requests.contains(&name),
         "{requests}"
     );
-    assert_eq!(desktop.node.does("status")["vault"], "open");
+    assert_eq!(desktop.node.run("status")["vault"], "open");
 }
 
 #[test]
@@ -431,21 +433,21 @@ fn a_thousand_hostile_names_break_no_screen() {
 
 fn hostile_names(companies: usize) {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(4));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(4));
     browser.audits = true;
     let mut ana = world.home("ana", "person");
     crowd(&ana.home, allod_store::EngineName::Sled, companies, 0);
     ana.start();
     let look = |name: &str| {
-        browser.look(&format!("hostile-{name}"));
+        browser.audit_screen(&format!("hostile-{name}"));
         let outside = "const main = document.querySelector('main').cloneNode(true); main.querySelectorAll('bdi').forEach(one => one.remove());
                        return main.textContent.match(/<img|WWW|شركة/)";
         assert!(
-            browser.run(outside).is_null(),
+            browser.run_script(outside).is_null(),
             "{name}: a company's words are not isolated"
         );
     };
-    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go(ana.run("open")["url"].as_str().unwrap());
     look("today");
     browser.follow(".needs .button");
     look("ask");
@@ -464,7 +466,7 @@ fn hostile_names(companies: usize) {
     ] {
         browser.go(&format!("/companies?q={part}"));
         browser.follow(".name a");
-        browser.awaits("h1", part);
+        browser.wait_for_text("h1", part);
         look(name);
     }
 }

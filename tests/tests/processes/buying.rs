@@ -20,7 +20,7 @@ fn text(value: &Value) -> String {
 
 fn wish(ana: &Node, options: &str) -> String {
     text(
-        &ana.does(&format!(
+        &ana.run(&format!(
             "intent add 'before the twins' --category moving --area FR-69 {options}"
         ))["intent"],
     )
@@ -37,7 +37,8 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     assert_eq!(
-        ana.refused("intent add mover --category moving").exit,
+        ana.expect_refusal("intent add mover --category moving")
+            .exit,
         2,
         "no country is known"
     );
@@ -47,7 +48,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         ("Far", "'1 USD'"),
         ("Near", "'640.50 EUR'"),
     ] {
-        ana.does(&format!("offer add {wish} --from {from} --price {price}"));
+        ana.run(&format!("offer add {wish} --from {from} --price {price}"));
     }
     let found = offers(&ana, &wish, 3);
     let rows = Value::from_iter(
@@ -64,9 +65,9 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         ])
     );
     let table = ana
-        .types(&format!("offer list {wish} --lang fr"))
-        .good()
-        .said();
+        .run_text(&format!("offer list {wish} --lang fr"))
+        .expect_success()
+        .stdout_text();
     let header = table.lines().next().unwrap();
     let cheapest = table.lines().nth(1).unwrap();
     let column = |line: &str, cell: &str| line[..line.find(cell).expect(&table)].chars().count();
@@ -77,17 +78,17 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         "{table}"
     );
     assert_eq!(
-        ana.refused(&format!("offer accept {} --yes", text(&found[1]["offer"])))
+        ana.expect_refusal(&format!("offer accept {} --yes", text(&found[1]["offer"])))
             .exit,
         5,
         "she has it"
     );
-    ana.does(&format!("offer remove {}", text(&found[2]["offer"])));
+    ana.run(&format!("offer remove {}", text(&found[2]["offer"])));
     offers(&ana, &wish, 2);
 
-    ana.does("companies add Brise --email offers@brise.example");
-    let file = world.place().join("letter.txt");
-    ana.does(&format!(
+    ana.run("companies add Brise --email offers@brise.example");
+    let file = world.directory().join("letter.txt");
+    ana.run(&format!(
         "intent send {wish} Brise --say 'Un studio.' --to {} --lang fr",
         file.display()
     ));
@@ -97,19 +98,20 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
         "{letter}"
     );
     assert_eq!(
-        ana.refused(&format!("intent publish {wish} --yes")).exit,
+        ana.expect_refusal(&format!("intent publish {wish} --yes"))
+            .exit,
         5,
         "she has no market"
     );
 
     let accept = format!("offer accept {} --yes", text(&found[0]["offer"]));
     assert!(
-        ana.types(&accept)
-            .good()
-            .said()
+        ana.run_text(&accept)
+            .expect_success()
+            .stdout_text()
             .contains("Contact Near to take up the offer")
     );
-    ana.refused(&accept);
+    ana.expect_refusal(&accept);
     let chosen = ana.items("intent list").remove(0);
     assert_eq!(
         (&chosen["state"], &chosen["switch"]["replaces"]["company"]),
@@ -134,8 +136,8 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
         )
     };
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
-    ana.does("set contact/me/name=Ana contact/me/country=FR");
-    let wish = text(&ana.does("intent add Power --category energy")["intent"]);
+    ana.run("set contact/me/name=Ana contact/me/country=FR");
+    let wish = text(&ana.run("intent add Power --category energy")["intent"]);
     let mut page = enter(&ana);
     let home = format!("/buy/{wish}");
     let [tariff, usage, switch] =
@@ -159,17 +161,17 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     );
     assert_eq!(read(&mut page, &home).matches("are estimates").count(), 1);
 
-    ana.does(&format!(
+    ana.run(&format!(
         "intent send {wish} loser --tell answer/energy/yearly --yes"
     ));
     let asked = eventually("the wish arrives", 60, || loser.items("intents").pop());
     assert_eq!(asked["tells"], json!({ "answer/energy/yearly": 3000 }));
-    let quote = loser.does(&format!(
+    let quote = loser.run(&format!(
         "offer make {} --price '900 EUR'",
         text(&asked["intent"])
     ));
     assert!(quote["closed"].is_null() && read(&mut page, "/").contains("Compare offers"));
-    ana.does(&format!("offer accept {} --yes", text(&lumen["offer"])));
+    ana.run(&format!("offer accept {} --yes", text(&lumen["offer"])));
     until("the other seller hears of it", 60, || {
         loser.items("offers")[0]["closed"] == true
     });
@@ -180,7 +182,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     let mut page = enter(&ana);
     assert!(read(&mut page, &home).contains("probably replaces your contract with Ondelle"));
     let old = ana.items("intent list")[0]["switch"]["replaces"].take();
-    ana.does(
+    ana.run(
         "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
     let phrases = [
@@ -240,16 +242,16 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
     ana.start();
     let paid = |month| format!("2030-{month:02}-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n");
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
-    ana.does("set contact/me/name=Ana contact/me/country=FR");
-    ana.does(
+    ana.run("set contact/me/name=Ana contact/me/country=FR");
+    ana.run(
         "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
-    let wish = text(&ana.does("intent add Power --category energy")["intent"]);
+    let wish = text(&ana.run("intent add Power --category energy")["intent"]);
     let mut page = enter(&ana);
     let home = format!("/buy/{wish}");
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
-    ana.does(&format!(
+    ana.run(&format!(
         "offer accept {} --yes",
         text(&offers(&ana, &wish, 1)[0]["offer"])
     ));
@@ -283,10 +285,10 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
 fn a_choice_lends_only_what_was_shown() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
     let wish = wish(&ana, "--terms SD-BASE-DP");
-    let file = world.place().join("offer.json");
+    let file = world.directory().join("offer.json");
     let publish = |name: &str, once: &str, more: Value| {
         let mut offer =
             json!({ "name": name, "category": "moving", "areas": ["FR"], "terms": ["SD-BASE-DP"] });
@@ -296,9 +298,9 @@ fn a_choice_lends_only_what_was_shown() {
             .unwrap()
             .extend(more.as_object().unwrap().clone());
         std::fs::write(&file, offer.to_string()).unwrap();
-        shop.does(&format!("offer publish {}", file.display()));
+        shop.run(&format!("offer publish {}", file.display()));
     };
-    shop.does("terms accept SD-BASE-DP");
+    shop.run("terms accept SD-BASE-DP");
     publish(
         "Adults",
         "1",
@@ -311,28 +313,31 @@ fn a_choice_lends_only_what_was_shown() {
     );
     publish("Van", "3", json!({ "asks": [NAME] }));
     publish("Paris", "4", json!({ "areas": ["FR-75"] }));
-    ana.does("offer follow shop --category moving");
+    ana.run("offer follow shop --category moving");
     let found = offers(&ana, &wish, 3);
     assert_eq!(
         Value::from_iter(found.iter().map(|one| one["name"].clone())),
         json!(["Ads", "Van", "Adults"])
     );
     let [ads, van, adults] = [0, 1, 2].map(|place| text(&found[place]["offer"]));
-    let exit = |offer: &str| ana.refused(&format!("offer accept {offer} --yes")).exit;
+    let exit = |offer: &str| {
+        ana.expect_refusal(&format!("offer accept {offer} --yes"))
+            .exit
+    };
     assert_eq!(
         [exit(&ads), exit(&adults), exit(&van)],
         [5, 5, 4],
         "her terms, a criterion, and no name yet"
     );
 
-    ana.does("set contact/me/name=Ana");
+    ana.run("set contact/me/name=Ana");
     assert_eq!(
-        ana.refused(&format!("offer accept {van}")).exit,
+        ana.expect_refusal(&format!("offer accept {van}")).exit,
         2,
         "it asks first"
     );
     let seen = request(&ana, "POST", &format!("/v1/compared/{van}/preview"), "{}").json();
-    ana.does("set contact/me/name=Anastasia");
+    ana.run("set contact/me/name=Anastasia");
     let stale = json!({ "digest": seen["digest"] }).to_string();
     assert_eq!(
         request(&ana, "POST", &format!("/v1/compared/{van}/accept"), &stale).status,
@@ -347,12 +352,12 @@ fn a_choice_lends_only_what_was_shown() {
     );
 
     assert!(
-        ana.types(&format!("offer accept {van} --yes"))
-            .good()
-            .said()
+        ana.run_text(&format!("offer accept {van} --yes"))
+            .expect_success()
+            .stdout_text()
             .contains("Anastasia")
     );
-    shop.awaits(NAME, "ana", "Anastasia");
+    shop.wait_for_value(NAME, "ana", "Anastasia");
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
     assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));
     let mut page = enter(&shop);

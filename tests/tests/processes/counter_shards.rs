@@ -11,7 +11,7 @@ fn text(value: &Value) -> &str {
 
 /// Scans a code, and waits for its request from this shard.
 fn connects(person: &Node, code: &Value, shard: &Member) {
-    person.does(&format!("accept {} --yes", text(&code["code"])));
+    person.run(&format!("accept {} --yes", text(&code["code"])));
     until("the code's request arrives", 60, || {
         person.items("asks").len() == 1
     });
@@ -36,10 +36,10 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
     let add = "code add --ask contact/me/city --purpose delivery";
-    let mut shop = world.vendor("shop");
-    let before = shop.does(add);
+    let mut shop = world.company("shop");
+    let before = shop.run(add);
     shop.stop();
-    let mut first = company.moves(shop).started();
+    let mut first = company.migrate_in(shop).started();
     until("it has seen itself serve", 60, || {
         listed(&first, &before)["risk"] == "one-computer"
     });
@@ -49,17 +49,17 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     });
     assert!(
         second
-            .types("code show q-")
-            .good()
-            .said()
+            .run_text("code show q-")
+            .expect_success()
+            .stdout_text()
             .contains("only leads to one of your shards")
     );
-    let both = second.does(add);
+    let both = second.run(add);
     assert_eq!(
         (&both["shards"], &both["risk"]),
         (&json!([0, 1]), &Value::Null)
     );
-    let front = first.does(&format!("{add} --front {}", second.listen[0]));
+    let front = first.run(&format!("{add} --front {}", second.listen[0]));
     assert_eq!(
         (&front["front"], &front["reach"]),
         (&json!(true), &json!("computer"))
@@ -74,11 +74,11 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
         listed(&second, &before)["risk"] == "down"
     });
     assert_eq!(
-        cleo.refused(&format!("accept {} --yes", text(&before["code"])))
+        cleo.expect_refusal(&format!("accept {} --yes", text(&before["code"])))
             .code,
         "unreachable"
     );
-    second.does(&format!("code remove {}", text(&both["id"])));
+    second.run(&format!("code remove {}", text(&both["id"])));
 
     // The old code's address is given to the other shard, which has never seen that code made.
     second.stop();
@@ -88,7 +88,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     second.stop();
     first.start();
     assert!(
-        dan.refused(&format!("accept {} --yes", text(&both["code"])))
+        dan.expect_refusal(&format!("accept {} --yes", text(&both["code"])))
             .message
             .contains("withdrawn")
     );
@@ -100,7 +100,7 @@ fn two_shards_sell_as_one_company_and_a_revocation_follows_one_that_moved() {
     // The story has a network of its own, so it reaches the database by its socket.
     let url = format!(
         "postgresql://postgres@/postgres?host={}&port={}",
-        postgres.place().display(),
+        postgres.directory().display(),
         postgres.port()
     );
     holds_with("buying.py", "shards", &[("ALLOD_DATABASE", &url)]);

@@ -15,7 +15,9 @@ fn curl_at_the_control_socket() {
             .args(["-sS", "--max-time", "20", "--unix-socket"])
             .arg(&socket)
             .args(arguments);
-        Outcome::of(&mut command, b"").good().said()
+        Outcome::from_command(&mut command, b"")
+            .expect_success()
+            .stdout_text()
     };
 
     let parsed = |text: String| -> Value {
@@ -62,11 +64,11 @@ fn curl_at_the_control_socket() {
         .args(["-sSN", "--unix-socket"])
         .arg(&socket)
         .arg("http://allod/v1/watch");
-    let mut watching = allod_harness::Running::start(&mut watching);
+    let mut watching = allod_harness::BackgroundCommand::start(&mut watching);
     let mut ticks = 0..;
     eventually("an event comes", 20, || {
-        alice.does(&format!("set contact/me/tick={}", ticks.next().unwrap()));
-        watching.line_now().filter(|line| {
+        alice.run(&format!("set contact/me/tick={}", ticks.next().unwrap()));
+        watching.try_next_line().filter(|line| {
             line.starts_with("id:") || line.starts_with("event:") || line.starts_with("data:")
         })
     });

@@ -4,8 +4,8 @@ use std::{fs, path::Path, process::Command, time::Duration};
 
 use allod_formats::time_text;
 use allod_harness::{
-    Engine, Running, World, binary, desktop::Desktop, eventually, http::Http, pair, require_tools,
-    root, until,
+    BackgroundCommand, Engine, World, binary, desktop::Desktop, eventually, http::Http, pair,
+    require_tools, root, until,
 };
 use dbus::{Message, blocking::Connection, channel::Channel};
 
@@ -17,7 +17,7 @@ fn output(command: &mut Command) -> String {
 }
 
 fn enter(desktop: &Desktop) -> Http {
-    Http::entering(desktop.allod(&["open", "--print"]).trim())
+    Http::from_login_link(desktop.allod(&["open", "--print"]).trim())
 }
 
 /// The first visit as far as the 24 words.
@@ -61,7 +61,7 @@ fn a_first_visit_survives_a_closed_browser_and_begins_again_after_a_restart() {
     let world = World::new(Engine::Sled);
     let desktop = Desktop::new(&world, "ana");
     let lost = begin_first_visit(&desktop, "");
-    desktop.switch_off();
+    desktop.kill_node();
     let words = begin_first_visit(&desktop, "");
     assert!(words.len() == 24 && words != lost);
 
@@ -163,7 +163,7 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
             .contains(r#""installed":false,"running":false"#)
     );
 
-    desktop.program("systemctl", "echo \"$@\" >> ~/ordered");
+    desktop.install_fake_program("systemctl", "echo \"$@\" >> ~/ordered");
     desktop.node.start();
     desktop.allod(&["service", "install"]);
     assert!(
@@ -192,8 +192,8 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
 fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
-    let place = world.place();
-    let system = world.place().join("system");
+    let place = world.directory();
+    let system = world.directory().join("system");
     let shell = |script: &str| {
         output(
             Command::new("sh")
@@ -286,10 +286,10 @@ fn the_image_has_all_that_its_user_needs_to_make_a_home() {
         output(
             Command::new("sh")
                 .args(["-ec", script])
-                .current_dir(world.place()),
+                .current_dir(world.directory()),
         )
     };
-    allod_xtask::image::make(binary(), &world.place().join("image")).unwrap();
+    allod_xtask::image::make(binary(), &world.directory().join("image")).unwrap();
     let config: serde_json::Value =
         serde_json::from_str(&shell("tar -xf image/*.tar; cat config.json")).unwrap();
     assert_eq!(
@@ -311,7 +311,7 @@ fn the_image_has_all_that_its_user_needs_to_make_a_home() {
     ));
     assert!(
         world
-            .place()
+            .directory()
             .join("root/var/lib/allod/.local/share/allod/config.toml")
             .exists()
     );
@@ -322,14 +322,14 @@ const NOTIFICATIONS: &str = "org.freedesktop.Notifications";
 /// A session bus with a real keyring, on which the test acts as the notification server.
 struct Session {
     bus: Connection,
-    running: Running,
+    running: BackgroundCommand,
 }
 
 impl Session {
     fn begin(desktop: &mut Desktop) -> Self {
         require_tools(&["dbus-run-session", "gnome-keyring-daemon", "secret-tool"]);
         let script = "printf login | gnome-keyring-daemon --foreground --unlock --components=secrets >&2 & echo $DBUS_SESSION_BUS_ADDRESS; read end; kill $!";
-        let mut running = Running::start(
+        let mut running = BackgroundCommand::start(
             desktop
                 .command("dbus-run-session")
                 .args(["--", "sh", "-c", script]),
@@ -392,12 +392,12 @@ impl Session {
 
 impl Drop for Session {
     fn drop(&mut self) {
-        self.running.end();
+        self.running.wait_for_exit();
     }
 }
 
 fn restart(desktop: &Desktop) {
-    desktop.switch_off();
+    desktop.kill_node();
     desktop.allod(&["service", "install"]);
 }
 
@@ -421,21 +421,21 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     end_first_visit(&desktop, &begin_first_visit(&desktop, ""));
     assert_eq!(in_keyring(&desktop), "");
 
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &desktop.node);
-    shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
+    shop.run("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
     assert_eq!(
         session.click(),
         "shop asks for 2 details about you | Nothing is lent until you say yes."
     );
-    assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
+    assert!(desktop.next_opened_url().contains("?then=%2Fasks%2Fa-"));
 
     // This one gets none.
-    shop.does("ask Ana contact/me/phone --purpose delivery");
+    shop.run("ask Ana contact/me/phone --purpose delivery");
     until("it has arrived", 60, || {
         desktop.node.items("asks --in").len() == 2
     });
-    shop.does("message Ana 'Your order is ready.'");
+    shop.run("message Ana 'Your order is ready.'");
     assert_eq!(
         session.click(),
         "shop sent you a message | Open Allod to read it."
@@ -448,7 +448,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
             .click()
             .starts_with("Allod est verrouillé | Les entreprises ne peuvent pas")
     );
-    assert_eq!(desktop.node.does("status")["vault"], "sealed");
+    assert_eq!(desktop.node.run("status")["vault"], "sealed");
 }
 
 #[test]
@@ -466,7 +466,7 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
     );
     restart(&desktop);
     until("it opens", 60, || {
-        desktop.node.does("status")["vault"] == "open"
+        desktop.node.run("status")["vault"] == "open"
     });
 
     for (form, kept) in [
@@ -517,7 +517,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
         session.click(),
         "One update this week | A contract renews on 1 March."
     );
-    assert!(desktop.opened().contains("%2Fcompanies%2F"));
+    assert!(desktop.next_opened_url().contains("%2Fcompanies%2F"));
     assert!(
         fs::read_to_string(desktop.node.home.join("page.toml"))
             .unwrap()
@@ -532,12 +532,12 @@ fn a_notification_tells_that_a_deadline_is_near() {
     let session = Session::begin(&mut desktop);
     desktop.node.init(&["--no-passphrase"]);
     restart(&desktop);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &desktop.node);
-    desktop.node.does("set contact/me/city=Lyon");
+    desktop.node.run("set contact/me/city=Lyon");
     desktop
         .node
-        .does("grant shop contact/me/city --purpose delivery --until 2d --yes");
+        .run("grant shop contact/me/city --purpose delivery --until 2d --yes");
     restart(&desktop);
     let told = session.click();
     assert!(
@@ -548,7 +548,7 @@ fn a_notification_tells_that_a_deadline_is_near() {
     );
 
     require_tools(&["faketime"]);
-    let request = desktop.node.does("rights request shop erase --yes");
+    let request = desktop.node.run("rights request shop erase --yes");
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
     let library = allod_tests::real::clock::library().unwrap();

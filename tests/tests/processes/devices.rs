@@ -9,12 +9,12 @@ const CITY: &str = "contact/me/city";
 
 /// Pairs two nodes, each with its own command.
 fn link(inviter: &Node, invite: &str, scanner: &Node, accept: &str) {
-    let mut waiting = inviter.begins(&format!("{invite} --yes --json"));
-    scanner.does(&format!(
+    let mut waiting = inviter.spawn(&format!("{invite} --yes --json"));
+    scanner.run(&format!(
         "{accept} {} --yes",
         waiting.next_json()["invitation"].as_str().unwrap()
     ));
-    assert_eq!(waiting.end().0, 0);
+    assert_eq!(waiting.wait_for_exit().0, 0);
 }
 
 /// Waits until the first device that a node lists is as wanted, and returns it.
@@ -30,12 +30,12 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     let world = World::new(Engine::Sled);
     let mut laptop = world.person("laptop");
     let desk = world.person("desk");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &laptop);
-    laptop.does(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
-    let loan = laptop.does(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
-    laptop.does("grant shop contact/me/email --purpose care --yes");
-    assert_eq!(shop.refused("devices add --yes").code, "usage");
+    laptop.run(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
+    let loan = laptop.run(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
+    laptop.run("grant shop contact/me/email --purpose care --yes");
+    assert_eq!(shop.expect_refusal("devices add --yes").code, "usage");
     link(&laptop, "devices add", &desk, "devices add");
     let seen = device(&desk, "the loans are listed", |seen| {
         seen["loans"].as_array().unwrap().len() == 2
@@ -45,7 +45,7 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
         "{seen}"
     );
     assert!(
-        desk.tries(&format!("get {CITY}")).is_err(),
+        desk.try_run(&format!("get {CITY}")).is_err(),
         "nothing is adopted by itself"
     );
     let mut page = enter(&desk);
@@ -53,55 +53,62 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
         read(&mut page, "/").contains("has newer details")
             && read(&mut page, "/companies").contains("Lent from")
     );
-    let said = desk.types(&format!("access {CITY}")).said();
+    let said = desk.run_text(&format!("access {CITY}")).stdout_text();
     assert!(
         said.contains("laptop also lends your city to shop"),
         "{said}"
     );
     assert!(
-        !desk.types("companies").good().said().contains("laptop"),
+        !desk
+            .run_text("companies")
+            .expect_success()
+            .stdout_text()
+            .contains("laptop"),
         "a device is no company"
     );
     assert!(
         laptop
-            .refused(&format!("grant desk {CITY} --purpose care --yes"))
+            .expect_refusal(&format!("grant desk {CITY} --purpose care --yes"))
             .message
             .contains("your devices")
     );
     assert!(
-        desk.refused(&format!("ask laptop {CITY} --purpose care"))
+        desk.expect_refusal(&format!("ask laptop {CITY} --purpose care"))
             .message
             .contains("your devices")
     );
 
     laptop.stop();
     let said = desk
-        .types(&format!("devices revoke {}", loan.as_str().unwrap()))
-        .good()
-        .said();
+        .run_text(&format!("devices revoke {}", loan.as_str().unwrap()))
+        .expect_success()
+        .stdout_text();
     assert!(said.contains("is waiting"), "{said}");
-    shop.awaits(CITY, "laptop", "Lyon");
+    shop.wait_for_value(CITY, "laptop", "Lyon");
     laptop.start();
-    shop.awaits_refusal(CITY, "laptop", "revoked");
+    shop.wait_for_refusal(CITY, "laptop", "revoked");
     let other = device(&desk, "the loan goes", |seen| {
         seen["loans"].as_array().unwrap().len() == 1
     })["loans"][0]
         .clone();
 
-    assert_eq!(laptop.does("devices block desk")["state"], "blocked");
-    assert_eq!(laptop.refused("devices block shop").code, "not_found");
+    assert_eq!(laptop.run("devices block desk")["state"], "blocked");
+    assert_eq!(
+        laptop.expect_refusal("devices block shop").code,
+        "not_found"
+    );
     device(&desk, "it learns of the block", |seen| {
         seen["state"] == "blocked"
     });
     assert_eq!(
-        desk.refused(&format!(
+        desk.expect_refusal(&format!(
             "devices revoke {}",
             other["grant"].as_str().unwrap()
         ))
         .code,
         "not_found"
     );
-    shop.awaits("contact/me/email", "laptop", "ana@example.org");
+    shop.wait_for_value("contact/me/email", "laptop", "ana@example.org");
 }
 
 #[test]
@@ -109,16 +116,16 @@ fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let thief = world.person("thief");
-    let shop = world.vendor("shop");
-    ana.does(&format!("set {CITY}=Lyon"));
+    let shop = world.company("shop");
+    ana.run(&format!("set {CITY}=Lyon"));
     link(&thief, "devices add", &ana, "accept");
     assert!(ana.items("devices").is_empty());
     let seen = device(&thief, "it waits", |seen| seen["state"] == "waiting");
     assert_eq!(seen["newer"], serde_json::json!([]));
 
-    let code = shop.does("code add");
+    let code = shop.run("code add");
     let said = ana
-        .refused(&format!(
+        .expect_refusal(&format!(
             "devices add {} --yes",
             code["code"].as_str().unwrap()
         ))

@@ -2,7 +2,7 @@
 
 use std::{fs, process::Command};
 
-use allod_harness::{Engine, Node, Outcome, Running, World, pair, require_tools, until};
+use allod_harness::{BackgroundCommand, Engine, Node, Outcome, World, pair, require_tools, until};
 use serde_json::Value;
 
 /// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but
@@ -40,32 +40,32 @@ server.serve_forever()'
 "#;
 
 /// A web server in a network of its own.
-pub fn web(world: &World) -> Running {
+pub fn web(world: &World) -> BackgroundCommand {
     require_tools(&["unshare", "nsenter", "ip", "openssl", "python3"]);
     assert_eq!(
-        Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit,
+        Outcome::from_command(Command::new("unshare").args(["-nm", "true"]), b"").exit,
         0,
         "network namespaces need root"
     );
 
-    let mut web = Running::start(
+    let mut web = BackgroundCommand::start(
         Command::new("unshare")
             .args(["-nm", "sh", "-c", WEB])
-            .current_dir(world.place()),
+            .current_dir(world.directory()),
     );
-    web.line_with("ready");
+    web.wait_for_line("ready");
     web
 }
 
 /// A home whose node runs in the web server's network, and trusts its root.
-pub fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
+pub fn home(world: &World, web: &BackgroundCommand, name: &str, kind: &str) -> Node {
     let mut node = world.home(name, kind);
     node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()]
         .map(str::to_owned)
         .to_vec();
     node.environment.push((
         "SSL_CERT_FILE".to_owned(),
-        world.place().join("root.pem").display().to_string(),
+        world.directory().join("root.pem").display().to_string(),
     ));
     node
 }
@@ -82,30 +82,30 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     shop.start();
     let publish = |own: Value| {
         fs::write(
-            world.place().join("www/.well-known/allod.json"),
+            world.directory().join("www/.well-known/allod.json"),
             own["file"].as_str().unwrap(),
         )
     };
-    publish(shop.does("domain prove shop.example")).unwrap();
+    publish(shop.run("domain prove shop.example")).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || {
-        ana.does("peers show shop")["domain"]["state"] == "proven"
+        ana.run("peers show shop")["domain"]["state"] == "proven"
     });
-    ana.does("set contact/me/city=Lyon");
-    ana.does("grant shop contact/me/city --purpose delivery --yes");
-    shop.awaits("contact/me/city", "ana", "Lyon");
+    ana.run("set contact/me/city=Lyon");
+    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    shop.wait_for_value("contact/me/city", "ana", "Lyon");
 
     shop.stop();
     shop.listen = vec!["/ip4/203.0.113.7/tcp/5001".to_owned()];
     shop.start();
-    ana.does("revoke shop --yes");
-    let own = shop.does("domain");
+    ana.run("revoke shop --yes");
+    let own = shop.run("domain");
     assert_eq!(own["is_outdated"], true, "{own}");
     publish(own).unwrap();
     until("the shop has lost it", 120, || {
-        ana.does("peers show shop")["untold"].is_null()
+        ana.run("peers show shop")["untold"].is_null()
     });
-    shop.awaits_refusal("contact/me/city", "ana", "revoked");
+    shop.wait_for_refusal("contact/me/city", "ana", "revoked");
 }
 
 #[test]
@@ -118,20 +118,20 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     let shop = home(&world, &web, "shop", "vendor").started();
     let publish = |own: &Value| {
         fs::write(
-            world.place().join("www/.well-known/allod.json"),
+            world.directory().join("www/.well-known/allod.json"),
             own["file"].as_str().unwrap(),
         )
     };
     let is_proven_with = |own: &Value| {
-        let domain = &ana.does("peers show shop")["domain"];
+        let domain = &ana.run("peers show shop")["domain"];
         domain["state"] == "proven" && domain["key"] == own["key"]
     };
-    let old = shop.does("domain prove shop.example");
+    let old = shop.run("domain prove shop.example");
     publish(&old).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || is_proven_with(&old));
 
-    let new = shop.does("domain prove shop.example --new-key");
+    let new = shop.run("domain prove shop.example --new-key");
     assert!(
         !new["file"]
             .as_str()
@@ -142,7 +142,7 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     publish(&new).unwrap();
     until("the new key is proven", 120, || is_proven_with(&new));
 
-    let said = String::from_utf8(shop.types("code replace --yes").stdout).unwrap();
+    let said = String::from_utf8(shop.run_text("code replace --yes").stdout).unwrap();
     assert!(said.contains("allod domain > allod.json"), "{said}");
 }
 
@@ -158,23 +158,23 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
     shop.start();
     let publish = |own: &Value| {
         fs::write(
-            world.place().join("www/.well-known/allod.json"),
+            world.directory().join("www/.well-known/allod.json"),
             own["file"].as_str().unwrap(),
         )
     };
-    let before = shop.does("domain prove shop.example");
+    let before = shop.run("domain prove shop.example");
     assert!(before["restore"].is_null(), "{before}");
     publish(&before).unwrap();
     pair(&shop, &ana);
     until("it is proven", 60, || {
-        ana.does("peers show shop")["domain"]["state"] == "proven"
+        ana.run("peers show shop")["domain"]["state"] == "proven"
     });
-    ana.does("set contact/me/city=Paris");
-    ana.does("grant shop contact/me/city --purpose delivery --yes");
-    shop.awaits("contact/me/city", "ana", "Paris");
-    let backup = world.place().join("shop.backup");
-    shop.does(&format!("backup {}", backup.display()));
-    ana.does("set contact/me/city=Lyon");
+    ana.run("set contact/me/city=Paris");
+    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    shop.wait_for_value("contact/me/city", "ana", "Paris");
+    let backup = world.directory().join("shop.backup");
+    shop.run(&format!("backup {}", backup.display()));
+    ana.run("set contact/me/city=Lyon");
 
     shop.stop();
     fs::remove_dir_all(&shop.home).unwrap();
@@ -182,33 +182,36 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
         .json()
         .unwrap();
     shop.start();
-    let after = shop.does("domain");
+    let after = shop.run("domain");
     assert_eq!(
         (&after["key"], &after["restore"]["is_published"]),
         (&before["key"], &false.into()),
         "{after}"
     );
     until("she pauses", 60, || {
-        ana.does("peers show shop")["restore_check"]["domain"] == "shop.example"
+        ana.run("peers show shop")["restore_check"]["domain"] == "shop.example"
     });
-    let shown = ana.types("peers show shop").good().said();
+    let shown = ana
+        .run_text("peers show shop")
+        .expect_success()
+        .stdout_text();
     assert!(
         shown.contains("Its website, shop.example, hasn’t confirmed this restore."),
         "{shown}"
     );
     assert!(!shown.contains("checked today"), "{shown}");
-    assert!(shop.reads("contact/me/city", "ana").is_err());
+    assert!(shop.read_lent("contact/me/city", "ana").is_err());
 
     publish(&after).unwrap();
-    assert_eq!(shop.does("domain")["restore"]["is_published"], true);
+    assert_eq!(shop.run("domain")["restore"]["is_published"], true);
     until("the pause has ended", 120, || {
-        !ana.does("peers show shop")["restore_check"]["confirmed"].is_null()
+        !ana.run("peers show shop")["restore_check"]["confirmed"].is_null()
     });
-    shop.awaits("contact/me/city", "ana", "Lyon");
+    shop.wait_for_value("contact/me/city", "ana", "Lyon");
     assert!(
-        ana.types("peers show shop")
-            .good()
-            .said()
+        ana.run_text("peers show shop")
+            .expect_success()
+            .stdout_text()
             .contains("Its website, shop.example, confirmed this on")
     );
 }
@@ -219,8 +222,8 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     let mut web = web(&world);
     let [ana, shop, fake] = [("ana", "person"), ("shop", "vendor"), ("fake", "vendor")]
         .map(|(name, kind)| home(&world, &web, name, kind).started());
-    let file = world.place().join("www/.well-known/allod.json");
-    let own = shop.does("domain prove shop.example");
+    let file = world.directory().join("www/.well-known/allod.json");
+    let own = shop.run("domain prove shop.example");
     assert_eq!(own["state"], "denied");
     let text = own["file"].as_str().unwrap();
     fs::write(&file, text).unwrap();
@@ -231,7 +234,7 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
         ("shop", "proven"),
     ] {
         assert_eq!(
-            shop.does(&format!("domain prove {host}.example"))["state"],
+            shop.run(&format!("domain prove {host}.example"))["state"],
             state,
             "{host}"
         );
@@ -240,25 +243,25 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     // One names its domain while pairing and the other later. Both are checked without a command.
     pair(&shop, &ana);
     pair(&fake, &ana);
-    fake.does("domain prove shop.example");
-    ana.does("set contact/me/city=Lyon");
+    fake.run("domain prove shop.example");
+    ana.run("set contact/me/city=Lyon");
     for (name, state, said) in [
         ("shop", "proven", "is shop.example, checked"),
         ("fake", "denied", "doesn’t confirm this"),
     ] {
         until(state, 60, || {
-            ana.does(&format!("peers show {name}"))["domain"]["state"] == state
+            ana.run(&format!("peers show {name}"))["domain"]["state"] == state
         });
         let shown = ana
-            .types(&format!(
+            .run_text(&format!(
                 "grant {name} contact/me/city --purpose delivery --yes"
             ))
-            .good()
-            .said();
+            .expect_success()
+            .stdout_text();
         assert!(shown.contains(said), "{shown}");
     }
 
-    let check = || ana.does("domain check shop")["domain"]["state"].clone();
+    let check = || ana.run("domain check shop")["domain"]["state"].clone();
     for (served, state) in [
         ("{}", "gone"),
         (text, "proven"),

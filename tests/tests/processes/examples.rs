@@ -3,8 +3,8 @@
 use std::{path::PathBuf, process::Command};
 
 use allod_harness::{
-    Engine, Node, Running, World, eventually, http::Http, outcome::Outcome, pair, require_tools,
-    root, until,
+    BackgroundCommand, Engine, Node, World, eventually, http::Http, outcome::Outcome, pair,
+    require_tools, root, until,
 };
 use serde_json::Value;
 
@@ -78,8 +78,8 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
     let world = World::new(Engine::Sled);
     let (shop, gateway) = shop(&world);
     let ana = world.person("ana");
-    let key = shop.does("keys add site --scope connect --scope feed");
-    let mut site = Running::start(example("connect_website.py", &gateway, &key).arg("0"));
+    let key = shop.run("keys add site --scope connect --scope feed");
+    let mut site = BackgroundCommand::start(example("connect_website.py", &gateway, &key).arg("0"));
     let address = site.next_line();
     let [mut hers, mut his] =
         ["ana@example.org", "ben@example.org"].map(|who| Visitor::signed_in(&address, who));
@@ -91,7 +91,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
         code.contains("<svg") && code.contains("web+allod:ALLOD:"),
         "{code}"
     );
-    let mut accepting = ana.begins(&format!(
+    let mut accepting = ana.spawn(&format!(
         "accept '{}' --yes --json",
         between(&code, "<code>", "</code>")
     ));
@@ -121,7 +121,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
 
 /// A real Tryton on a database of its own.
 struct Tryton {
-    server: Running,
+    server: BackgroundCommand,
     url: String,
     key: String,
 }
@@ -140,14 +140,14 @@ impl Tryton {
 
         let mut command = Command::new("python3");
         command.env("TRYTON_VENV", folder);
-        let mut server = Running::start(
+        let mut server = BackgroundCommand::start(
             command
                 .arg(root().join("tests/tryton.py"))
                 .env("no_proxy", "*"),
         );
         let ready = eventually("Tryton", 600, || {
-            assert!(server.is_alive(), "{}", server.complaints());
-            server.line_now()
+            assert!(server.is_alive(), "{}", server.stderr_text());
+            server.try_next_line()
         });
         let ready: Value = serde_json::from_str(&ready).unwrap();
         let [url, key] = ["url", "key"].map(|name| ready[name].as_str().unwrap().to_owned());
@@ -196,7 +196,9 @@ impl Tryton {
             "-H",
             &format!("Authorization: bearer {}", self.key),
         ]);
-        Outcome::of(curl.args(arguments), b"").good().said()
+        Outcome::from_command(curl.args(arguments), b"")
+            .expect_success()
+            .stdout_text()
     }
 
     fn awaits(&self, text: &str) {
@@ -209,7 +211,7 @@ impl Drop for Tryton {
         // A kill would leave the server behind.
         if self.server.is_alive() {
             self.server.signal("TERM");
-            self.server.end();
+            self.server.wait_for_exit();
         }
     }
 }
@@ -221,28 +223,27 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let world = World::new(Engine::Sled);
     let (mut shop, gateway) = shop(&world);
     let ana = world.person("ana");
-    shop.does("systems add tryton");
-    let key =
-        shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
+    shop.run("systems add tryton");
+    let key = shop.run("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
     let connector = |gateway: &str| {
         let mut command = example("tryton_connector.py", gateway, &key);
         command
-            .arg(world.place().join("state"))
+            .arg(world.directory().join("state"))
             .env("TRYTON_URL", &tryton.url)
             .env("TRYTON_KEY", &tryton.key);
-        Running::start(&mut command)
+        BackgroundCommand::start(&mut command)
     };
     // This party is of somebody whom Allod does not know, as after a restore.
     tryton
         .add("party", r#"{"name":"Lost","identifiers":[["create",[{"code":"allod:c-00000000000000000000000000"}]]]}"#);
     let mut running = connector(&gateway);
     pair(&shop, &ana);
-    ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
-    ana.does("set 'contact/me/street=1 rue Haute' contact/me/phone=0611223344");
+    ana.run("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
+    ana.run("set 'contact/me/street=1 rue Haute' contact/me/phone=0611223344");
     let lend = |fields: &str, purpose: &str| {
         let paths =
             Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}"))).join(" ");
-        ana.does(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"]
+        ana.run(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"]
             .as_str()
             .unwrap()
             .to_owned()
@@ -251,7 +252,7 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let grant = lend("name street city email", "DeliveryOfGoods");
     tryton.awaits("ana@example.org");
     tryton.add("address", r#"{"party":2,"street":"Warehouse 4"}"#);
-    ana.does("set contact/me/city=Grenoble");
+    ana.run("set contact/me/city=Grenoble");
     tryton.awaits("Grenoble");
     let all = tryton.all();
     assert!(
@@ -260,8 +261,8 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     );
 
     running.kill();
-    ana.does(&format!("revoke {grant}"));
-    shop.awaits_refusal("contact/me/city", "ana", "revoked");
+    ana.run(&format!("revoke {grant}"));
+    shop.wait_for_refusal("contact/me/city", "ana", "revoked");
     let purge = || {
         ana.items("grants --given")
             .into_iter()
@@ -270,8 +271,8 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
             .clone()
     };
     // Her next change arrives after any confirmation that the shop had sent.
-    ana.does("set contact/me/phone=0622");
-    shop.awaits("contact/me/phone", "ana", "0622");
+    ana.run("set contact/me/phone=0622");
+    shop.wait_for_value("contact/me/phone", "ana", "0622");
     assert!(purge() == "awaited" && tryton.all().contains("Grenoble"));
 
     let mut running = connector(&gateway);
@@ -295,22 +296,22 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     until("the connector is idle", 60, || {
         shop.items("systems")[0]["behind"] == 0
     });
-    let backup = world.place().join("backup").display().to_string();
-    shop.does(&format!("backup {backup}"));
+    let backup = world.directory().join("backup").display().to_string();
+    shop.run(&format!("backup {backup}"));
     running.kill();
     shop.kill();
-    let mut back = world.nowhere("back");
-    back.types_with(&format!("restore {backup} --no-passphrase"), &shop.phrase)
-        .good();
+    let mut back = world.uninitialised_node("back");
+    back.run_with_stdin(&format!("restore {backup} --no-passphrase"), &shop.phrase)
+        .expect_success();
     back.run_with.clone_from(&shop.run_with);
     let gateway = back.start()["gateway"].as_str().unwrap().to_owned();
-    back.does("review --approve all");
+    back.run("review --approve all");
     let _running = connector(&gateway);
     until("her party is inactive", 120, || {
         !tryton.all().contains("Ana")
     });
     assert!(tryton.party(2).contains("Ana"));
-    ana.does(&format!("revoke {grant}"));
+    ana.run(&format!("revoke {grant}"));
     until("her party is emptied", 120, || {
         !tryton.party(2).contains("Ana")
     });

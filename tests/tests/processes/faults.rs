@@ -4,7 +4,7 @@
 use std::{fs, thread, time::Duration};
 
 use allod_harness::{
-    Engine, Node, World, alice_and_shop, eventually, lent, on_both_engines, until,
+    Engine, Node, World, alice_and_shop, eventually, lent_grant_id, on_both_engines, until,
 };
 
 on_both_engines![twenty_kills_of_either_node_lose_nothing_that_was_acknowledged];
@@ -13,21 +13,22 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
     let world = World::new(engine);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.does("grant shop contact/me/city --purpose care --yes");
+    alice.run("grant shop contact/me/city --purpose care --yes");
     let mut cities = 0;
     let mut taken_back = Vec::new();
     for round in 0..20_u32 {
         let victim_is_alice = round % 3 != 2;
         // Something is under way when it is killed: a program writes without a pause.
         let mut writer = alice.command(&["set", "contact/me/noise=1"]);
-        alice.does(&format!("set thing/t{round}/a=before"));
-        let grant = lent(&alice.does(&format!("grant shop thing/t{round}/a --purpose care --yes")));
-        alice.does(&format!(
+        alice.run(&format!("set thing/t{round}/a=before"));
+        let grant =
+            lent_grant_id(&alice.run(&format!("grant shop thing/t{round}/a --purpose care --yes")));
+        alice.run(&format!(
             "set thing/t{round}/a=value-{round} contact/me/city=city-{round}"
         ));
         cities = round;
         if round % 2 == 0 {
-            alice.does(&format!("revoke {grant}"));
+            alice.run(&format!("revoke {grant}"));
             taken_back.push((grant, round));
         }
 
@@ -38,9 +39,9 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             .unwrap();
         thread::sleep(Duration::from_micros(u64::from(round * 977 % 9_000)));
         if victim_is_alice {
-            alice.crash();
+            alice.kill_and_restart();
         } else {
-            shop.crash();
+            shop.kill_and_restart();
         }
 
         drop(under_way.wait());
@@ -56,31 +57,31 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
 
         for (grant, _) in &taken_back {
             assert_eq!(
-                alice.does(&format!("grants show {grant}"))["state"],
+                alice.run(&format!("grants show {grant}"))["state"],
                 "revoked",
                 "round {round}"
             );
         }
     }
 
-    shop.awaits("contact/me/city", &from, &format!("city-{cities}"));
+    shop.wait_for_value("contact/me/city", &from, &format!("city-{cities}"));
     for round in 0..20 {
         let path = format!("thing/t{round}/a");
         if taken_back.iter().any(|(_, taken)| *taken == round) {
             until("it is taken back there", 20, || {
-                shop.reads(&path, &from)
+                shop.read_lent(&path, &from)
                     .is_err_and(|refused| refused.exit == 5)
             });
         } else {
-            shop.awaits(&path, &from, &format!("value-{round}"));
+            shop.wait_for_value(&path, &from, &format!("value-{round}"));
         }
     }
 
     for node in [&alice, &shop] {
-        let check = node.does("log --verify");
+        let check = node.run("log --verify");
         assert_eq!(check["ok"], true, "{check}");
         assert!(
-            node.does("doctor")["checks"]
+            node.run("doctor")["checks"]
                 .as_array()
                 .unwrap()
                 .iter()
@@ -93,10 +94,10 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
 fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
     let world = World::new(Engine::Sled);
     let (mut alice, _shop, _) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
-    alice.does(&format!("revoke {grant}"));
+    let grant = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    alice.run(&format!("revoke {grant}"));
     let ends: [fn(&mut Node); 2] = [Node::kill, |alice| drop(alice.stop())];
-    alice.crash();
+    alice.kill_and_restart();
     for end in ends {
         end(&mut alice);
         let files = fs::read_dir(alice.home.join("store")).unwrap().flatten();
@@ -107,14 +108,14 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
 
         alice.start();
         until("it says what it did", 20, || {
-            alice.daemon_said().contains("an unreadable snapshot")
+            alice.daemon_stderr().contains("an unreadable snapshot")
         });
         assert_eq!(alice.get("contact/me/city"), "Paris");
         assert_eq!(
-            alice.does(&format!("grants show {grant}"))["state"],
+            alice.run(&format!("grants show {grant}"))["state"],
             "revoked"
         );
-        assert_eq!(alice.does("log --verify")["ok"], true);
+        assert_eq!(alice.run("log --verify")["ok"], true);
     }
 }
 
@@ -140,14 +141,14 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
     let library = faketime();
     let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
-    alice.does("grant shop contact/me/city --purpose care --yes");
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
+    alice.run("grant shop contact/me/city --purpose care --yes");
+    shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     alice.stop();
     start_at(&mut alice, &library, "+1h");
-    alice.does("set contact/me/city=Lyon");
+    alice.run("set contact/me/city=Lyon");
     let named = eventually("the shop's doctor names the clock", 30, || {
-        shop.does("sync");
-        let checks = shop.types("doctor --json").said();
+        shop.run("sync");
+        let checks = shop.run_text("doctor --json").stdout_text();
         let checks: serde_json::Value = serde_json::from_str(checks.lines().next()?).ok()?;
         checks["checks"]
             .as_array()?
@@ -164,7 +165,7 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
     alice.stop();
     alice.environment.clear();
     alice.start();
-    shop.awaits("contact/me/city", &names.inviter, "Lyon");
+    shop.wait_for_value("contact/me/city", &names.inviter, "Lyon");
 }
 
 #[test]
@@ -173,15 +174,15 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.does("grant shop contact/me/city --purpose care --until 30d --yes");
-    alice.does("grant shop contact/me/email --purpose care --until 3d --yes");
-    alice.does("grant shop contact/me/street --purpose care --until 30d --lease 30d --yes");
+    alice.run("grant shop contact/me/city --purpose care --until 30d --yes");
+    alice.run("grant shop contact/me/email --purpose care --until 3d --yes");
+    alice.run("grant shop contact/me/street --purpose care --until 30d --lease 30d --yes");
     for (field, value) in [
         ("city", "Paris"),
         ("email", "alice@example.org"),
         ("street", "3 rue des Lilas"),
     ] {
-        shop.awaits(&format!("contact/me/{field}"), &from, value);
+        shop.wait_for_value(&format!("contact/me/{field}"), &from, value);
     }
 
     alice.stop();
@@ -190,23 +191,23 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     // three days.
     start_at(&mut shop, &library, "+8d");
     assert_eq!(
-        shop.reads("contact/me/city", &from).unwrap_err().code,
+        shop.read_lent("contact/me/city", &from).unwrap_err().code,
         "lease_over"
     );
     assert_eq!(
-        shop.reads("contact/me/email", &from).unwrap_err().code,
+        shop.read_lent("contact/me/email", &from).unwrap_err().code,
         "expired"
     );
     assert_eq!(
-        shop.reads("contact/me/street", &from).unwrap(),
+        shop.read_lent("contact/me/street", &from).unwrap(),
         "3 rue des Lilas"
     );
 
     // She comes back, eight days later too.
     start_at(&mut alice, &library, "+8d");
-    shop.awaits("contact/me/city", &from, "Paris");
+    shop.wait_for_value("contact/me/city", &from, "Paris");
     assert_eq!(
-        shop.reads("contact/me/email", &from).unwrap_err().code,
+        shop.read_lent("contact/me/email", &from).unwrap_err().code,
         "expired"
     );
     assert_eq!(
@@ -225,14 +226,14 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.does("grant shop contact/me/city --purpose care --lease 10s --yes");
-    shop.awaits("contact/me/city", &from, "Paris");
+    alice.run("grant shop contact/me/city --purpose care --lease 10s --yes");
+    shop.wait_for_value("contact/me/city", &from, "Paris");
     alice.kill();
 
     // The last read begins after these seconds, so a slow machine only gives the lease more time to
     // end.
     until("the lease is over", 15, || {
-        shop.reads("contact/me/city", &from)
+        shop.read_lent("contact/me/city", &from)
             .is_err_and(|why| why.code == "lease_over")
     });
 
@@ -240,8 +241,8 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     // it.
     shop.stop();
     start_at(&mut shop, &library, "-1h");
-    let answer = shop.reads("contact/me/city", &from);
-    let checks = shop.types("doctor --json").said();
+    let answer = shop.read_lent("contact/me/city", &from);
+    let checks = shop.run_text("doctor --json").stdout_text();
     assert!(
         answer.is_err() || checks.contains("doctor-clock"),
         "{answer:?}\n{checks}"
@@ -254,7 +255,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
     const ROWS: u32 = 10_000;
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let file = world.place().join("many.csv");
+    let file = world.directory().join("many.csv");
     let mut text = "date;amount;text\n".to_owned();
     for row in 0..ROWS {
         text.push_str(&format!(
@@ -265,9 +266,9 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
 
     fs::write(&file, text).unwrap();
     let line = format!("import {} --kind transaction", file.display());
-    let mut importing = alice.begins(&format!("{line} --json"));
+    let mut importing = alice.spawn(&format!("{line} --json"));
     until("some of it is in", 180, || {
-        !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0)
+        !importing.is_alive() || alice.run("status")["records"].as_u64() > Some(0)
     });
 
     // On a busy machine the import may be over, and a process whose end was seen takes no signal.
@@ -275,11 +276,11 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
         importing.signal("INT");
     }
 
-    let (exit, _) = importing.end();
+    let (exit, _) = importing.wait_for_exit();
     assert!(
         exit == 130 || exit == 0,
         "{exit}: {}",
-        importing.complaints()
+        importing.stderr_text()
     );
 
     // Imported records are complete, and repeating the import adds the rest without duplicates.
@@ -291,7 +292,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
         );
     }
 
-    let again = alice.does(&line);
+    let again = alice.run(&line);
     assert_eq!(again["records"], ROWS, "{again}");
-    assert_eq!(alice.does("status")["records"], ROWS);
+    assert_eq!(alice.run("status")["records"], ROWS);
 }

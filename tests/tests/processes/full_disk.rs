@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_harness::{
-    Engine, Node, World, http::Http, lent, on_both_engines, pair, require_tools, until,
+    Engine, Node, World, http::Http, lent_grant_id, on_both_engines, pair, require_tools, until,
 };
 
 on_both_engines![
@@ -24,7 +24,7 @@ struct SmallDisk(PathBuf);
 impl SmallDisk {
     /// The disk, and a person's running node on it.
     fn with_alice(world: &World) -> (Self, Node) {
-        let place = world.place().join("disk");
+        let place = world.directory().join("disk");
         fs::create_dir(&place).unwrap();
         require_tools(&["mount"]);
         let mut mount = Command::new("mount");
@@ -36,7 +36,7 @@ impl SmallDisk {
             "mounting needs root"
         );
 
-        let mut alice = world.nowhere("alice");
+        let mut alice = world.uninitialised_node("alice");
         alice.home = place.join("alice");
         alice.init(&["--no-passphrase"]);
         (Self(place), alice.started())
@@ -82,7 +82,7 @@ fn reserve_bytes(node: &Node) -> u64 {
 
 /// The id of what `doctor` says of the disk.
 fn examined(node: &Node) -> String {
-    let checks = node.does("doctor")["checks"].as_array().unwrap().clone();
+    let checks = node.run("doctor")["checks"].as_array().unwrap().clone();
     checks.iter().find(|check| check["name"] == "disk").unwrap()["id"]
         .as_str()
         .unwrap()
@@ -95,7 +95,7 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
     fs::write(disk.0.join("other"), vec![0; 16 << 20]).unwrap();
 
     // Her own import fills what is left.
-    let file = world.place().join("many.vcf");
+    let file = world.directory().join("many.vcf");
     let card = |number| {
         format!(
             "BEGIN:VCARD\nVERSION:4.0\nFN:P{number}\nNOTE:{}\nEND:VCARD\n",
@@ -103,43 +103,43 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
         )
     };
     fs::write(&file, (0..160).map(card).collect::<String>()).unwrap();
-    let refused = alice.refused(&format!("import {}", file.display()));
+    let refused = alice.expect_refusal(&format!("import {}", file.display()));
     assert!(
         refused.exit == 1 && refused.message.contains("may be incomplete"),
         "{refused:?}"
     );
 
-    let kept = alice.does("status")["records"].clone();
-    alice.crash();
-    assert_eq!(alice.does("status")["records"], kept);
+    let kept = alice.run("status")["records"].clone();
+    alice.kill_and_restart();
+    assert_eq!(alice.run("status")["records"], kept);
 
     disk.free();
-    alice.does(&format!("import {}", file.display()));
+    alice.run(&format!("import {}", file.display()));
     assert_eq!(alice.items("list contact").len(), 160);
 }
 
 fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engine: Engine) {
     let world = World::new(engine);
     let (disk, mut alice) = SmallDisk::with_alice(&world);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let from = pair(&shop, &alice).scanner;
     let paths: Vec<String> = (0..9).map(|number| format!("thing/t{number}/a")).collect();
     let lend = |path: &String| {
-        alice.does(&format!("set {path}=value"));
-        let grant = lent(&alice.does(&format!("grant shop {path} --purpose care --yes")));
-        shop.awaits(path, &from, "value");
+        alice.run(&format!("set {path}=value"));
+        let grant = lent_grant_id(&alice.run(&format!("grant shop {path} --purpose care --yes")));
+        shop.wait_for_value(path, &from, "value");
         grant
     };
     let grants: Vec<String> = paths.iter().map(lend).collect();
-    shop.does("set offer/one/price=12");
-    let held = lent(&shop.does(&format!(
+    shop.run("set offer/one/price=12");
+    let held = lent_grant_id(&shop.run(&format!(
         "grant {from} offer/one/price --purpose care --yes"
     )));
-    alice.awaits("offer/one/price", "shop", "12");
+    alice.wait_for_value("offer/one/price", "shop", "12");
 
     disk.fill();
     let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
-    let folder = format!("collect add {}", world.place().display());
+    let folder = format!("collect add {}", world.directory().display());
     for line in [
         "set thing/new/a=1",
         &lend_again,
@@ -148,13 +148,13 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
         &folder,
     ] {
         assert_eq!(
-            alice.refused(line).message,
+            alice.expect_refusal(line).message,
             "The disk is full. This change wasn’t saved.",
             "{line}"
         );
     }
     assert_eq!(
-        alice.does("status")["last_problem"]["id"],
+        alice.run("status")["last_problem"]["id"],
         "status-disk-full"
     );
     for round in 0..8 {
@@ -168,16 +168,16 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
             alice.start();
         }
 
-        alice.does(&format!("revoke {}", grants[round]));
+        alice.run(&format!("revoke {}", grants[round]));
         disk.is_left_full_by(&alice);
-        shop.awaits_refusal(&paths[round], &from, "revoked");
+        shop.wait_for_refusal(&paths[round], &from, "revoked");
         assert_eq!(examined(&alice), "doctor-disk-full", "round {round}");
         assert_eq!(alice.get(&paths[round]), "value");
     }
-    alice.does(&format!("give-back {held}"));
-    alice.does("forget shop --yes");
+    alice.run(&format!("give-back {held}"));
+    alice.run("forget shop --yes");
     until("the shop has lost the last value", 30, || {
-        shop.reads(&paths[8], &from).is_err()
+        shop.read_lent(&paths[8], &from).is_err()
     });
     alice.kill();
     disk.fill();
@@ -188,10 +188,10 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
             .iter()
             .all(|grant| grant["state"] != "active")
     );
-    assert_eq!(alice.does("log --verify")["ok"], true);
+    assert_eq!(alice.run("log --verify")["ok"], true);
 
     disk.free();
-    alice.does("set thing/new/a=1");
+    alice.run("set thing/new/a=1");
     assert_eq!(reserve_bytes(&alice), 8 << 20);
 }
 
@@ -215,10 +215,10 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
         let fields: String = (0..250)
             .map(|number| format!(" thing/large/f{number}=value{version}"))
             .collect();
-        alice.does(&format!("set{fields}"));
+        alice.run(&format!("set{fields}"));
     }
 
-    let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(alice.run("open")["url"].as_str().unwrap());
     disk.fill();
     let failed = page.submit("/settings", "/remove", "path=thing/large").body;
     assert!(
@@ -226,7 +226,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
         "{failed}"
     );
 
-    let (exit, said) = alice.ended();
+    let (exit, said) = alice.wait_for_exit();
     assert!(
         exit == 1 && said.contains("Allod stopped because the disk is full"),
         "{said}"
@@ -237,12 +237,12 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     if engine == Engine::Sled {
         // sled writes a snapshot at each start, while redb may find space inside its file.
         assert_eq!(
-            alice.refused("run").message,
+            alice.expect_refusal("run").message,
             "Allod can’t start because the disk is full."
         );
     }
 
     disk.free();
     alice.start();
-    assert_eq!(alice.does("log --verify")["ok"], true);
+    assert_eq!(alice.run("log --verify")["ok"], true);
 }

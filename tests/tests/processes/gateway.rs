@@ -1,16 +1,16 @@
 //! A company's gateway, as its programs see it: keys, the feed, reading, giving and rights.
 
-mod checks;
+mod access_control;
+mod age_checks;
+mod idempotency;
 mod invoices;
-mod port;
+mod message_threads;
 mod recipients;
-mod repeating;
-mod restoring;
+mod restore;
+mod retention_wording;
 mod selling;
 mod shards;
-mod threads;
 mod webhooks;
-mod wording;
 
 use std::{path::PathBuf, time::Duration};
 
@@ -52,7 +52,7 @@ impl Shop {
     }
 
     fn key(&self, line: &str) -> String {
-        text(&self.node.does(&format!("keys add {line}"))["secret"])
+        text(&self.node.run(&format!("keys add {line}"))["secret"])
     }
 
     /// Sends a call such as `GET /v1/feed`, and does not wait for its answer.
@@ -111,7 +111,7 @@ impl Shop {
     /// Pairs with a person, and returns their id.
     fn meets(&self, person: &Node) -> String {
         let name = pair(&self.node, person).scanner;
-        text(&self.node.does(&format!("peers show {name}"))["id"])
+        text(&self.node.run(&format!("peers show {name}"))["id"])
     }
 
     /// The values that a key reads of a person.
@@ -148,10 +148,10 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     let mut shop = Shop::of(world.home("shop", "vendor"));
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
-    ana.does("set contact/me/city=Perpignan contact/me/email=ana@example.org");
-    let city = text(&ana.does("grant shop contact/me/city --purpose delivery --yes")["grant"]);
-    ana.does("grant shop contact/me/email --purpose care --yes");
-    shop.node.does("systems add crm");
+    ana.run("set contact/me/city=Perpignan contact/me/email=ana@example.org");
+    let city = text(&ana.run("grant shop contact/me/city --purpose delivery --yes")["grant"]);
+    ana.run("grant shop contact/me/email --purpose care --yes");
+    shop.node.run("systems add crm");
     let crm = shop.key("crm --system crm --scope feed read:delivery");
     let desk = shop.key("desk --scope read:care --scope feed,metrics");
 
@@ -206,7 +206,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         &format!("GET /v1/feed?after={early}&wait=60"),
         &Value::Null,
     );
-    ana.does(&format!("revoke {city} --yes"));
+    ana.run(&format!("revoke {city} --yes"));
     assert_eq!(answer(waiting).json()["items"], page["items"]);
     until("the revocation", 30, || {
         shop.lent(&crm, &person) == json!({})
@@ -237,10 +237,10 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         [403, 200]
     );
     assert_eq!(shop.node.items("systems")[0]["behind"], 1);
-    let purge = || ana.does(&format!("grants show {city}"))["purge"].clone();
+    let purge = || ana.run(&format!("grants show {city}"))["purge"].clone();
     assert_eq!(purge(), "awaited");
     until("the confirmation", 60, || {
-        ana.does("sync");
+        ana.run("sync");
         done(&crm, &shop.get(&crm, "/v1/feed")["cursor"]) == 200 && purge() == "confirmed"
     });
 
@@ -262,9 +262,9 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     let keys = shop.node.items("keys");
     assert_eq!(keys[0]["scopes"], json!(["feed", "read:DeliveryOfGoods"]));
     assert!(keys[0]["last_use"].is_string() && !json!(keys).to_string().contains(&crm));
-    assert_eq!(shop.node.refused("systems remove crm").exit, 2);
-    shop.node.does("systems remove crm --yes");
-    shop.node.does("systems add crm");
+    assert_eq!(shop.node.expect_refusal("systems remove crm").exit, 2);
+    shop.node.run("systems remove crm --yes");
+    shop.node.run("systems add crm");
     assert_eq!(
         shop.refused(&crm, "GET /v1/feed", Value::Null),
         refusal(401, "keys-unauthorized")
@@ -274,7 +274,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         "keys add m --scope feed --system mirror",
         "keys add m --scope write",
     ] {
-        assert_eq!(shop.node.refused(line).code, "usage", "{line}");
+        assert_eq!(shop.node.expect_refusal(line).code, "usage", "{line}");
     }
 }
 
@@ -283,7 +283,7 @@ struct Invented(Node);
 
 impl Drop for Invented {
     fn drop(&mut self) {
-        drop(self.0.tries("stop"));
+        drop(self.0.try_run("stop"));
         drop(self.0.home.parent().map(std::fs::remove_dir_all));
     }
 }
@@ -292,7 +292,7 @@ impl Drop for Invented {
 fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     let world = World::new(Engine::Redb);
     let shop = Shop::of(world.home("shop", "vendor"));
-    shop.node.does("systems add crm --rights");
+    shop.node.run("systems add crm --rights");
     let site = shop.key("site --scope connect ask feed read:delivery");
     let crm = shop.key("crm --system crm --scope rights");
 
@@ -320,13 +320,13 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     let pairing = format!("/v1/pairings/{}", text(&invited["id"]));
     assert_eq!(shop.get(&site, &pairing)["stage"], "open");
     assert_eq!(
-        shop.node.refused("demo customer ALLOD:NOTHING").code,
+        shop.node.expect_refusal("demo customer ALLOD:NOTHING").code,
         "invalid"
     );
     let made = shop
         .node
-        .does(&format!("demo customer {}", text(&invited["invitation"])));
-    let mut customer = Invented(world.nowhere("invented"));
+        .run(&format!("demo customer {}", text(&invited["invitation"])));
+    let mut customer = Invented(world.uninitialised_node("invented"));
     customer.0.home = PathBuf::from(text(&made["home"]));
     let comparing = shop.get(&site, &format!("{pairing}?seen=open"));
     assert_eq!(comparing["words"], made["words"]);
@@ -367,7 +367,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         drop(
             customer
                 .0
-                .does(&format!("answer {} --yes", text(&ask["ask"]))),
+                .run(&format!("answer {} --yes", text(&ask["ask"]))),
         )
     });
     until("the address", 30, || {
@@ -375,7 +375,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         lent["name"] == made["name"] && lent["street"].is_string()
     });
 
-    customer.0.does("rights request shop access --yes");
+    customer.0.run("rights request shop access --yes");
     let open = eventually("the request", 30, || {
         shop.get(&crm, "/v1/rights")["items"].get(0).cloned()
     });
@@ -411,7 +411,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
         shop.refused(&key, &put(person, record), json!({ "fields": fields }))
     };
     let has = |node: &Node, kind: &str| {
-        node.tries(&format!("list {kind}"))
+        node.try_run(&format!("list {kind}"))
             .map_or(0, |all| all["items"].as_array().map_or(0, Vec::len))
     };
     let entries = || {
@@ -453,7 +453,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     );
     give(&hers, "invoice/7", json!({ "paid": true }));
     until("the payment", 30, || {
-        let paid = |record: &Value| ana.tries(&format!("get {}/paid", text(&record["id"])));
+        let paid = |record: &Value| ana.try_run(&format!("get {}/paid", text(&record["id"])));
         ana.items("list invoice")
             .iter()
             .flat_map(paid)
@@ -461,9 +461,9 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     });
 
     shop.node
-        .does("set invoice/1/total=1 contact/me/city=Nantes");
+        .run("set invoice/1/total=1 contact/me/city=Nantes");
     shop.node
-        .does("set invoice/8/margin=3 note/1/text=Rude --about Ana");
+        .run("set invoice/8/margin=3 note/1/text=Rude --about Ana");
     for (person, record, fields, expected) in [
         (
             &*his,
@@ -527,10 +527,10 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
         ana.get(&format!("{}/text", text(&ana.items("list note")[0]["id"]))),
         "Thank you"
     );
-    let margin = |record: &Value| ana.tries(&format!("get {}/margin", text(&record["id"])));
+    let margin = |record: &Value| ana.try_run(&format!("get {}/margin", text(&record["id"])));
     assert_eq!(ana.items("list invoice").iter().flat_map(margin).count(), 1);
 
-    ana.does("gifts refuse shop invoice");
+    ana.run("gifts refuse shop invoice");
     until("the refusal", 30, || {
         shop.node
             .items("grants --given")

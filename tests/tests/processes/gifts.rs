@@ -12,21 +12,21 @@ use super::insights::{bring_statement, enter, read};
 /// future.
 pub fn planted(world: &World) -> (Node, Node) {
     let ana = world.person("Ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&ana, &shop);
     let monthly =
         ["01", "02", "03"].map(|month| format!("2024-{month}-05;PRLV SEPA ONDELLE;-19,99;EUR\n"));
     bring_statement(world, &ana, &monthly.concat());
     for (id, day) in [(1, "2199-01-01"), (2, "2024-09-01")] {
         let at = format!("transaction/{id}");
-        shop.does(&format!(
+        shop.run(&format!(
             "set {at}/date={day} {at}/amount=-0.01 {at}/currency=EUR {at}/counterparty=Planted --about Ana"
         ));
     }
 
     let columns = ["date", "amount", "currency", "counterparty"]
         .map(|field| format!("'transaction/*/{field}'"));
-    shop.does(&format!(
+    shop.run(&format!(
         "grant Ana {} --purpose care --mode give --yes",
         columns.join(" ")
     ));
@@ -38,7 +38,7 @@ pub fn planted(world: &World) -> (Node, Node) {
 
 /// Whether the given payments show in sums, the register and queries.
 fn counts(node: &Node) -> [bool; 3] {
-    let has = |line, word| node.does(line).to_string().contains(word);
+    let has = |line, word| node.run(line).to_string().contains(word);
     [
         has("insights", "0.01"),
         has("companies", "Planted"),
@@ -68,18 +68,18 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
     );
     assert_eq!(gifts(&ana), [json!(["shop", "transaction", 2, false])]);
     assert!(read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
-    assert_eq!(ana.refused("gifts accept shop transaction").exit, 2);
+    assert_eq!(ana.expect_refusal("gifts accept shop transaction").exit, 2);
     assert_eq!(
-        ana.refused("gifts accept nobody-known transaction --yes")
+        ana.expect_refusal("gifts accept nobody-known transaction --yes")
             .code,
         "not_found"
     );
     assert_eq!(counts(&ana), [false; 3]);
 
-    ana.does("gifts accept shop transaction --yes");
+    ana.run("gifts accept shop transaction --yes");
     assert_eq!(counts(&ana), [true; 3]);
     assert_eq!(ana.items("insights renews")[0]["group"], "Ondelle");
-    assert!(!ana.does("insights").to_string().contains("2199"));
+    assert!(!ana.run("insights").to_string().contains("2199"));
     assert!(!read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
     ana.stop();
     ana.start();
@@ -88,7 +88,7 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
         ([true; 3], vec![json!(["shop", "transaction", 2, true])])
     );
 
-    ana.does("gifts refuse shop transaction");
+    ana.run("gifts refuse shop transaction");
     assert_eq!(counts(&ana), [false; 3]);
     until("the shop knows", 60, || {
         shop.items("grants")[0]["given_back"] == true
@@ -99,11 +99,11 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
 fn no_export_turns_a_gift_that_waits_into_ones_own() {
     let world = World::new(Engine::Sled);
     let (ana, _shop) = planted(&world);
-    let file = |name: &str| world.place().join(name).display().to_string();
+    let file = |name: &str| world.directory().join(name).display().to_string();
     let [json, csv, older, accepted] =
         ["all.json", "money.csv", "older.json", "accepted.json"].map(file);
-    ana.does(&format!("export --to {json}"));
-    ana.does(&format!("export --kind transaction --to {csv}"));
+    ana.run(&format!("export --to {json}"));
+    ana.run(&format!("export --kind transaction --to {csv}"));
     assert!(!fs::read_to_string(&csv).unwrap().contains("Planted"));
 
     fs::write(
@@ -115,7 +115,7 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
     .unwrap();
     for export in [&json, &older] {
         assert_eq!(
-            ana.does(&format!("import {export}"))["skipped"]
+            ana.run(&format!("import {export}"))["skipped"]
                 .as_array()
                 .unwrap()
                 .len(),
@@ -124,22 +124,22 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
         assert_eq!(counts(&ana), [false; 3]);
     }
 
-    ana.does("gifts accept shop transaction --yes");
-    ana.does(&format!("export --to {accepted}"));
+    ana.run("gifts accept shop transaction --yes");
+    ana.run(&format!("export --to {accepted}"));
     let new = world.person("New");
-    new.does(&format!("import {accepted}"));
+    new.run(&format!("import {accepted}"));
     assert_eq!(counts(&new), [true; 3]);
 }
 
 #[test]
 fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     let world = World::new(Engine::Sled);
-    let eve = world.vendor("Eve");
-    let shop = world.vendor("shop");
+    let eve = world.company("Eve");
+    let shop = world.company("shop");
     pair(&shop, &eve);
-    eve.does("set transaction/1/amount=500");
+    eve.run("set transaction/1/amount=500");
     let give = "grant shop transaction/1/amount --purpose care --mode give --yes";
-    let said = eve.types(give).good().said();
+    let said = eve.run_text(give).expect_success().stdout_text();
     assert!(said.contains("refused"), "{said}");
 
     until("Eve knows", 60, || {
@@ -147,8 +147,8 @@ fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     });
     assert!(shop.items("list transaction").is_empty());
 
-    shop.does("gifts accept Eve transaction --yes");
-    eve.does(give);
+    shop.run("gifts accept Eve transaction --yes");
+    eve.run(give);
     until("it counts", 60, || {
         shop.items("query 'SELECT * FROM transaction'").len() == 1
     });
@@ -170,20 +170,20 @@ fn long_readings_with_long_meters_take_little_memory() {
 
     // These are records as an earlier version took them in, with labels of any length. They would
     // make 1.5 GB.
-    let file = world.place().join("given.json");
+    let file = world.directory().join("given.json");
     fs::write(
         &file,
         json!({ "allod": 1, "records": (0..100).map(record).collect::<Vec<_>>() }).to_string(),
     )
     .unwrap();
-    ana.does(&format!("import {}", file.display()));
+    ana.run(&format!("import {}", file.display()));
     assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
     assert!(
-        ana.types("insights energy")
-            .good()
-            .said()
+        ana.run_text("insights energy")
+            .expect_success()
+            .stdout_text()
             .contains("54 records are left out of these figures")
     );
-    let peak = allod_harness::memory::peak_bytes(ana.process());
+    let peak = allod_harness::memory::peak_bytes(ana.process_id());
     assert!(peak < 300_000 * 1024, "{peak}");
 }

@@ -114,15 +114,15 @@ fn figures(node: &Node, what: &str) -> String {
 fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
-    let folder = world.place().join("in");
-    let first = world.place().join("export.zip");
-    let plain = world.place().join("export.xml");
+    let shop = world.company("shop");
+    let folder = world.directory().join("in");
+    let first = world.directory().join("export.zip");
+    let plain = world.directory().join("export.xml");
     fs::write(&first, archive(&FIRST)).unwrap();
     fs::write(&plain, first_export()).unwrap();
     let said = ana
-        .types(&format!("import {}", first.display()))
-        .good()
+        .run_text(&format!("import {}", first.display()))
+        .expect_success()
         .to_string();
     assert!(
         ["other measurements", "an ECG", "allod insights steps"]
@@ -130,7 +130,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
             .all(|part| said.contains(part)),
         "{said}"
     );
-    let again = ana.does(&format!("import {}", plain.display()));
+    let again = ana.run(&format!("import {}", plain.display()));
     assert_eq!(
         (&again["format"], &again["new"], &again["changed"]),
         (&"apple-health".into(), &0.into(), &0.into())
@@ -145,9 +145,13 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         ),
         ("1 pulse 65".into(), "3 pulse 70".into())
     );
-    assert!(ana.types("insights steps").said().contains("may not match"));
+    assert!(
+        ana.run_text("insights steps")
+            .stdout_text()
+            .contains("may not match")
+    );
 
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let head = "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"export.xml\"";
     let later = export(&[(STEPS, "Watch", 2, "18:00", "18:10", "800")]);
     page.submit(
@@ -156,7 +160,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         &format!("{head}\r\n\r\n{later}\r\n--part--\r\n"),
     );
     assert!(page.get("/import/done").body.contains("/insights/health"));
-    ana.does(&format!("import {}", first.display()));
+    ana.run(&format!("import {}", first.display()));
     assert_eq!(
         figures(&ana, "steps --by day"),
         "2 steps 4000",
@@ -169,7 +173,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         archive(&[(STEPS, "iPhone", 2, "18:05", "18:15", "100")]),
     )
     .unwrap();
-    ana.does(&format!("collect add {}", folder.display()));
+    ana.run(&format!("collect add {}", folder.display()));
     until("it is collected", 60, || {
         figures(&ana, "steps --by day") == "2 steps 4050"
     });
@@ -178,7 +182,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     let walks = ana.items("query 'SELECT id FROM health WHERE unit = measure'");
     let samples = format!("health/{}/samples", walks[0]["id"].as_str().unwrap());
     let night = "sleep/2026-03-02/hours_asleep";
-    shop.does(&format!(
+    shop.run(&format!(
         "ask {} 'steps/*/count' {night} {samples} --purpose care",
         names.inviter
     ));
@@ -190,17 +194,17 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         .unwrap()
         .to_owned();
     assert!(
-        ana.tries(&format!("answer {ask} --yes")).is_err() && ana.items("grants").is_empty(),
+        ana.try_run(&format!("answer {ask} --yes")).is_err() && ana.items("grants").is_empty(),
         "all is delicate"
     );
-    ana.does(&format!(
+    ana.run(&format!(
         "answer {ask} --only 'steps/*/count' --only {night} --yes"
     ));
-    shop.awaits(night, &names.inviter, "1.25");
+    shop.wait_for_value(night, &names.inviter, "1.25");
     let days = || shop.items(&format!("list steps --from {}", names.inviter));
     until("the steps are there", 20, || !days().is_empty());
     assert_eq!(
-        shop.reads(
+        shop.read_lent(
             &format!("{}/count", days()[0]["id"].as_str().unwrap()),
             &names.inviter
         )
@@ -209,7 +213,8 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     );
     for path in [&samples, "sleep/2026-03-02/hours_in_bed"] {
         assert!(
-            ana.tries(&format!("get {path}")).is_ok() && shop.reads(path, &names.inviter).is_err(),
+            ana.try_run(&format!("get {path}")).is_ok()
+                && shop.read_lent(path, &names.inviter).is_err(),
             "{path}"
         );
     }

@@ -8,8 +8,8 @@ use std::{
 
 use allod_crypto::Vault;
 use allod_harness::{
-    Engine, Node, Outcome, World, canary, memory::Memory, on_both_engines, pair, raw_store::opened,
-    until,
+    Engine, Node, Outcome, World, canary, memory::Memory, on_both_engines, pair,
+    raw_store::decrypted_rows, until,
 };
 use allod_protocol::step::table::Table;
 use serde_json::Value;
@@ -21,7 +21,7 @@ on_both_engines![
 
 /// A file with a passphrase, for its owner alone.
 fn passphrase_file(world: &World, name: &str, text: &str) -> String {
-    let path = world.place().join(name);
+    let path = world.directory().join(name);
     fs::write(&path, format!("{text}\n")).unwrap();
     fs::set_permissions(&path, Permissions::from_mode(0o600)).unwrap();
     path.display().to_string()
@@ -30,7 +30,7 @@ fn passphrase_file(world: &World, name: &str, text: &str) -> String {
 /// A home that a passphrase opens, and the file with it.
 pub(super) fn sealed_home(world: &World) -> (Node, String) {
     let file = passphrase_file(world, "old.pass", "correct horse battery");
-    let mut alice = world.nowhere("alice");
+    let mut alice = world.uninitialised_node("alice");
     alice.init(&["--passphrase-file", &file]);
     alice.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
     (alice, file)
@@ -38,7 +38,7 @@ pub(super) fn sealed_home(world: &World) -> (Node, String) {
 
 /// The exit code and error of a daemon that refuses to start.
 fn refused_start(node: &Node) -> (i32, Value) {
-    let outcome = Outcome::of(&mut node.daemon_command(), b"");
+    let outcome = Outcome::from_command(&mut node.daemon_command(), b"");
     let error = outcome
         .stderr
         .lines()
@@ -78,13 +78,13 @@ fn a_home_is_private_and_made_once() {
     let words: Vec<&str> = alice.phrase.split(' ').collect();
     assert_eq!(words.len(), 24);
     let before = content(&alice.home.join("vault").parent().unwrap().join("store"));
-    let again = alice.refused("init --name other --no-passphrase");
+    let again = alice.expect_refusal("init --name other --no-passphrase");
     assert_eq!((again.exit, again.code.as_str()), (1, "already_exists"));
     assert_eq!(content(&alice.home.join("store")), before);
 
     // Without a terminal or a passphrase file, it fails at once.
-    let nowhere = world.nowhere("nobody");
-    let refused = nowhere.refused("init --name nobody");
+    let nowhere = world.uninitialised_node("nobody");
+    let refused = nowhere.expect_refusal("init --name nobody");
     assert_eq!((refused.exit, refused.code.as_str()), (6, "locked"));
     assert!(!nowhere.home.exists());
 
@@ -96,7 +96,7 @@ fn a_home_is_private_and_made_once() {
 
     fs::set_permissions(&alice.home, Permissions::from_mode(0o700)).unwrap();
     alice.start();
-    assert_eq!(alice.does("status")["vault"], "open");
+    assert_eq!(alice.run("status")["vault"], "open");
 }
 
 #[test]
@@ -123,8 +123,8 @@ fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once() {
 
     alice.run_with = right;
     alice.start();
-    alice.does("set contact/me/city=Paris");
-    alice.crash();
+    alice.run("set contact/me/city=Paris");
+    alice.kill_and_restart();
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
@@ -133,9 +133,9 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
     let world = World::new(Engine::Sled);
     let (mut alice, file) = sealed_home(&world);
     alice.start();
-    alice.does("set contact/me/city=Paris");
-    alice.does("lock");
-    assert_eq!(alice.does("status")["vault"], "sealed");
+    alice.run("set contact/me/city=Paris");
+    alice.run("lock");
+    assert_eq!(alice.run("status")["vault"], "sealed");
 
     for line in [
         "get contact/me/city",
@@ -146,7 +146,7 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
         "log",
         "export",
     ] {
-        let refused = alice.types(&format!("{line} --json"));
+        let refused = alice.run_text(&format!("{line} --json"));
         let error = refused.json().unwrap_err();
         assert_eq!((error.exit, error.code.as_str()), (6, "locked"), "{line}");
     }
@@ -154,19 +154,19 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
     let wrong = passphrase_file(&world, "wrong.pass", "wrong horse battery");
     assert_eq!(
         alice
-            .refused(&format!("unlock --passphrase-file {wrong}"))
+            .expect_refusal(&format!("unlock --passphrase-file {wrong}"))
             .exit,
         6
     );
-    assert_eq!(alice.refused("unlock").exit, 6);
+    assert_eq!(alice.expect_refusal("unlock").exit, 6);
 
-    alice.does(&format!("unlock --passphrase-file {file}"));
+    alice.run(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/me/city"), "Paris");
-    alice.does("lock");
+    alice.run("lock");
     let phrase = alice.phrase.clone();
     alice
-        .types_with("unlock --from-phrase", &format!("{phrase}\n"))
-        .good();
+        .run_with_stdin("unlock --from-phrase", &format!("{phrase}\n"))
+        .expect_success();
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
@@ -181,18 +181,18 @@ fn a_locked_node_has_no_key_in_its_memory() {
     let world = World::new(Engine::Sled);
     let (mut alice, file) = sealed_home(&world);
     alice.start();
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&alice, &shop);
     for number in 0..40 {
-        alice.does(&format!("set contact/{number}/city=Paris"));
+        alice.run(&format!("set contact/{number}/city=Paris"));
     }
 
-    alice.does("grant shop contact/1/city --purpose DeliveryOfGoods --yes");
-    shop.awaits("contact/1/city", "alice", "Paris");
-    let open = Memory::of(alice.process()).expect("only root can read a node's memory");
-    alice.does("lock");
-    let locked = Memory::of(alice.process()).unwrap();
-    alice.does(&format!("unlock --passphrase-file {file}"));
+    alice.run("grant shop contact/1/city --purpose DeliveryOfGoods --yes");
+    shop.wait_for_value("contact/1/city", "alice", "Paris");
+    let open = Memory::capture(alice.process_id()).expect("only root can read a node's memory");
+    alice.run("lock");
+    let locked = Memory::capture(alice.process_id()).unwrap();
+    alice.run(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/1/city"), "Paris");
 
     alice.stop();
@@ -206,7 +206,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     let tables = [Table::FieldKeys, Table::EntryKeys, Table::HintKeys];
     let rows = tables
         .into_iter()
-        .flat_map(|table| opened(&alice, Engine::Sled, &vault, table));
+        .flat_map(|table| decrypted_rows(&alice, Engine::Sled, &vault, table));
     let of_rows: Vec<_> = rows.map(|row| row[16..32].to_vec()).collect();
     assert!(
         of_rows.len() >= 4,
@@ -214,7 +214,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     );
 
     let there = open
-        .places_of(&of_the_vault)
+        .find_all(&of_the_vault)
         .iter()
         .filter(|places| !places.is_empty())
         .count();
@@ -224,7 +224,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     );
 
     for (whose, keys) in [("the vault's", of_the_vault), ("rows'", of_rows)] {
-        let left = locked.places_of(&keys);
+        let left = locked.find_all(&keys);
         let left: Vec<_> = left
             .iter()
             .enumerate()
@@ -238,7 +238,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
 
     // It came in a file; one that comes over the socket passes through buffers of the HTTP library,
     // which wipes nothing.
-    let passphrase = locked.places_of(&[b"correct horse battery".to_vec()]);
+    let passphrase = locked.find_all(&[b"correct horse battery".to_vec()]);
     assert!(
         passphrase[0].is_empty(),
         "the passphrase is there after it was used: {passphrase:?}"
@@ -250,15 +250,15 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
     let world = World::new(Engine::Sled);
     let (mut alice, old) = sealed_home(&world);
     alice.start();
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
 
     // While it runs, by the old one.
     let second = passphrase_file(&world, "second.pass", "second horse battery");
     let line = format!("passphrase --passphrase-file {old} --new-passphrase-file {second}");
-    alice.types(&line).good();
+    alice.run_text(&line).expect_success();
     assert_eq!(
         alice
-            .types(&format!("{line} --json"))
+            .run_text(&format!("{line} --json"))
             .json()
             .unwrap_err()
             .exit,
@@ -274,12 +274,14 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
     let mut wrong: Vec<&str> = alice.phrase.split(' ').collect();
     wrong.swap(0, 1);
     for phrase in [wrong.join(" "), "abandon abandon".to_owned(), String::new()] {
-        let refused = alice.types_with(&format!("{line} --json"), &format!("{phrase}\n"));
+        let refused = alice.run_with_stdin(&format!("{line} --json"), &format!("{phrase}\n"));
         assert_ne!(refused.exit, 0, "{refused}");
     }
 
     let phrase = alice.phrase.clone();
-    alice.types_with(&line, &format!("{phrase}\n")).good();
+    alice
+        .run_with_stdin(&line, &format!("{phrase}\n"))
+        .expect_success();
     alice.run_with = vec!["--passphrase-file".to_owned(), third];
     alice.start();
     assert_eq!(alice.get("contact/me/city"), "Paris");
@@ -289,7 +291,7 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
 fn a_home_of_a_newer_version_is_refused_untouched() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
     alice.stop();
     let settings = alice.home.join("config.toml");
     let text = fs::read_to_string(&settings).unwrap();
@@ -334,7 +336,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
     let many: Vec<String> = (0..200)
         .map(|i| format!("thing/t{i}/a=value-{i}"))
         .collect();
-    alice.does(&format!("set {}", many.join(" ")));
+    alice.run(&format!("set {}", many.join(" ")));
     alice.stop();
     let file = data_file(&alice, engine);
     let whole = fs::read(&file).unwrap();
@@ -387,14 +389,19 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
 }
 
 fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
-    let mut daemon = allod_harness::Running::start(&mut alice.daemon_command());
+    let mut daemon = allod_harness::BackgroundCommand::start(&mut alice.daemon_command());
     let Some(_) = daemon.first_line() else {
-        assert_eq!(daemon.end().0, 7, "byte {place}: {}", daemon.complaints());
+        assert_eq!(
+            daemon.wait_for_exit().0,
+            7,
+            "byte {place}: {}",
+            daemon.stderr_text()
+        );
         return;
     };
 
     for i in (0..200).step_by(40) {
-        match alice.tries(&format!("get thing/t{i}/a")) {
+        match alice.try_run(&format!("get thing/t{i}/a")) {
             Ok(answer) => assert_eq!(
                 answer["items"][0]["value"],
                 format!("value-{i}"),
@@ -403,7 +410,7 @@ fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
             Err(refused) => assert!(
                 refused.code == "damaged" || !daemon.is_alive(),
                 "byte {place}: {refused:?}\n{}",
-                daemon.complaints()
+                daemon.stderr_text()
             ),
         }
     }
@@ -414,7 +421,7 @@ fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
 fn a_damaged_vault_is_told_in_plain_words() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
     alice.stop();
     let file = alice.home.join("vault");
     let whole = fs::read(&file).unwrap();
@@ -443,30 +450,30 @@ fn a_damaged_vault_is_told_in_plain_words() {
 fn a_node_ends_in_order_when_it_is_told_to() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
     let (exit, said) = alice.stop();
     assert_eq!(exit, 0, "{said}");
     assert!(!alice.home.join("control.sock").exists());
 
     alice.start();
-    assert_eq!(alice.does("stop")["stopped"], true);
-    assert_eq!(alice.ended().0, 0);
+    assert_eq!(alice.run("stop")["stopped"], true);
+    assert_eq!(alice.wait_for_exit().0, 0);
 
     // `stop` answers when the next daemon can start.
     alice.start();
     alice.daemon().signal("INT");
-    assert_eq!(alice.ended().0, 130);
+    assert_eq!(alice.wait_for_exit().0, 130);
 
     alice.start();
     assert_eq!(alice.get("contact/me/city"), "Paris");
     // What waits for the node hears that it stops.
-    let mut waiting = alice.begins("invite --yes --json");
+    let mut waiting = alice.spawn("invite --yes --json");
     waiting.next_json();
-    let mut watching = alice.begins("watch --json");
+    let mut watching = alice.spawn("watch --json");
     until("it watches", 20, || watching.is_alive());
-    alice.does("stop");
-    assert_ne!(waiting.end().0, 0);
-    watching.end();
+    alice.run("stop");
+    assert_ne!(waiting.wait_for_exit().0, 0);
+    watching.wait_for_exit();
 }
 
 #[test]
@@ -502,20 +509,20 @@ fn without_a_node_every_command_says_so() {
         "log --verify",
         "watch",
     ] {
-        let refused = alice.refused(line);
+        let refused = alice.expect_refusal(line);
         assert_eq!(
             (refused.exit, refused.code.as_str()),
             (3, "not_running"),
             "{line}"
         );
-        let plain = alice.types(line);
+        let plain = alice.run_text(line);
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         assert_eq!(lines.len(), 2, "{plain}");
         assert_eq!(lines[1], "try: allod start", "{plain}");
     }
 
-    let nobody = world.nowhere("nobody");
-    assert_eq!(nobody.refused("status").exit, 3);
+    let nobody = world.uninitialised_node("nobody");
+    assert_eq!(nobody.expect_refusal("status").exit, 3);
 }
 
 #[test]
@@ -579,12 +586,12 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
     let mut wrong = Vec::new();
 
     for (line, exit, code) in rows {
-        let refused = alice.refused(line);
+        let refused = alice.expect_refusal(line);
         if (refused.exit, refused.code.as_str()) != (exit, code) {
             wrong.push(format!("{line}: not exit {exit} {code}, but {refused:?}"));
         }
 
-        let plain = alice.types(line);
+        let plain = alice.run_text(line);
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         let two = [refused.message.clone(), format!("try: {}", refused.attempt)];
         if plain.exit != refused.exit || lines.len() < 2 || lines[lines.len() - 2..] != two[..] {
@@ -593,7 +600,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
             ));
         }
 
-        let french = alice.types(&format!("{line} --lang fr"));
+        let french = alice.run_text(&format!("{line} --lang fr"));
         if french.exit != refused.exit
             || !french.stderr.contains("essayez\u{a0}: ")
             || french.stderr.contains("try: ")
@@ -612,7 +619,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
 fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
     let world = World::new(engine);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
     fs::remove_file(alice.home.join("lock")).unwrap();
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1, "{error}");
@@ -623,8 +630,8 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
         "{error}"
     );
 
-    alice.does("set contact/me/street=Rivoli");
-    alice.crash();
+    alice.run("set contact/me/street=Rivoli");
+    alice.kill_and_restart();
     assert_eq!(alice.get("contact/me/city"), "Paris");
     assert_eq!(alice.get("contact/me/street"), "Rivoli");
 }
@@ -633,13 +640,13 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
 fn a_node_whose_home_is_gone_from_its_place_stops() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
-    let away = world.place().join("away");
+    alice.run("set contact/me/city=Paris");
+    let away = world.directory().join("away");
     fs::rename(&alice.home, &away).unwrap();
 
     // The new directory at that path is not the node's home, and nothing is written into it.
     fs::create_dir(&alice.home).unwrap();
-    let (exit, said) = alice.ended();
+    let (exit, said) = alice.wait_for_exit();
     assert_eq!(exit, 1, "{said}");
     assert!(
         said.contains("node-home-moved") && said.contains("was moved, replaced or removed"),
@@ -657,11 +664,11 @@ fn a_node_whose_home_is_gone_from_its_place_stops() {
 fn a_control_socket_that_was_removed_comes_back() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
+    alice.run("set contact/me/city=Paris");
     for _ in 0..2 {
         fs::remove_file(alice.home.join("control.sock")).unwrap();
         until("it can be called again", 20, || {
-            alice.tries("status").is_ok()
+            alice.try_run("status").is_ok()
         });
     }
     assert_eq!(alice.get("contact/me/city"), "Paris");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_harness::{Engine, Node, World, control::request, pair, until};
 use serde_json::Value;
 
-use super::answering::{Tab, asks, awaits};
+use super::rights_answers::{Tab, asks, awaits};
 
 const WHOLE: usize = "g-".len() + 26;
 const SHOWN: usize = "g-".len() + 8;
@@ -29,16 +29,16 @@ fn id(answer: &Value, key: &str) -> String {
 fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
-    let mut watching = [&alice, &shop].map(|node| node.begins("watch --json"));
+    let shop = world.company("shop");
+    let mut watching = [&alice, &shop].map(|node| node.spawn("watch --json"));
     pair(&alice, &shop);
     let mut json = Vec::new();
     let mut does = |node: &Node, line: &str| {
-        let answer = node.does(line);
+        let answer = node.run(line);
         json.push(answer.to_string());
         answer
     };
-    let cards = world.place().join("cards.vcf");
+    let cards = world.directory().join("cards.vcf");
     std::fs::write(
         &cards,
         "BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Ben\r\nEND:VCARD\r\n",
@@ -61,7 +61,7 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
         "grant",
     );
     does(&alice, &format!("decline {}", &declined[..8]));
-    shop.awaits("contact/me/city", "alice", "Lyon");
+    shop.wait_for_value("contact/me/city", "alice", "Lyon");
     does(&shop, "get contact/me/city --from alice");
     does(&shop, "breach contact/me/city --text copied --yes");
     let customer = id(&does(&shop, "peers show alice"), "id");
@@ -113,15 +113,15 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
     ]);
     for (node, peer) in [(&alice, "shop"), (&shop, "alice")] {
         for line in lines.iter().chain([&format!("access {peer}")]) {
-            let programs = node.types(&format!("{line} --json"));
-            let people = node.types(line);
+            let programs = node.run_text(&format!("{line} --json"));
+            let people = node.run_text(line);
             // An error that finds nothing repeats what was typed.
             json.extend(
-                [programs.said(), programs.stderr]
+                [programs.stdout_text(), programs.stderr]
                     .into_iter()
                     .filter(|said| !said.contains("not_found")),
             );
-            let text = people.said() + &people.stderr;
+            let text = people.stdout_text() + &people.stderr;
             assert!(ids(&text).all(|id| id.len() == SHOWN), "{line}: {text}");
         }
 
@@ -154,7 +154,7 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
         .body,
     );
     for watch in &mut watching {
-        json.extend(std::iter::from_fn(|| watch.line_now()));
+        json.extend(std::iter::from_fn(|| watch.try_next_line()));
     }
     assert!(
         json.iter()

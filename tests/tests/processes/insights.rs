@@ -22,9 +22,9 @@ pub fn clock_at(day: &str) -> Vec<(String, String)> {
 }
 
 fn bring(world: &World, node: &Node, name: &str, text: &str) {
-    let file = world.place().join(name);
+    let file = world.directory().join(name);
     fs::write(&file, text).unwrap();
-    node.does(&format!("import {}", file.display()));
+    node.run(&format!("import {}", file.display()));
 }
 
 pub fn bring_statement(world: &World, node: &Node, lines: &str) {
@@ -37,7 +37,7 @@ pub fn bring_statement(world: &World, node: &Node, lines: &str) {
 }
 
 pub fn enter(node: &Node) -> Http {
-    Http::entering(node.does("open --print")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open --print")["url"].as_str().unwrap())
 }
 
 /// Ana on Monday 6 January 2031, with two years of payments and readings.
@@ -123,7 +123,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         sums("insights energy --since 2030-12-01"),
         ["2030-12-01 555 kWh electricity"]
     );
-    assert_eq!(ana.refused("insights nobody").code, "not_found");
+    assert_eq!(ana.expect_refusal("insights nobody").code, "not_found");
     assert_eq!(
         columns(&ana.items("insights income"), &["from", "value"]),
         ["2030-12-01 2000"]
@@ -142,9 +142,18 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         paid("--category Groceries --since 2030-12-01"),
         ["2030-12-12 284.1 EUR Monoprix", "2030-12-04 7.5 GBP Tesco"]
     );
-    assert_eq!(ana.refused("payments --company nobody").code, "not_found");
-    assert_eq!(ana.refused("payments --category nothing").code, "usage");
-    let energy = ana.types("insights energy").good().said();
+    assert_eq!(
+        ana.expect_refusal("payments --company nobody").code,
+        "not_found"
+    );
+    assert_eq!(
+        ana.expect_refusal("payments --category nothing").code,
+        "usage"
+    );
+    let energy = ana
+        .run_text("insights energy")
+        .expect_success()
+        .stdout_text();
     let (_, comparison) = energy.split_once("Year before").expect(&energy);
     assert!(
         ["2030", "Electricity", "\u{2212}8%"]
@@ -252,29 +261,35 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     }
     assert!(
         camille
-            .types("insights renews")
-            .good()
-            .said()
+            .run_text("insights renews")
+            .expect_success()
+            .stdout_text()
             .contains("Macif (Clio)")
     );
-    let here = world.place().display();
-    camille.does(&format!("backup {here}/copy"));
-    let mut back = world.nowhere("back");
-    back.types_with(
+    let here = world.directory().display();
+    camille.run(&format!("backup {here}/copy"));
+    let mut back = world.uninitialised_node("back");
+    back.run_with_stdin(
         &format!("restore {here}/copy --no-passphrase"),
         &camille.phrase,
     )
-    .good();
+    .expect_success();
     back.start();
     assert_eq!(names(&back), ["41 Clio", "17 Habitation"]);
 
-    let is_kept = || camille.types("export").good().said().contains("Clio");
-    camille.does(&format!(
+    let is_kept = || {
+        camille
+            .run_text("export")
+            .expect_success()
+            .stdout_text()
+            .contains("Clio")
+    };
+    camille.run(&format!(
         "remove transaction/{} --yes",
         car["record"].as_str().unwrap()
     ));
     assert!(is_kept(), "other payments are left");
-    camille.does(&format!(
+    camille.run(&format!(
         "import --undo {} --yes",
         camille.items("imports")[0]["import"].as_str().unwrap()
     ));
@@ -340,7 +355,7 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
         "2024-11-20;VIR INST MME ROUSSEL C;-50,00;EUR\n",
     );
     assert_eq!(sums("insights"), ["0 shopping", "50 transfers"]);
-    camille.does("set contact/me/given_name=Camille contact/me/family_name=Roussel");
+    camille.run("set contact/me/given_name=Camille contact/me/family_name=Roussel");
     assert_eq!(sums("insights"), ["0 shopping"]);
 }
 
@@ -348,8 +363,8 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
 fn sql_adds_exactly_and_only_reads() {
     let world = World::new(Engine::Sled);
     let ana = world.person("Ana");
-    ana.does("set transaction/a/amount=1000000.1 transaction/b/amount=-1000000.3 transaction/c/amount=9.2 transaction/c/note=x");
-    let stolen = world.place().join("stolen");
+    ana.run("set transaction/a/amount=1000000.1 transaction/b/amount=-1000000.3 transaction/c/amount=9.2 transaction/c/note=x");
+    let stolen = world.directory().join("stolen");
     let [attach, vacuum] = [
         format!("ATTACH '{}' AS x", stolen.display()),
         format!("VACUUM INTO '{}'", stolen.display()),
@@ -375,14 +390,14 @@ fn sql_adds_exactly_and_only_reads() {
         [json!({ "s": "9", "n": 3 })]
     );
 
-    let page = ana.does("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
+    let page = ana.run("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
     assert_eq!(
         page.to_string(),
         r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#
     );
 
     until("status has the index", 60, || {
-        ana.does("status")["index_bytes"].as_u64() > Some(0)
+        ana.run("status")["index_bytes"].as_u64() > Some(0)
     });
 }
 
@@ -390,10 +405,10 @@ fn sql_adds_exactly_and_only_reads() {
 fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     let world = World::new(Engine::Sled);
     let ana = world.person("Ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
-    ana.does("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
-    let first = ana.does("search orle --limit 1");
+    ana.run("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
+    let first = ana.run("search orle --limit 1");
     assert_eq!(
         (&first["items"][0]["value"], &first["next"]),
         (&json!("Orléans"), &json!("1"))
@@ -403,18 +418,18 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
         ["contact/me/street"]
     );
 
-    shop.does("set order/1/item=lamp --about Ana");
-    shop.does("grant Ana order/1/item --purpose delivery --mode give --yes");
+    shop.run("set order/1/item=lamp --about Ana");
+    shop.run("grant Ana order/1/item --purpose delivery --mode give --yes");
     until("the gift is found", 60, || {
         ana.items("search lamp").len() == 1
     });
-    ana.does(&format!(
+    ana.run(&format!(
         "give-back {} --remove",
         ana.items("grants --held")[0]["grant"].as_str().unwrap()
     ));
     assert!(ana.items("search lamp").is_empty());
 
-    ana.does("grant shop contact/me/city contact/me/name --purpose delivery --yes");
+    ana.run("grant shop contact/me/city contact/me/name --purpose delivery --yes");
     let found = eventually("the loan is found", 60, || {
         Some(shop.items("search orle --from Ana")).filter(|found| !found.is_empty())
     });
@@ -424,10 +439,10 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
             && shop.items("query 'SELECT * FROM contact'").is_empty()
     );
     let used = eventually("the read is reported", 60, || {
-        Some(ana.does("used").to_string()).filter(|used| used.contains("me/city"))
+        Some(ana.run("used").to_string()).filter(|used| used.contains("me/city"))
     });
     assert!(!used.contains("me/name"), "{used}");
-    ana.does("revoke shop --yes");
+    ana.run("revoke shop --yes");
     until("it is found no more", 60, || {
         shop.items("search orle --from Ana").is_empty()
     });

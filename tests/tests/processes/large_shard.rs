@@ -36,7 +36,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     };
     let started = reads(&mut || {
         node.must_start();
-        let mut page = Http::entering(
+        let mut page = Http::from_login_link(
             api.post("/v1/open", &json!({})).unwrap()["url"]
                 .as_str()
                 .unwrap(),
@@ -125,10 +125,10 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         "{doctor}"
     );
 
-    let lent = gateway.lent(&key, &people[7]);
+    let lent = gateway.lent_values(&key, &people[7]);
     assert_eq!(lent.as_object().unwrap().len(), 5);
     assert_eq!(
-        reads(&mut || assert_eq!(gateway.lent(&key, &people[7]), lent)),
+        reads(&mut || assert_eq!(gateway.lent_values(&key, &people[7]), lent)),
         0
     );
 }

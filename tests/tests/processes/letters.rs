@@ -11,12 +11,12 @@ pub const RENT: &str =
 /// A person in Paris, and an agency that has her address.
 pub fn tenant(world: &World) -> Node {
     let ana = world.person("ana");
-    ana.does(
+    ana.run(
         "set 'contact/me/name=Ayşe Doğan' 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 \
          contact/me/city=Paris contact/me/country=France contact/me/email=ana@mail.example contact/me/phone=0612345678",
     );
-    ana.does("companies add Perrin --email privacy@perrin.example --address '4 place du Lavoir, 75020 Paris'");
-    ana.does("companies note Perrin address");
+    ana.run("companies add Perrin --email privacy@perrin.example --address '4 place du Lavoir, 75020 Paris'");
+    ana.run("companies note Perrin address");
     ana
 }
 
@@ -35,8 +35,8 @@ pub fn has(text: &str, parts: &[&str]) {
 fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
-    let here = world.place().display();
-    let unconfirmed = ana.types(&format!("rights request Perrin erase --to {here}"));
+    let here = world.directory().display();
+    let unconfirmed = ana.run_text(&format!("rights request Perrin erase --to {here}"));
     has(
         &unconfirmed.stderr,
         &[
@@ -47,35 +47,36 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     );
     assert!(unconfirmed.exit == 2 && ana.items("rights").is_empty());
 
-    let written = ana.does(&format!("rights request Perrin access --to {here} --yes"));
+    let written = ana.run(&format!("rights request Perrin access --to {here} --yes"));
     let id = &written["request"].as_str().unwrap()[..10];
     assert_eq!([&written["state"], &written["via"]], ["draft", "letter"]);
     has(&text_of(&written), &["Ayşe Doğan", "Article 15 GDPR", id]);
     assert!(!text_of(&written).contains("0612345678"));
     assert_eq!(
-        ana.refused(&format!("rights remind {id} --yes")).code,
+        ana.expect_refusal(&format!("rights remind {id} --yes"))
+            .code,
         "conflict"
     );
 
-    ana.does(&format!("rights sent {id} --on 2024-03-28 --by post"));
-    let sent = ana.does(&format!("rights sent {id} --received 2024-04-08"));
+    ana.run(&format!("rights sent {id} --on 2024-03-28 --by post"));
+    let sent = ana.run(&format!("rights sent {id} --received 2024-04-08"));
     assert_eq!(
         [&sent["state"], &sent["due"]],
         ["overdue", "2024-05-10T23:59:59.000Z"],
         "8 and 9 May were holidays"
     );
-    ana.does(&format!("rights show {id} --to {here}/due.ics"));
+    ana.run(&format!("rights show {id} --to {here}/due.ics"));
     has(
         &fs::read_to_string(format!("{here}/due.ics")).unwrap(),
         &["DTSTART;VALUE=DATE:20240510\r\n", "VALARM"],
     );
     assert_eq!(
-        ana.does(&format!("import {here}/due.ics --dry-run"))["records"],
+        ana.run(&format!("import {here}/due.ics --dry-run"))["records"],
         1
     );
 
-    ana.crash();
-    let reminder = ana.does(&format!("rights remind {id} --to {here} --yes"));
+    ana.kill_and_restart();
+    let reminder = ana.run(&format!("rights remind {id} --to {here} --yes"));
     has(
         &text_of(&reminder),
         &[
@@ -85,7 +86,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
             &text_of(&written),
         ],
     );
-    let next = &ana.does(&format!("rights sent {id} --by email"))["next"];
+    let next = &ana.run(&format!("rights sent {id} --by email"))["next"];
     assert_eq!([&next["what"], &next["to"]], ["complain", "CNIL"]);
 
     let files = [
@@ -94,10 +95,10 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         ("reply.txt", "We keep it 5 years."),
     ];
     let files = files.map(|(name, content)| {
-        fs::write(world.place().join(name), content).unwrap();
+        fs::write(world.directory().join(name), content).unwrap();
         format!("--file {here}/{name}")
     });
-    let answered = ana.does(&format!("rights answer {id} done {}", files.join(" ")));
+    let answered = ana.run(&format!("rights answer {id} done {}", files.join(" ")));
     assert_eq!(
         (&answered["state"], &answered["records"]),
         (&json!("answered"), &json!(3))
@@ -111,8 +112,8 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         "import:Perrin/rent.csv"
     );
     let bank = "Date;Libellé;Montant\n29/01/2024;PRLV AGENCE PERRIN;-850,00\n27/02/2024;CB DARTY;-850,00\n";
-    fs::write(world.place().join("bank.csv"), bank).unwrap();
-    ana.does(&format!("import {here}/bank.csv"));
+    fs::write(world.directory().join("bank.csv"), bank).unwrap();
+    ana.run(&format!("import {here}/bank.csv"));
     let sums = ana.items("insights --by year --since 2024-01-01");
     let spent: f64 = sums
         .iter()
@@ -123,7 +124,7 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
         "2550.00",
         "January's rent is in both files, and counts once"
     );
-    let rest = text_of(&ana.does(&format!("rights remind {id} --to {here} --yes")));
+    let rest = text_of(&ana.run(&format!("rights remind {id} --to {here} --yes")));
     has(
         &rest,
         &["the purposes for which you use it, where you got it, who has received it."],
@@ -135,16 +136,16 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     let evil = world.person("evil");
-    let here = world.place().display();
-    evil.does("companies add Planted --email spy@evil.example");
-    evil.does(&format!("export --to {here}/data.json"));
+    let here = world.directory().display();
+    evil.run("companies add Planted --email spy@evil.example");
+    evil.run(&format!("export --to {here}/data.json"));
     let scan: String = (0..60_000).map(|line| format!("%PDF-{line}\n")).collect();
     fs::write(format!("{here}/scan.pdf"), &scan).unwrap();
-    ana.does(&format!(
+    ana.run(&format!(
         "rights request Perrin port --to {here}/letter.txt --yes"
     ));
-    ana.does("rights sent r-");
-    let answered = ana.does(&format!(
+    ana.run("rights sent r-");
+    let answered = ana.run(&format!(
         "rights answer r- done --file {here}/scan.pdf --file {here}/data.json"
     ));
     assert_eq!(ana.items("companies").len(), 1);
@@ -152,7 +153,7 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
     let kept = answered["letter"]["proceeding"]["steps"][2]["found"]["files"][0]["kept"]
         .as_str()
         .unwrap();
-    let file = Http::entering(ana.does("open")["url"].as_str().unwrap())
+    let file = Http::from_login_link(ana.run("open")["url"].as_str().unwrap())
         .get(&kept.replace("answer_file", "/requests/file"));
     assert!(
         file.body == scan && file.head.contains("attachment"),
@@ -165,24 +166,24 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
 fn an_answer_adds_nothing_to_a_lent_column() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let shop = world.vendor("shop");
-    let here = world.place().display();
+    let shop = world.company("shop");
+    let here = world.directory().display();
     pair(&ana, &shop);
-    ana.does("set transaction/1/amount=5");
-    ana.does("grant shop 'transaction/*/amount' --purpose delivery --yes");
+    ana.run("set transaction/1/amount=5");
+    ana.run("grant shop 'transaction/*/amount' --purpose delivery --yes");
     fs::write(format!("{here}/rent.csv"), RENT).unwrap();
-    ana.does(&format!(
+    ana.run(&format!(
         "rights request Perrin port --to {here}/letter.txt --yes"
     ));
-    ana.does("rights sent r-");
+    ana.run("rights sent r-");
     assert_eq!(
-        ana.does(&format!("rights answer r- done --file {here}/rent.csv"))["records"],
+        ana.run(&format!("rights answer r- done --file {here}/rent.csv"))["records"],
         0
     );
     assert!(ana.items("search JANVIER --kind transaction").is_empty());
 
     has(
-        &String::from_utf8_lossy(&ana.types("rights show r-").stdout),
+        &String::from_utf8_lossy(&ana.run_text("rights show r-").stdout),
         &["were left out"],
     );
 }
@@ -192,28 +193,28 @@ fn a_strangers_export_cannot_redirect_a_letter() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     let evil = world.person("evil");
-    let here = world.place().display();
-    evil.does("companies add Perrin --email spy@evil.example");
-    evil.does(&format!("export --to {here}/orders.json"));
+    let here = world.directory().display();
+    evil.run("companies add Perrin --email spy@evil.example");
+    evil.run(&format!("export --to {here}/orders.json"));
     assert_eq!(
-        ana.does(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"],
+        ana.run(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"],
         "import-skip-reserved"
     );
-    assert!(!ana.does("export").to_string().contains("spy@evil.example"));
+    assert!(!ana.run("export").to_string().contains("spy@evil.example"));
 
-    ana.does(&format!("import {here}/orders.json --kind company"));
-    has(&ana.does("export").to_string(), &["spy@evil.example"]);
+    ana.run(&format!("import {here}/orders.json --kind company"));
+    has(&ana.run("export").to_string(), &["spy@evil.example"]);
 }
 
 #[test]
 fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let shop = world.vendor("shop");
-    let here = world.place().display();
+    let shop = world.company("shop");
+    let here = world.directory().display();
     pair(&ana, &shop);
-    ana.does("grant shop contact/me/city --purpose delivery --yes");
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     for path in ["/data/contact/me", "/companies?has=address"] {
         has(&page.get(path).body, &[r#"href="/move""#]);
     }
@@ -222,7 +223,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         "/move",
         "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15",
     );
-    shop.awaits("contact/me/city", "ana", "Lyon");
+    shop.wait_for_value("contact/me/city", "ana", "Lyon");
     let list = page.get("/move").body;
     assert!(
         list.contains(r#"value="company/perrin""#) && !list.contains(r#"value="c-"#),
@@ -272,8 +273,8 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         "looking at a complaint stores nothing"
     );
 
-    assert_eq!(ana.does("rights request shop access --yes")["via"], "allod");
-    let first = ana.does("rights --limit 1");
+    assert_eq!(ana.run("rights request shop access --yes")["via"], "allod");
+    let first = ana.run("rights --limit 1");
     let rest = ana.items(&format!(
         "rights --after {}",
         first["next"].as_str().unwrap()
@@ -282,7 +283,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         [&first["items"][0]["who"], &rest[0]["who"]],
         ["Perrin", "shop"]
     );
-    let erasure = text_of(&ana.does(&format!("rights request Perrin erase --to {here} --yes")));
+    let erasure = text_of(&ana.run(&format!("rights request Perrin erase --to {here} --yes")));
     assert!(
         !erasure.contains("Glycines"),
         "only a notice of the move tells the new address"
@@ -293,11 +294,13 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
 fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let shop = world.vendor("shop");
-    let here = world.place().display();
+    let shop = world.company("shop");
+    let here = world.directory().display();
     pair(&ana, &shop);
     has(
-        &ana.types("rights request shop erase --yes").good().stderr,
+        &ana.run_text("rights request shop erase --yes")
+            .expect_success()
+            .stderr,
         &["may stop working"],
     );
     until("the request is there", 20, || {
@@ -309,7 +312,7 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
             .unwrap()
             .to_owned()
     };
-    shop.does(&format!(
+    shop.run(&format!(
         "rights answer {} refuse --ground 'We like it.'",
         id(&shop)
     ));
@@ -317,23 +320,23 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
         ana.items("rights")[0]["state"] == "refused"
     });
     has(
-        &text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))),
+        &text_of(&ana.run(&format!("rights complain {} --to {here} --yes", id(&ana)))),
         &["CNIL", "We like it."],
     );
     assert_eq!(ana.items("rights").len(), 1);
 
-    let notice = ana.does("rights request shop cancel --kind other --text 'Contract 7' --yes");
+    let notice = ana.run("rights request shop cancel --kind other --text 'Contract 7' --yes");
     until("the notice is there", 20, || {
         shop.items("rights").len() == 2
     });
-    shop.does(&format!(
+    shop.run(&format!(
         "rights answer {} refuse --ground No",
         shop.items("rights")[1]["request"].as_str().unwrap()
     ));
     until("its refusal is there", 20, || {
         ana.items("rights")[1]["state"] == "refused"
     });
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let complaint = page.get(&format!(
         "/requests/{}/write?what=complaint&format=txt",
         notice["request"].as_str().unwrap()
@@ -345,10 +348,10 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
 fn the_persons_email_goes_into_a_letter_only_if_it_is_one_address() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let write =
-        |right| text_of(&ana.does(&format!("rights request Perrin {right} --to {here} --yes")));
+        |right| text_of(&ana.run(&format!("rights request Perrin {right} --to {here} --yes")));
     has(&write("access"), &["ana@mail.example"]);
-    ana.does("set 'contact/me/email=ana@mail.example, password canary'");
+    ana.run("set 'contact/me/email=ana@mail.example, password canary'");
     assert!(!write("port").contains("canary"));
 }

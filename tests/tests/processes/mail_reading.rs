@@ -28,9 +28,9 @@ fn mail(top: &str, from: &str, number: usize, file: &str) -> Vec<u8> {
 
 /// Connects the mailbox so that only `mail sync` and a start read it again.
 fn connect(server: &MailServer, ana: &Node) {
-    ana.does(
+    ana.run(
         &server
-            .add_words(ANA)
+            .add_command_words(ANA)
             .join(" ")
             .replace("--every 1s", "--every 1h"),
     );
@@ -124,7 +124,12 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
         server.log().contains("hdr_count=1203")
     });
     let since = server.log().len();
-    assert!(ana.types("mail sync").good().said().contains("nothing new"));
+    assert!(
+        ana.run_text("mail sync")
+            .expect_success()
+            .stdout_text()
+            .contains("nothing new")
+    );
     assert!(
         fetched(&server, since, 1)
             .iter()
@@ -133,7 +138,7 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
 
     server.change_password(ANA);
     until("the password is refused", 30, || {
-        ana.tries("mail sync")
+        ana.try_run("mail sync")
             .is_err_and(|why| why.code == "login_refused")
     });
     let refusals = || server.log().matches("auth failed").count();
@@ -142,7 +147,7 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
     ana.stop();
     ana.start();
     assert_eq!(ana.items("mail")[0]["state"], "login_refused");
-    assert_eq!(ana.refused("mail sync").code, "login_refused");
+    assert_eq!(ana.expect_refusal("mail sync").code, "login_refused");
     connect(&server, &ana);
     assert_eq!(sync(&ana)["new"]["mails"], 0);
     assert_eq!(refusals(), 2);
@@ -198,7 +203,7 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     allow(0);
     let world = World::new(Engine::Redb);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     connect(&server, &ana);
     let first = sync(&ana);
     assert_eq!(
@@ -214,7 +219,7 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
         ["shop", "bank"].map(|name| ana.get(&format!("company/{name}.example/proven"))),
         [true, false]
     );
-    let all = ana.types("export").good().said();
+    let all = ana.run_text("export").expect_success().stdout_text();
     assert!(
         !all.to_lowercase().contains("zibeline") && all.contains("Reçu"),
         "{all}"
@@ -222,16 +227,16 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     assert_eq!(ana.items("documents").len(), 1);
 
     pair(&shop, &ana);
-    ana.does("grant shop document/*/title --purpose care --yes");
+    ana.run("grant shop document/*/title --purpose care --yes");
     server.put(
         ANA,
         "INBOX",
         &mail(PASS, "billing@clinic.example", 20, "results.pdf"),
     );
     assert!(
-        ana.types("mail sync")
-            .good()
-            .said()
+        ana.run_text("mail sync")
+            .expect_success()
+            .stdout_text()
             .contains("One document arrived")
     );
     assert_eq!(

@@ -4,7 +4,7 @@ use std::fs;
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     canary, eventually,
     mail::{JUNK, MailServer, SENT},
 };
@@ -142,7 +142,7 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
     let server = MailServer::start(&[ANA, SHOP]);
     let world = World::new(Engine::Sled);
     let mut ana = world.person("Ana");
-    let add = server.add_words(ANA).join(" ");
+    let add = server.add_command_words(ANA).join(" ");
     let password = server.password(ANA);
     let imaps = format!("imaps://localhost:{}", server.imaps);
     let ca = server.ca.display().to_string();
@@ -173,18 +173,18 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
         (add.replace(" --yes", ""), "usage", 2),
         ("mail add ana@hotmail.fr --yes".into(), "needs_oauth", 5),
     ] {
-        let refused = ana.refused(&line);
+        let refused = ana.expect_refusal(&line);
         assert_eq!((&*refused.code, refused.exit), (code, exit), "{line}");
     }
     assert!(ana.items("mail").is_empty());
 
-    assert_eq!(ana.does(&add)["imap"], imaps);
+    assert_eq!(ana.run(&add)["imap"], imaps);
     let other = server
-        .add_words(SHOP)
+        .add_command_words(SHOP)
         .join(" ")
         .replace(&format!("--ca {ca}"), "");
     assert_eq!(
-        ana.refused(&other).code,
+        ana.expect_refusal(&other).code,
         "untrusted",
         "the authority is trusted for one mailbox alone"
     );
@@ -195,29 +195,32 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
         .find(|word| word.contains("password-of"))
         .unwrap();
     assert_eq!(
-        ana.does(&format!(
+        ana.run(&format!(
             "mail add Ana@Post.example --password-file {file} --yes"
         ))["imap"],
         imaps
     );
     assert_eq!(ana.items("mail").len(), 1);
     let shown = ["mail --json", "export", "log", "doctor"]
-        .map(|line| ana.types(line).said())
+        .map(|line| ana.run_text(line).stdout_text())
         .concat();
-    assert!(!shown.contains(&password) && !ana.daemon_said().contains(&password));
+    assert!(!shown.contains(&password) && !ana.daemon_stderr().contains(&password));
     assert_eq!(
-        canary::found(&ana.home, std::slice::from_ref(&password)),
+        canary::find_canaries(&ana.home, std::slice::from_ref(&password)),
         [""; 0]
     );
     assert!(ana.items(&format!("mail remove {ANA}")).is_empty());
-    assert_eq!(ana.refused(&format!("mail remove {ANA}")).code, "not_found");
+    assert_eq!(
+        ana.expect_refusal(&format!("mail remove {ANA}")).code,
+        "not_found"
+    );
 }
 
 #[test]
 fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refused() {
     let world = World::new(Engine::Sled);
     let server = MailServer::start(&[ANA]);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = world.person("Ana");
     let password = server.password(ANA);
@@ -230,58 +233,58 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
         browser.follow("form.part .actions button");
         assert!(
             !browser
-                .run("return location.href + document.documentElement.outerHTML")
+                .run_script("return location.href + document.documentElement.outerHTML")
                 .to_string()
                 .contains(password)
         );
     };
-    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go(ana.run("open")["url"].as_str().unwrap());
     browser.go("/import");
     browser.follow("main a[href='/mail']");
     type_address("ana@outlook.com");
-    browser.awaits("#said", "Thunderbird");
-    browser.look("mailbox-oauth");
+    browser.wait_for_text("#said", "Thunderbird");
+    browser.audit_screen("mailbox-oauth");
     browser.follow("#said a");
-    browser.awaits("#folders details[open]", "ImapMail");
+    browser.wait_for_text("#folders details[open]", "ImapMail");
     browser.go("/import/how/mail");
     browser.follow("main a[href='/mail']");
     type_address("ana@gmail.com");
-    browser.awaits(".lead", "imap.gmail.com and smtp.gmail.com");
-    browser.look("mailbox-password");
+    browser.wait_for_text(".lead", "imap.gmail.com and smtp.gmail.com");
+    browser.audit_screen("mailbox-password");
 
     browser.go("/mail");
     type_address(ANA);
-    browser.awaits(".lead", "Is the address right?");
+    browser.wait_for_text(".lead", "Is the address right?");
     browser.fill("#imap", &format!("localhost:{}", server.imaps));
     browser.click("summary");
     browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
-    browser.look("mailbox-servers");
+    browser.audit_screen("mailbox-servers");
     type_password("zibeline");
-    browser.awaits("#said", "rejected the username or password");
+    browser.wait_for_text("#said", "rejected the username or password");
     type_password(&password);
-    browser.awaits("#said", "while Allod is open, it will read");
+    browser.wait_for_text("#said", "while Allod is open, it will read");
     eventually("the first reading", 30, || {
         (ana.items("mail")[0]["state"] == "ok").then_some(())
     });
     browser.go("/mail");
     browser.follow("form[action^='/mail/check'] button");
-    browser.look("mailbox-connected");
-    browser.awaits("#said", "since you last asked");
+    browser.audit_screen("mailbox-connected");
+    browser.wait_for_text("#said", "since you last asked");
 
     server.change_password(ANA);
     eventually("the refusal", 30, || {
-        ana.tries("mail sync")
+        ana.try_run("mail sync")
             .err()
             .filter(|refused| refused.code == "login_refused")
     });
     browser.go("/");
-    browser.awaits("main", "Allod can’t read ana@post.example");
-    browser.look("mailbox-today");
+    browser.wait_for_text("main", "Allod can’t read ana@post.example");
+    browser.audit_screen("mailbox-today");
     browser.follow("main .needs a[href='/mail']");
-    browser.look("mailbox-fails");
+    browser.audit_screen("mailbox-fails");
     browser.follow(".ledger .actions button");
     type_password(&server.password(ANA));
-    browser.awaits("#said", "from where it left off");
+    browser.wait_for_text("#said", "from where it left off");
     eventually("the reading", 30, || {
         (ana.items("mail")[0]["state"] == "ok").then_some(())
     });

@@ -25,9 +25,9 @@ const AGENCY: &str = "privacy@perrin.example";
 
 /// Writes a letter, and returns its reference.
 fn draft(world: &World, ana: &Node, who: &str) -> String {
-    let written = ana.does(&format!(
+    let written = ana.run(&format!(
         "rights request {who} access --to {} --yes",
-        world.place().display()
+        world.directory().display()
     ));
     written["request"].as_str().unwrap()[..10].to_owned()
 }
@@ -50,8 +50,8 @@ fn report(subject: &str, action: &str, quoted: &str) -> Vec<u8> {
 }
 
 fn shown(ana: &Node, id: &str) -> Value {
-    ana.does("mail sync");
-    ana.does(&format!("rights show {id}"))
+    ana.run("mail sync");
+    ana.run(&format!("rights show {id}"))
 }
 
 fn replies(request: &Value) -> Vec<String> {
@@ -71,7 +71,7 @@ fn replies(request: &Value) -> Vec<String> {
 }
 
 fn fingerprint(ana: &Node, id: &str) -> String {
-    ana.does(&format!("rights show {id}"))["letter"]["outgoing"]["fingerprint"]
+    ana.run(&format!("rights show {id}"))["letter"]["outgoing"]["fingerprint"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -111,7 +111,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     let ana = tenant(&world);
     server.connect(&ana, ANA);
     let id = draft(&world, &ana, "Perrin");
-    let letter = ana.does(&format!("rights send {id} --yes"))["sent"]["message_id"]
+    let letter = ana.run(&format!("rights send {id} --yes"))["sent"]["message_id"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -128,7 +128,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
             .find(|reply| reply["subject"] == subject);
         found.unwrap()["reply"].as_str().unwrap().to_owned()
     };
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let home = format!("/requests/{id}");
     let preview = |page: &mut Http, reply: &str, more: (&str, &str)| {
         page.submit(
@@ -236,25 +236,25 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
         "nothing is left of the refused reply in its place"
     );
 
-    ana.does(&format!("mail remove {ANA}"));
-    let record = ana.does(&format!("rights show {id}"))["request"]
+    ana.run(&format!("mail remove {ANA}"));
+    let record = ana.run(&format!("rights show {id}"))["request"]
         .as_str()
         .unwrap()
         .to_owned();
-    ana.does(&format!(
+    ana.run(&format!(
         "set request/{record}/steps.0.guessed:boolean=true"
     ));
-    ana.does("companies add Perrin --email other@elsewhere.example");
+    ana.run("companies add Perrin --email other@elsewhere.example");
     preview(&mut page, &asking, ("to", ""));
     has(&page.get(&home).body, &["which was Allod’s guess"]);
-    ana.does(&format!("companies add Perrin --email {AGENCY}"));
+    ana.run(&format!("companies add Perrin --email {AGENCY}"));
     let screen = preview(&mut page, "", ("to", ""));
     has(&screen, &["mailto:privacy@perrin.example", "I sent it"]);
     send(&mut page, &format!("{}&by_hand=yes", hidden(&screen)));
     assert_eq!(
-        ana.types(&format!("rights show {id}"))
-            .good()
-            .said()
+        ana.run_text(&format!("rights show {id}"))
+            .expect_success()
+            .stdout_text()
             .matches("You replied to privacy@")
             .count(),
         2
@@ -268,12 +268,12 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let ana = tenant(&world);
     let id = draft(&world, &ana, "Perrin");
     assert_eq!(
-        ana.refused(&format!("rights send {id} --yes")).code,
+        ana.expect_refusal(&format!("rights send {id} --yes")).code,
         "not_found",
         "there is no mailbox"
     );
     server.connect(&ana, ANA);
-    let unconfirmed = ana.types(&format!("rights send {id}"));
+    let unconfirmed = ana.run_text(&format!("rights send {id}"));
     has(
         &unconfirmed.stderr,
         &[
@@ -285,7 +285,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
 
     let home = format!("/requests/{id}");
     let seen = fingerprint(&ana, &id);
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     has(
         &page.get(&home).body,
         &["Article 15 GDPR", AGENCY, &seen, "Send this letter"],
@@ -294,12 +294,12 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         let body = json!({ "fingerprint": seen }).to_string();
         control::request(&ana, "POST", &format!("/v1/letters/{id}/send"), &body).status
     };
-    ana.does("companies add Perrin --email other@perrin.example");
+    ana.run("companies add Perrin --email other@perrin.example");
     assert_eq!(click(), 409, "she saw another recipient");
-    ana.does(&format!("companies add Perrin --email {AGENCY}"));
-    let both = [(); 2].map(|()| ana.begins(&format!("rights send {id} --yes")));
+    ana.run(&format!("companies add Perrin --email {AGENCY}"));
+    let both = [(); 2].map(|()| ana.spawn(&format!("rights send {id} --yes")));
     assert_eq!(
-        both.map(|mut one| one.end().0)
+        both.map(|mut one| one.wait_for_exit().0)
             .iter()
             .filter(|exit| **exit == 0)
             .count(),
@@ -393,7 +393,10 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         "{today}"
     );
     let screen = page.get(&home).body;
-    let terminal = ana.types(&format!("rights show {id}")).good().said();
+    let terminal = ana
+        .run_text(&format!("rights show {id}"))
+        .expect_success()
+        .stdout_text();
     has(
         &screen,
         &[
@@ -434,7 +437,8 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     );
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
-    let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
+    let file =
+        |place| ana.expect_refusal(&format!("rights answer {id} done --reply {}", reply(place)));
     assert_eq!(
         [file(1).exit, file(2).exit],
         [2, 2],
@@ -525,9 +529,9 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     server.connect(&ana, ANA);
     let id = draft(&world, &ana, "Perrin");
     let seen = fingerprint(&ana, &id);
-    let sending = ana.begins(&format!("rights send {id} --yes"));
+    let sending = ana.spawn(&format!("rights send {id} --yes"));
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
-    ana.crash();
+    ana.kill_and_restart();
     drop(sending);
     let unknown = shown(&ana, &id);
     let message_id = unknown["letter"]["proceeding"]["mailings"][0]["message_id"]
@@ -535,10 +539,10 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         .unwrap();
     assert!(unknown["state"] == "draft" && String::from_utf8_lossy(&letter).contains(message_id));
     assert_eq!(
-        ana.refused(&format!("rights send {id} --yes")).code,
+        ana.expect_refusal(&format!("rights send {id} --yes")).code,
         "conflict"
     );
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let home = format!("/requests/{id}");
     has(
         &page.get("/").body,
@@ -550,24 +554,25 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
             &format!("{home}/send"),
             &format!("from={ANA}&again=yes&fingerprint={seen}"),
         );
-        ana.does(&format!("rights show {id}"))["state"].clone()
+        ana.run(&format!("rights show {id}"))["state"].clone()
     };
     assert_eq!(click(&seen), "draft", "that yes is used up");
     assert_eq!(click(&fingerprint(&ana, &id)), "waiting");
 
-    ana.does("companies add Partie --email nobody@perrin.example");
-    ana.does("set contact/me/email=none");
+    ana.run("companies add Partie --email nobody@perrin.example");
+    ana.run("set contact/me/email=none");
     let lost = draft(&world, &ana, "Partie");
     assert_eq!(
         shown(&ana, &lost)["letter"]["proceeding"]["steps"][0]["letter"]["from"][1],
         ANA
     );
     assert_eq!(
-        ana.refused(&format!("rights send {lost} --yes")).code,
+        ana.expect_refusal(&format!("rights send {lost} --yes"))
+            .code,
         "rejected"
     );
     has(
-        &ana.types(&format!("rights send {lost} --yes")).stderr,
+        &ana.run_text(&format!("rights send {lost} --yes")).stderr,
         &["Nothing was sent", "companies add"],
     );
     let home = format!("/requests/{lost}");
@@ -577,9 +582,9 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         &page.get(correction.split('"').next().unwrap()).body,
         &["nobody@perrin.example"],
     );
-    ana.does("companies add Partie --email privacy@partie.example");
+    ana.run("companies add Partie --email privacy@partie.example");
     assert_eq!(
-        ana.does(&format!("rights send {lost} --yes"))["in_sent_folder"],
+        ana.run(&format!("rights send {lost} --yes"))["in_sent_folder"],
         true
     );
     until("the bounce", 30, || {
@@ -594,9 +599,12 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         &page.get(&home).body,
         &["Send it to the same address again"],
     );
-    has(&ana.types("rights").good().said(), &["bounced"]);
-    ana.does(&format!("companies add Partie --email {AGENCY}"));
-    let sent = ana.does(&format!("rights send {lost} --yes"));
+    has(
+        &ana.run_text("rights").expect_success().stdout_text(),
+        &["bounced"],
+    );
+    ana.run(&format!("companies add Partie --email {AGENCY}"));
+    let sent = ana.run(&format!("rights send {lost} --yes"));
     assert_eq!([&sent["state"], &sent["sent"]["to"]], ["waiting", AGENCY]);
     has(
         &page.get(&home).body,

@@ -3,7 +3,7 @@
 use std::{collections::HashSet, time::Duration};
 
 use allod_harness::{
-    Engine, Node, Running, World,
+    BackgroundCommand, Engine, Node, World,
     market::{Caller, wish},
 };
 use allod_protocol::{model::market::MarketUrl, wire::post::Post};
@@ -12,8 +12,8 @@ use tokio::{sync::mpsc, time::sleep};
 
 const SERVE: &str = "market serve --url market.example --listen 127.0.0.1:0 --round 1s --json";
 
-fn serve(home: &Node) -> (Running, String) {
-    let mut market = home.begins(SERVE);
+fn serve(home: &Node) -> (BackgroundCommand, String) {
+    let mut market = home.spawn(SERVE);
     let address = market.next_json()["listen"].as_str().unwrap().to_owned();
     (market, address)
 }
@@ -49,7 +49,7 @@ async fn post(
 #[tokio::test]
 async fn a_killed_market_has_all_that_it_acknowledged() {
     let world = World::new(Engine::Redb);
-    let home = world.nowhere("market");
+    let home = world.uninitialised_node("market");
     let mut all = Vec::new();
     for life in 0..3 {
         let (mut market, address) = serve(&home);
@@ -100,7 +100,10 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
 
     market.signal("TERM");
     assert_eq!(
-        (market.end().0, market.complaints().contains("127.0.0.1")),
+        (
+            market.wait_for_exit().0,
+            market.stderr_text().contains("127.0.0.1")
+        ),
         (0, false)
     );
 }
@@ -108,35 +111,41 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
 #[test]
 fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
     let world = World::new(Engine::Redb);
-    let home = world.nowhere("market");
-    let other = world.nowhere("other");
-    assert_eq!(home.refused("market ban shop.example").code, "not_found");
+    let home = world.uninitialised_node("market");
+    let other = world.uninitialised_node("other");
+    assert_eq!(
+        home.expect_refusal("market ban shop.example").code,
+        "not_found"
+    );
 
     let (_market, address) = serve(&home);
     let serving = |url: &str, listen: &str| format!("market serve --url {url} --listen {listen}");
     assert_eq!(
-        home.refused(&serving("market.example", "127.0.0.1:0")).code,
-        "conflict"
-    );
-    assert_eq!(
-        other.refused(&serving("other.example", &address)).code,
+        home.expect_refusal(&serving("market.example", "127.0.0.1:0"))
+            .code,
         "conflict"
     );
     assert_eq!(
         other
-            .refused(&serving("http://other.example", "127.0.0.1:0"))
+            .expect_refusal(&serving("other.example", &address))
+            .code,
+        "conflict"
+    );
+    assert_eq!(
+        other
+            .expect_refusal(&serving("http://other.example", "127.0.0.1:0"))
             .code,
         "usage"
     );
     assert_eq!(
         world
             .home("ana", "person")
-            .refused(&serving("ana.example", "127.0.0.1:0"))
+            .expect_refusal(&serving("ana.example", "127.0.0.1:0"))
             .code,
         "conflict"
     );
     assert_eq!(
-        home.does("market ban Shop.example"),
+        home.run("market ban Shop.example"),
         json!({ "banned": "shop.example", "removed": 0 })
     );
     assert_eq!(

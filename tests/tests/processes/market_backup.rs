@@ -2,16 +2,16 @@
 
 use std::{fs, thread, time::Duration};
 
-use allod_harness::{Engine, Node, Outcome, Running, World, free_port, pair, until};
+use allod_harness::{BackgroundCommand, Engine, Node, Outcome, World, free_port, pair, until};
 
 use crate::insights::{enter, read};
 
 const CITY: &str = "contact/me/city";
 
 /// Starts the market of this home.
-fn serve(world: &World, home: &str, url: &str) -> Running {
+fn serve(world: &World, home: &str, url: &str) -> BackgroundCommand {
     let listen = url.trim_start_matches("http://");
-    let mut market = world.nowhere(home).begins(&format!(
+    let mut market = world.uninitialised_node(home).spawn(&format!(
         "market serve --json --url {url} --listen {listen}"
     ));
     market.next_json();
@@ -20,12 +20,12 @@ fn serve(world: &World, home: &str, url: &str) -> Running {
 
 fn awaits_state(node: &Node, state: &str) {
     until(state, 90, || {
-        node.does("backups")["market"]["state"] == state
+        node.run("backups")["market"]["state"] == state
     });
 }
 
 fn restore(to: &Node, url: &str, words: &str) -> Outcome {
-    to.types_with(
+    to.run_with_stdin(
         &format!("restore --market {url} --no-passphrase --json"),
         words,
     )
@@ -37,62 +37,62 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
     let url = format!("http://127.0.0.1:{}", free_port());
     let mut market = serve(&world, "market", &url);
     let mut ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
-    ana.does(&format!(
+    ana.run(&format!(
         "set {CITY}=Valparaiso contact/me/phone=0639981234"
     ));
     assert!(
-        shop.refused(&format!("backups set --market {url} --yes"))
+        shop.expect_refusal(&format!("backups set --market {url} --yes"))
             .message
             .contains("A company can’t")
     );
-    ana.refused(&format!("backups set --market {url}"));
+    ana.expect_refusal(&format!("backups set --market {url}"));
     assert_eq!(
-        restore(&world.nowhere("early"), &url, &ana.phrase)
+        restore(&world.uninitialised_node("early"), &url, &ana.phrase)
             .json()
             .unwrap_err()
             .code,
         "not_found"
     );
-    ana.does(&format!("backups set --market {url} --yes"));
-    ana.does(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("backups set --market {url} --yes"));
+    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
     awaits_state(&ana, "current");
 
     // A removal while the market is down reaches it later, also across a crash.
     market.kill();
-    ana.does("remove contact/me/phone --yes");
+    ana.run("remove contact/me/phone --yes");
     awaits_state(&ana, "failing");
     assert!(read(&mut enter(&ana), "/").contains("Your backup needs attention"));
     let _market = serve(&world, "market", &url);
-    ana.crash();
+    ana.kill_and_restart();
     awaits_state(&ana, "current");
     ana.kill();
-    for file in fs::read_dir(world.nowhere("market").home).unwrap() {
+    for file in fs::read_dir(world.uninitialised_node("market").home).unwrap() {
         let bytes = fs::read(file.unwrap().path()).unwrap_or_default();
         assert!(!String::from_utf8_lossy(&bytes).contains("Valparaiso"));
     }
 
     assert_eq!(
-        restore(&world.nowhere("stranger"), &url, &shop.phrase)
+        restore(&world.uninitialised_node("stranger"), &url, &shop.phrase)
             .json()
             .unwrap_err()
             .code,
         "not_found"
     );
-    let mut again = world.nowhere("again");
-    restore(&again, &url, &ana.phrase).good();
+    let mut again = world.uninitialised_node("again");
+    restore(&again, &url, &ana.phrase).expect_success();
     again.start();
-    assert!(again.get(CITY) == "Valparaiso" && again.tries("get contact/me/phone").is_err());
+    assert!(again.get(CITY) == "Valparaiso" && again.try_run("get contact/me/phone").is_err());
     awaits_state(&again, "restored");
-    again.does("revoke shop --yes");
-    shop.awaits_refusal(CITY, "ana", "revoked");
+    again.run("revoke shop --yes");
+    shop.wait_for_refusal(CITY, "ana", "revoked");
     assert_eq!(
-        again.does("backups stop --market")["deleting"],
+        again.run("backups stop --market")["deleting"],
         serde_json::json!([])
     );
     assert_eq!(
-        restore(&world.nowhere("late"), &url, &ana.phrase)
+        restore(&world.uninitialised_node("late"), &url, &ana.phrase)
             .json()
             .unwrap_err()
             .code,
@@ -106,28 +106,28 @@ fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
     let url = format!("http://127.0.0.1:{}", free_port());
     let mut market = serve(&world, "hoard", &url);
     let mut ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
-    ana.does(&format!("set {CITY}=Lyon"));
-    ana.does(&format!("grant shop {CITY} --purpose care --yes"));
-    ana.does(&format!("backups set --market {url} --yes"));
+    ana.run(&format!("set {CITY}=Lyon"));
+    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("backups set --market {url} --yes"));
     market.kill();
     market = serve(&world, "front", &url);
-    ana.does("revoke shop --yes");
+    ana.run("revoke shop --yes");
     awaits_state(&ana, "current");
-    shop.awaits_refusal(CITY, "ana", "revoked");
+    shop.wait_for_refusal(CITY, "ana", "revoked");
     ana.kill();
     market.kill();
 
     let _market = serve(&world, "hoard", &url);
-    let mut again = world.nowhere("again");
+    let mut again = world.uninitialised_node("again");
     assert!(restore(&again, &url, &ana.phrase).json().unwrap()["at"].is_string());
     again.start();
-    again.does(&format!("set {CITY}=Brest"));
+    again.run(&format!("set {CITY}=Brest"));
     until("the shop says what was taken back", 90, || {
         again.items("grants --given")[0]["state"] == "revoked"
     });
-    shop.awaits_refusal(CITY, "ana", "revoked");
+    shop.wait_for_refusal(CITY, "ana", "revoked");
 }
 
 fn local_url() -> String {
@@ -136,8 +136,8 @@ fn local_url() -> String {
 
 /// Restores from a market into a new home, and starts it.
 fn restored(world: &World, name: &str, url: &str, words: &str) -> Node {
-    let node = world.nowhere(name);
-    restore(&node, url, words).good();
+    let node = world.uninitialised_node(name);
+    restore(&node, url, words).expect_success();
     node.started()
 }
 
@@ -146,13 +146,13 @@ pub fn give_megabytes(shop: &Node, customer: &str, megabytes: usize) {
     let file = shop.home.with_extension("advert");
     fs::write(&file, "buy ".repeat(62_500)).unwrap();
     for number in 0..4 * megabytes {
-        shop.does(&format!(
+        shop.run(&format!(
             "set advert/{number}/text='@{}' --about {customer}",
             file.display()
         ));
     }
 
-    shop.does(&format!(
+    shop.run(&format!(
         "grant {customer} advert/*/text --purpose care --mode give --yes"
     ));
 }
@@ -164,9 +164,9 @@ fn a_backup_is_kept_at_both_markets_and_a_start_notices_that_one_has_lost_it() {
     let mut first = serve(&world, "one", &one);
     let _second = serve(&world, "two", &two);
     let mut ana = world.person("ana");
-    ana.does(&format!("set {CITY}=Lyon"));
-    ana.does(&format!("market add {two} --yes"));
-    let kept = ana.does(&format!("backups set --market {one} --yes"));
+    ana.run(&format!("set {CITY}=Lyon"));
+    ana.run(&format!("market add {two} --yes"));
+    let kept = ana.run(&format!("backups set --market {one} --yes"));
     assert_eq!(
         (&kept["state"], &kept["also"]),
         (&"current".into(), &serde_json::json!([two]))
@@ -174,7 +174,7 @@ fn a_backup_is_kept_at_both_markets_and_a_start_notices_that_one_has_lost_it() {
 
     // Without an answer of its market, a start does not call the backup current.
     first.kill();
-    ana.crash();
+    ana.kill_and_restart();
     awaits_state(&ana, "failing");
     ana.kill();
     let _first = serve(&world, "emptied", &one);
@@ -184,12 +184,12 @@ fn a_backup_is_kept_at_both_markets_and_a_start_notices_that_one_has_lost_it() {
         assert_eq!(restored(&world, name, url, &ana.phrase).get(CITY), "Lyon");
     }
 
-    ana.does(&format!("market remove {two}"));
+    ana.run(&format!("market remove {two}"));
     until("the second is deleted", 90, || {
-        ana.does("backups")["market"]["deleting"] == serde_json::json!([])
+        ana.run("backups")["market"]["deleting"] == serde_json::json!([])
     });
     assert_eq!(
-        restore(&world.nowhere("late"), &two, &ana.phrase)
+        restore(&world.uninitialised_node("late"), &two, &ana.phrase)
             .json()
             .unwrap_err()
             .code,
@@ -203,25 +203,25 @@ fn an_older_device_neither_overwrites_nor_deletes_a_newer_backup_until_she_choos
     let url = local_url();
     let _market = serve(&world, "market", &url);
     let mut old = world.person("ana");
-    old.does(&format!("set {CITY}=Lyon"));
-    old.does(&format!("backups set --market {url} --yes"));
+    old.run(&format!("set {CITY}=Lyon"));
+    old.run(&format!("backups set --market {url} --yes"));
     old.kill();
     let new = restored(&world, "new", &url, &old.phrase);
-    new.does(&format!("set {CITY}=Brest"));
-    new.does(&format!("backups set --market {url} --yes"));
+    new.run(&format!("set {CITY}=Brest"));
+    new.run(&format!("backups set --market {url} --yes"));
 
     old.start();
-    old.does(&format!("set {CITY}=Nice"));
+    old.run(&format!("set {CITY}=Nice"));
     awaits_state(&old, "superseded");
     assert!(read(&mut enter(&old), "/").contains("Another device has saved a newer backup"));
-    old.does("backups stop --market");
+    old.run("backups stop --market");
     assert_eq!(
         restored(&world, "third", &url, &old.phrase).get(CITY),
         "Brest"
     );
 
-    old.does(&format!("backups set --market {url} --yes"));
-    new.does(&format!("set {CITY}=Metz"));
+    old.run(&format!("backups set --market {url} --yes"));
+    new.run(&format!("set {CITY}=Metz"));
     awaits_state(&new, "superseded");
     assert_eq!(
         restored(&world, "fourth", &url, &old.phrase).get(CITY),
@@ -235,20 +235,20 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     let url = local_url();
     let _market = serve(&world, "market", &url);
     let mut ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
-    ana.does(&format!("set {CITY}=Lyon"));
-    ana.does(&format!("grant shop {CITY} --purpose care --yes"));
-    ana.does(&format!("backups set --market {url} --yes"));
+    ana.run(&format!("set {CITY}=Lyon"));
+    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("backups set --market {url} --yes"));
 
     give_megabytes(&shop, "ana", 5);
     until("the gifts arrive", 90, || {
-        ana.does("status")["records"] == 21
+        ana.run("status")["records"] == 21
     });
-    ana.does("gifts accept shop advert --yes");
+    ana.run("gifts accept shop advert --yes");
     awaits_state(&ana, "current");
     assert_eq!(
-        ana.does("backups")["market"]["shortened"],
+        ana.run("backups")["market"]["shortened"],
         serde_json::json!(["shop"])
     );
 
@@ -258,25 +258,25 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
         Vec::from_iter((0..18).map(|number| format!("note/{number}/text=@{}", file.display())));
     notes
         .iter()
-        .for_each(|note| drop(ana.does(&format!("set {note}"))));
+        .for_each(|note| drop(ana.run(&format!("set {note}"))));
     awaits_state(&ana, "too_large");
-    shop.does("grant ana advert/0/text --purpose care --yes");
-    ana.awaits("advert/0/text", "shop", &"buy ".repeat(62_500));
-    shop.does("revoke ana advert/0/text --yes");
-    ana.awaits_refusal("advert/0/text", "shop", "revoked");
-    ana.crash();
+    shop.run("grant ana advert/0/text --purpose care --yes");
+    ana.wait_for_value("advert/0/text", "shop", &"buy ".repeat(62_500));
+    shop.run("revoke ana advert/0/text --yes");
+    ana.wait_for_refusal("advert/0/text", "shop", "revoked");
+    ana.kill_and_restart();
     until("the backup is found", 90, || {
-        ana.does("backups")["market"]["last"].is_string()
+        ana.run("backups")["market"]["last"].is_string()
     });
 
-    let again = world.nowhere("again");
-    restore(&again, &url, &ana.phrase).good();
-    ana.does("remove note/0/text --yes");
+    let again = world.uninitialised_node("again");
+    restore(&again, &url, &ana.phrase).expect_success();
+    ana.run("remove note/0/text --yes");
     until("her removal deletes it", 90, || {
-        ana.does("backups")["market"]["last"].is_null()
+        ana.run("backups")["market"]["last"].is_null()
     });
     assert_eq!(
-        restore(&world.nowhere("late"), &url, &ana.phrase)
+        restore(&world.uninitialised_node("late"), &url, &ana.phrase)
             .json()
             .unwrap_err()
             .code,
@@ -285,9 +285,9 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
 
     ana.kill();
     let again = again.started();
-    assert_eq!(again.does("log --verify")["ok"], true);
-    again.does("revoke shop --yes");
-    shop.awaits_refusal(CITY, "ana", "revoked");
+    assert_eq!(again.run("log --verify")["ok"], true);
+    again.run("revoke shop --yes");
+    shop.wait_for_refusal(CITY, "ana", "revoked");
 }
 
 #[test]
@@ -296,31 +296,31 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
     let url = local_url();
     let _market = serve(&world, "market", &url);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
     give_megabytes(&shop, "ana", 12);
     until("the gifts arrive", 180, || {
-        ana.does("status")["records"] == 48
+        ana.run("status")["records"] == 48
     });
-    ana.does(&format!("backups set --market {url} --yes"));
-    let first = ana.does("backups")["market"]["last"].clone();
+    ana.run(&format!("backups set --market {url} --yes"));
+    let first = ana.run("backups")["market"]["last"].clone();
 
     // Renewing after this gift reads 12 MB, which uses up the pace.
-    shop.does("set advert/small/text=buy --about ana");
+    shop.run("set advert/small/text=buy --about ana");
     until("the gift arrives", 90, || {
-        ana.does("status")["records"] == 49
+        ana.run("status")["records"] == 49
     });
     awaits_state(&ana, "current");
-    let second = ana.does("backups")["market"]["last"].clone();
+    let second = ana.run("backups")["market"]["last"].clone();
     assert_ne!(second, first);
 
-    shop.does("set advert/smaller/text=now --about ana");
+    shop.run("set advert/smaller/text=now --about ana");
     until("the next gift arrives", 90, || {
-        ana.does("status")["records"] == 50
+        ana.run("status")["records"] == 50
     });
     thread::sleep(Duration::from_secs(10));
-    assert_eq!(ana.does("backups")["market"]["last"], second);
+    assert_eq!(ana.run("backups")["market"]["last"], second);
 
-    ana.does(&format!("set {CITY}=Lyon"));
+    ana.run(&format!("set {CITY}=Lyon"));
     awaits_state(&ana, "current");
 }

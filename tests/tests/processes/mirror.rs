@@ -17,34 +17,34 @@ fn customer(world: &World, shop: &Node, name: &str) -> Node {
 /// Sets a value of `contact/me`, lends it for delivery, and returns the grant.
 fn lend(person: &Node, field: &str, value: &str) -> String {
     person
-        .types_with(&format!("set contact/me/{field}"), value)
-        .good();
-    let lent = person.does(&format!(
+        .run_with_stdin(&format!("set contact/me/{field}"), value)
+        .expect_success();
+    let lent = person.run(&format!(
         "grant shop contact/me/{field} --purpose delivery --yes"
     ));
     lent["grant"].as_str().unwrap().to_owned()
 }
 
 fn is_purged(person: &Node, grant: &str) -> bool {
-    person.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+    person.run(&format!("grants show {grant}"))["purge"] == "confirmed"
 }
 
 fn awaits_purge(person: &Node, grant: &str) {
     until("the purge is confirmed", 60, || {
-        person.tries("sync").is_ok() && is_purged(person, grant)
+        person.try_run("sync").is_ok() && is_purged(person, grant)
     });
 }
 
 fn set(shop: &Node, url: &str, more: &str) -> Result<Value, Refused> {
     let file = shop.home.with_extension("url");
     fs::write(&file, format!("{url}\n")).unwrap();
-    shop.tries(&format!("mirror set --url-file {} {more}", file.display()))
+    shop.try_run(&format!("mirror set --url-file {} {more}", file.display()))
 }
 
 fn awaits(shop: &Node, key: &str, value: impl Into<Value>) {
     let value = value.into();
     until(&format!("the mirror's {key} is {value}"), 60, || {
-        shop.does("mirror")[key] == value
+        shop.run("mirror")[key] == value
     });
 }
 
@@ -63,10 +63,10 @@ fn awaits_cities(database: &Postgres, wanted: &str) {
 fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let ana = customer(&world, &shop, "ana");
-    ana.does("set contact/me/city=Arles");
-    ana.does("grant shop contact/me/city --purpose delivery --mode once --yes");
+    ana.run("set contact/me/city=Arles");
+    ana.run("grant shop contact/me/city --purpose delivery --mode once --yes");
     let lent_by = database.sql("SELECT now()");
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles");
@@ -77,13 +77,13 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
         "t"
     );
     assert!(
-        shop.types("customers --purpose delivery")
+        shop.run_text("customers --purpose delivery")
             .to_string()
             .contains("Arles (as of")
     );
 
     let file = shop.home.with_extension("csv");
-    shop.does(&format!(
+    shop.run(&format!(
         "customers --purpose delivery --csv {}",
         file.display()
     ));
@@ -94,16 +94,16 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
 fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let mut shop = world.vendor("shop");
+    let mut shop = world.company("shop");
     let ana = customer(&world, &shop, "ana");
     let ben = customer(&world, &shop, "ben");
     let anas = lend(&ana, "city", "Arles");
     let bens = lend(&ben, "city", "Brest");
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles Brest");
-    ana.does("set contact/me/city=Albi");
+    ana.run("set contact/me/city=Albi");
     awaits_cities(&database, "Albi Brest");
-    let id = shop.does("peers show ana")["id"].clone();
+    let id = shop.run("peers show ana")["id"].clone();
     assert_eq!(
         database.sql("SELECT person FROM allod.contact WHERE city = 'Albi'"),
         id
@@ -112,18 +112,18 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
 
     // Ana's row is locked. She waits, also after a kill, and Ben does not.
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Albi'");
-    ana.does(&format!("revoke {anas}"));
+    ana.run(&format!("revoke {anas}"));
     awaits(&shop, "locked", 1);
     // An older program's schema lacks this view, and gets it at the next start.
     database.sql("DROP VIEW allod.paused");
-    shop.crash();
-    ben.does(&format!("revoke {bens}"));
+    shop.kill_and_restart();
+    ben.run(&format!("revoke {bens}"));
     awaits_purge(&ben, &bens);
     assert_eq!(database.sql("SELECT count(*) FROM allod.paused"), "0");
-    ana.does("sync");
+    ana.run("sync");
     assert!(!is_purged(&ana, &anas) && !is_purged(&shop, &anas));
     assert_eq!(
-        (cities(&database).as_str(), &shop.does("mirror")["state"]),
+        (cities(&database).as_str(), &shop.run("mirror")["state"]),
         ("Albi", &json!("behind"))
     );
     drop(lock);
@@ -134,11 +134,11 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let anas = lend(&ana, "city", "Agen");
     awaits_cities(&database, "Agen");
     database.stop();
-    ana.does(&format!("revoke {anas}"));
-    shop.awaits_refusal("contact/me/city", "ana", "revoked");
+    ana.run(&format!("revoke {anas}"));
+    shop.wait_for_refusal("contact/me/city", "ana", "revoked");
     awaits(&shop, "state", "down");
-    assert!(shop.does("doctor").to_string().contains("mirror-down"));
-    assert_eq!(shop.refused("mirror remove").code, "conflict");
+    assert!(shop.run("doctor").to_string().contains("mirror-down"));
+    assert_eq!(shop.expect_refusal("mirror remove").code, "conflict");
     assert!(!is_purged(&shop, &anas));
     database.resume();
     awaits(&shop, "state", "current");
@@ -149,41 +149,41 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let anas = lend(&ana, "city", "Auch");
     awaits_cities(&database, "Auch");
     database.stop();
-    ana.does(&format!("revoke {anas}"));
+    ana.run(&format!("revoke {anas}"));
     assert_eq!(
-        shop.does("mirror remove --yes"),
+        shop.run("mirror remove --yes"),
         json!({ "removed": true, "left_copies": true })
     );
     awaits_purge(&ana, &anas);
-    assert_eq!(shop.refused("mirror").exit, 4);
+    assert_eq!(shop.expect_refusal("mirror").exit, 4);
 }
 
 #[test]
 fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     let database = Postgres::start();
     let world = World::new(Engine::Redb);
-    let mut shop = world.vendor("shop");
+    let mut shop = world.company("shop");
     let ana = customer(&world, &shop, "ana");
     let ben = customer(&world, &shop, "ben");
     set(&shop, &database.url(), "").unwrap();
     let anas = lend(&ana, "city", "Arles");
     lend(&ben, "city", "Brest");
     awaits_cities(&database, "Arles Brest");
-    let dump = Outcome::of(
+    let dump = Outcome::from_command(
         database.client("pg_dump").args(["--clean", "--if-exists"]),
         b"",
     )
-    .good()
-    .said();
-    ana.does(&format!("revoke {anas}"));
+    .expect_success()
+    .stdout_text();
+    ana.run(&format!("revoke {anas}"));
     awaits_purge(&ana, &anas);
-    ben.does("set contact/me/city=Blois");
+    ben.run("set contact/me/city=Blois");
     awaits_cities(&database, "Blois");
 
     // The database goes back to its backup, and then loses its schema.
     let restore = format!("BEGIN; {dump} SELECT count(*) FROM allod.lent; COMMIT;");
     assert!(database.sql(&restore).ends_with('2'));
-    shop.does("mirror");
+    shop.run("mirror");
     awaits_cities(&database, "Blois");
     awaits(&shop, "state", "current");
     database.sql("DROP SCHEMA allod CASCADE");
@@ -194,9 +194,9 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     );
 
     // An older copy of the home does not know Cleo, and takes over from the node that does.
-    let backup = world.place().join("backup");
-    let mut older = world.nowhere("older");
-    shop.does(&format!("backup {}", backup.display()));
+    let backup = world.directory().join("backup");
+    let mut older = world.uninitialised_node("older");
+    shop.run(&format!("backup {}", backup.display()));
     shop.stop();
     copy_home(&shop.home, &older.home);
     shop.start();
@@ -214,28 +214,28 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
         "INSERT INTO allod.held VALUES ('c-00000000000000000000000001', 'g', 'other', '', '', null, now(), false)",
     );
     shop.kill();
-    let back = world.nowhere("back");
-    back.types_with(
+    let back = world.uninitialised_node("back");
+    back.run_with_stdin(
         &format!("restore {} --no-passphrase", backup.display()),
         &shop.phrase,
     )
-    .good();
+    .expect_success();
     let back = back.started();
     // It may be a trial, so it leaves the database alone until its owner says otherwise.
     awaits(&back, "state", "unreviewed");
-    assert_eq!(back.refused("mirror remove").code, "conflict");
+    assert_eq!(back.expect_refusal("mirror remove").code, "conflict");
     until("Ben is heard", 60, || {
-        back.does("peers show ben")["state"] == "paired"
+        back.run("peers show ben")["state"] == "paired"
     });
     assert_eq!(cities(&database), "Blois Caen");
-    back.does("review --approve mirror");
+    back.run("review --approve mirror");
     awaits(&back, "state", "current");
     assert_eq!(
         database.sql("SELECT person FROM allod.paused"),
-        back.does("peers show ben")["id"]
+        back.run("peers show ben")["id"]
     );
     assert_eq!(database.sql("SELECT count(*) FROM allod.lent"), "0");
-    assert_eq!(back.does("mirror remove")["left_copies"], false);
+    assert_eq!(back.run("mirror remove")["left_copies"], false);
     assert_eq!(
         database.sql("SELECT node FROM allod.held UNION ALL SELECT node FROM allod.writer"),
         "other"
@@ -246,7 +246,7 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
 fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let ana = customer(&world, &shop, "ana");
     let eve = customer(&world, &shop, "eve");
     set(&shop, &database.url(), "").unwrap();
@@ -282,7 +282,9 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
         "--yes",
         "--json",
     ]);
-    let odd = Outcome::of(grant.args(paths), b"").json().unwrap()["grant"]
+    let odd = Outcome::from_command(grant.args(paths), b"")
+        .json()
+        .unwrap()["grant"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -308,7 +310,7 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     );
     assert!(
         database
-            .tries("SET ROLE van; SELECT FROM allod.contact")
+            .try_sql("SET ROLE van; SELECT FROM allod.contact")
             .stderr
             .contains("permission denied")
     );
@@ -322,13 +324,13 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     until("Eve is cut", 60, || {
         database.sql("SELECT count(*) FROM allod.held WHERE is_cut") == "2"
     });
-    eve.does(&format!("revoke {odd}"));
+    eve.run(&format!("revoke {odd}"));
     awaits_purge(&eve, &odd);
     assert_eq!(
         database.sql("SELECT fields FROM allod.lent"),
         r#"{"city": "Arles"}"#
     );
-    eve.does("set contact/me/city=Evian");
+    eve.run("set contact/me/city=Evian");
     awaits_cities(&database, "Arles Evian");
 
     // A key of the company's that keeps a row from being removed also keeps its purge waiting.
@@ -336,13 +338,13 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
         "CREATE TABLE parcel (person text, grant_id text, FOREIGN KEY (person, grant_id) REFERENCES allod.held);
         INSERT INTO parcel SELECT person, grant_id FROM allod.contact WHERE city = 'Evian'",
     );
-    eve.does(&format!("revoke {city}"));
+    eve.run(&format!("revoke {city}"));
     awaits(&shop, "locked", 1);
     assert!(!is_purged(&shop, &city));
     database.sql("DELETE FROM parcel");
     awaits_purge(&eve, &city);
     assert_eq!(cities(&database), "Arles");
-    assert!(!shop.daemon_said().contains(&long[..16]));
+    assert!(!shop.daemon_stderr().contains(&long[..16]));
 }
 
 #[test]
@@ -351,8 +353,8 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     require_tools(&["openssl"]);
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let mut shop = world.nowhere("shop");
-    let passphrase = world.place().join("passphrase");
+    let mut shop = world.uninitialised_node("shop");
+    let passphrase = world.directory().join("passphrase");
     fs::write(&passphrase, "a long enough passphrase").unwrap();
     shop.run_with = vec![
         "--passphrase-file".to_owned(),
@@ -436,7 +438,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         "certificate",
     );
     let stranger = database
-        .place()
+        .directory()
         .join("data/server.crt")
         .display()
         .to_string();
@@ -448,7 +450,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         8,
         "certificate",
     );
-    assert_eq!(shop.refused("mirror").exit, 4);
+    assert_eq!(shop.expect_refusal("mirror").exit, 4);
     assert_eq!(set(&ana, &database.url(), "").unwrap_err().exit, 2);
     assert_eq!(
         database.sql("\\c shop\nSELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"),
@@ -487,9 +489,9 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     );
 
     // A locked node hangs up, and goes on when it is unlocked.
-    shop.does("lock");
+    shop.run("lock");
     until("no session is left", 60, || sessions().is_empty());
-    shop.does(&format!(
+    shop.run(&format!(
         "unlock --passphrase-file {}",
         passphrase.display()
     ));
@@ -499,7 +501,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     // emptied.
     let socket = format!(
         "postgresql://postgres@/postgres?host={}&port={}",
-        database.place().display(),
+        database.directory().display(),
         database.port()
     );
     database.sql("ALTER ROLE shop PASSWORD 'another'");
@@ -525,7 +527,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     let (_, log) = shop.stop();
     assert!(!log.contains(PASSWORD), "{log}");
     assert_eq!(
-        canary::found(&shop.home, &[PASSWORD.to_owned()]),
+        canary::find_canaries(&shop.home, &[PASSWORD.to_owned()]),
         Vec::<String>::new()
     );
 }

@@ -23,13 +23,13 @@ fn plan(ana: &Node, days: i32) -> Value {
         .to_zoned_datetime(TimeZone::system())
         .date()
         .saturating_add(days.days());
-    ana.does(&format!(
+    ana.run(&format!(
         "rights moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"
     ))
 }
 
 fn stage(ana: &Node) -> Value {
-    ana.does("rights moving")["stage"].clone()
+    ana.run("rights moving")["stage"].clone()
 }
 
 fn state(ana: &Node, company: &str) -> Value {
@@ -41,7 +41,7 @@ fn state(ana: &Node, company: &str) -> Value {
 }
 
 fn page_of(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 /// Gives a node a clock that it follows from its next start.
@@ -55,14 +55,14 @@ fn clock_of(node: &mut Node) -> Clock {
 fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_done() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
-    let shop = world.vendor("shop");
-    let baker = world.vendor("baker");
+    let shop = world.company("shop");
+    let baker = world.company("baker");
     let clock = clock_of(&mut ana);
     pair(&ana, &shop);
     pair(&ana, &baker);
-    ana.does("set 'contact/me/address_extra=Flat 4'");
-    ana.does("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
-    ana.does(&format!(
+    ana.run("set 'contact/me/address_extra=Flat 4'");
+    ana.run("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
+    ana.run(&format!(
         "grant baker {STREET} --purpose delivery --mode once --yes"
     ));
     // Under a wildcard, the shop knows the record by a pseudonym.
@@ -79,23 +79,26 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     );
 
     clock.set("+3d");
-    ana.crash();
+    ana.kill_and_restart();
     has(&page_of(&ana).get("/").body, &["You’re moving on"]);
     assert!(
-        !ana.does("export").to_string().contains("Glycines"),
+        !ana.run("export").to_string().contains("Glycines"),
         "no record holds it"
     );
-    shop.awaits(&street, "ana", OLD);
+    shop.wait_for_value(&street, "ana", OLD);
 
     ana.kill();
     clock.set("+6d");
     ana.start();
-    shop.awaits(&street, "ana", NEW);
-    assert_eq!(shop.reads("contact/me/city", "ana").unwrap(), "Lyon");
-    assert_eq!(shop.reads("contact/me/address_extra", "ana").unwrap(), "");
+    shop.wait_for_value(&street, "ana", NEW);
+    assert_eq!(shop.read_lent("contact/me/city", "ana").unwrap(), "Lyon");
+    assert_eq!(
+        shop.read_lent("contact/me/address_extra", "ana").unwrap(),
+        ""
+    );
     assert_eq!(ana.get("contact/me/country"), "France");
     has(
-        &ana.refused("rights moving --cancel").message,
+        &ana.expect_refusal("rights moving --cancel").message,
         &["already your address"],
     );
 
@@ -105,7 +108,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
         &["Send my new address", "your current account"],
     );
     assert_eq!(
-        ana.does("rights request baker rectify address --yes")["via"],
+        ana.run("rights request baker rectify address --yes")["via"],
         "allod"
     );
     assert_eq!(state(&ana, "baker"), "sent");
@@ -132,10 +135,10 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
                 .body
                 .contains("may have an old one")
     );
-    assert_eq!(ana.does("rights moving --undo Perrin")["stage"], "moved");
+    assert_eq!(ana.run("rights moving --undo Perrin")["stage"], "moved");
     has(&page.get("/companies/Perrin").body, &[OLD]);
-    ana.does("rights moving --told Perrin");
-    ana.does("set contact/me/city=Brest");
+    ana.run("rights moving --told Perrin");
+    ana.run("set contact/me/city=Brest");
     assert!(
         !page.get("/companies/Perrin").body.contains("Brest"),
         "it was not told of a later change"
@@ -146,9 +149,9 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
 fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let write = || {
-        let letter = ana.does(&format!(
+        let letter = ana.run(&format!(
             "rights request Perrin rectify address --to {here} --yes"
         ));
         has(
@@ -161,15 +164,15 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
         letter["request"].as_str().unwrap().to_owned()
     };
     has(
-        &ana.refused("rights moving --city Lyon --on 2099-01-01 --yes")
+        &ana.expect_refusal("rights moving --city Lyon --on 2099-01-01 --yes")
             .message,
         &["incomplete address"],
     );
     has(&page_of(&ana).get("/").body, &["Change your address once"]);
-    ana.does("set contact/me/country=");
+    ana.run("set contact/me/country=");
     plan(&ana, 10);
-    ana.does("set contact/me/country=France");
-    let view = ana.does("rights moving");
+    ana.run("set contact/me/country=France");
+    let view = ana.run("rights moving");
     assert_eq!(
         [&view["stage"], &view["pending"]["country"]],
         ["waiting", "France"]
@@ -177,10 +180,10 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     let draft = write();
     plan(&ana, 20);
     assert_eq!(
-        ana.does(&format!("rights show {draft}"))["state"],
+        ana.run(&format!("rights show {draft}"))["state"],
         "withdrawn"
     );
-    ana.does(&format!("rights sent {}", write()));
+    ana.run(&format!("rights sent {}", write()));
     assert_eq!(state(&ana, "Perrin"), "sent");
     let mut page = page_of(&ana);
     has(
@@ -195,7 +198,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
         &page.get("/").body,
         &["One organisation may still think you’re moving"],
     );
-    ana.does("rights moving --told Perrin");
+    ana.run("rights moving --told Perrin");
     assert_eq!([stage(&ana), ana.get(STREET)], ["unplanned", OLD]);
     assert!(
         ana.items("rights")
@@ -208,31 +211,31 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
 fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
-    let mut back = world.nowhere("back");
-    let file = world.place().join("backup");
+    let mut back = world.uninitialised_node("back");
+    let file = world.directory().join("backup");
     let clock = clock_of(&mut ana);
     plan(&ana, 2);
-    ana.does(&format!("backup {}", file.display()));
-    restored(&back, &file, &ana.phrase, Engine::Sled).good();
-    ana.does("set contact/me/city=Brest");
+    ana.run(&format!("backup {}", file.display()));
+    restored(&back, &file, &ana.phrase, Engine::Sled).expect_success();
+    ana.run("set contact/me/city=Brest");
     clock.set("+3d");
-    ana.crash();
+    ana.kill_and_restart();
     assert_eq!(
         [stage(&ana), ana.get(STREET), ana.get("contact/me/city")],
         ["edited", OLD, "Brest"]
     );
     // A crash between writing the address and noting that leaves the same state.
-    ana.does(&format!(
+    ana.run(&format!(
         "set '{STREET}={NEW}' contact/me/postcode=69003 contact/me/city=Lyon"
     ));
     assert_eq!(stage(&ana), "moved");
 
     back.environment = ana.environment.clone();
     back.start();
-    back.does("rights moving --told my-bank");
+    back.run("rights moving --told my-bank");
     assert_eq!([stage(&back), back.get(STREET)], ["restored", OLD]);
     assert!(
-        back.refused("rights request Perrin rectify address --yes")
+        back.expect_refusal("rights request Perrin rectify address --yes")
             .message
             .contains("on hold")
     );
@@ -260,7 +263,7 @@ fn shreds(ana: &mut Node, removal: &str, words: &[&str]) {
         words.iter().filter(|word| all.contains(**word)).count()
     };
     assert_eq!(count_open(ana), words.len(), "the attacker is too weak");
-    ana.does(removal);
+    ana.run(removal);
     until(removal, 60, || count_open(ana) == 0);
 }
 

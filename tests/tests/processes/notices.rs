@@ -38,8 +38,8 @@ pub fn household(world: &World) -> Node {
         }
     }
 
-    fs::write(world.place().join("bank.csv"), rows).unwrap();
-    ana.does(&format!("import {}/bank.csv", world.place().display()));
+    fs::write(world.directory().join("bank.csv"), rows).unwrap();
+    ana.run(&format!("import {}/bank.csv", world.directory().display()));
     ana
 }
 
@@ -48,22 +48,22 @@ fn letter(written: &Value) -> String {
 }
 
 fn page_of(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 #[test]
 fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let cancel = |more: &str| {
         format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}")
     };
     has(
-        &ana.refused(&cancel("")).message,
+        &ana.expect_refusal(&cancel("")).message,
         &["what kind of contract"],
     );
-    let written = ana.does(&cancel("--kind tenancy --reason 'zone tendue'"));
+    let written = ana.run(&cancel("--kind tenancy --reason 'zone tendue'"));
     has(
         &letter(&written),
         &[
@@ -93,12 +93,16 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     );
     for way in ["", "--by email", "--by button"] {
         has(
-            &ana.refused(&format!("rights sent {id} {way}")).message,
+            &ana.expect_refusal(&format!("rights sent {id} {way}"))
+                .message,
             &["must be on paper"],
         );
     }
-    ana.does(&format!("rights sent {id} --by hand --on 2025-01-31"));
-    let shown = ana.types(&format!("rights show {id}")).good().said();
+    ana.run(&format!("rights sent {id} --by hand --on 2025-01-31"));
+    let shown = ana
+        .run_text(&format!("rights show {id}"))
+        .expect_success()
+        .stdout_text();
     assert!(
         shown
             .lines()
@@ -106,8 +110,11 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
         "{shown}"
     );
 
-    ana.does("set contact/me/country=Italy");
-    let unchecked = ana.types(&cancel("--kind tenancy")).good().stderr;
+    ana.run("set contact/me/country=Italy");
+    let unchecked = ana
+        .run_text(&cancel("--kind tenancy"))
+        .expect_success()
+        .stderr;
     assert!(
         unchecked.contains("hasn’t checked the law") && !unchecked.contains("Article"),
         "{unchecked}"
@@ -118,7 +125,7 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
 fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let world = World::new(Engine::Sled);
     let mut ana = household(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let cancelled = |ana: &Node| {
         let all = ana
             .items("insights renews")
@@ -126,15 +133,15 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
             .filter(|one| !one["cancelled"].is_null());
         all.map(|one| one["value"].clone()).collect::<Vec<_>>()
     };
-    ana.does("companies add SFR --email dpo@sfr.example");
+    ana.run("companies add SFR --email dpo@sfr.example");
     let phone = format!("rights request SFR cancel --kind phone --to {here} --yes");
     has(
-        &ana.types(&format!("{phone} --number 77-1")).stderr,
+        &ana.run_text(&format!("{phone} --number 77-1")).stderr,
         &["a cancel button there", "--contract-email"],
     );
-    ana.does("companies add SFR --contract-email clients@sfr.example");
-    ana.does(&format!("{phone} --number 77-1"));
-    let again = ana.does(&phone);
+    ana.run("companies add SFR --contract-email clients@sfr.example");
+    ana.run(&format!("{phone} --number 77-1"));
+    let again = ana.run(&phone);
     has(&letter(&again), &["77-1", "L224-39", "clients@sfr.example"]);
     let mut page = page_of(&ana);
     has(
@@ -148,7 +155,7 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
         &page.get(&format!("/requests/{id}/sent?by=email")).body,
         &["mailto:clients@sfr.example?subject="],
     );
-    ana.does(&format!(
+    ana.run(&format!(
         "rights sent {id} --by email --on {}",
         months_ago(1)
     ));
@@ -157,21 +164,24 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let company = page.get("/companies/SFR").body;
     has(&company, &["You gave notice", "Your letters and requests"]);
     assert!(!company.contains("Cancel contract"));
-    ana.does(&format!("rights ends {id} {}", months_ago(-1)));
+    ana.run(&format!("rights ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
     assert!(
         today.contains("You cancelled") && !today.contains("after the contract’s end date"),
         "{today}"
     );
-    ana.does(&format!("rights withdraw {id}"));
+    ana.run(&format!("rights withdraw {id}"));
 
     let insurance = "rights request MAIF cancel --kind insurance --by insurer";
-    has(&ana.refused(insurance).message, &["several contracts"]);
+    has(
+        &ana.expect_refusal(insurance).message,
+        &["several contracts"],
+    );
     assert_eq!(
-        ana.does(&format!("{insurance} --price 12,50"))["state"],
+        ana.run(&format!("{insurance} --price 12,50"))["state"],
         "cancelled"
     );
-    ana.crash();
+    ana.kill_and_restart();
     assert_eq!(cancelled(&ana), ["12.5"]);
 }
 
@@ -186,9 +196,9 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
         json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald")
     );
 
-    ana.does("companies add EDF --contract-email clients@edf.example");
+    ana.run("companies add EDF --contract-email clients@edf.example");
     has(
-        &ana.refused("rights request EDF rectify address --yes")
+        &ana.expect_refusal("rights request EDF rectify address --yes")
             .message,
         &["your moving date"],
     );
@@ -216,7 +226,7 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
         .as_str()
         .unwrap()
         .to_owned();
-    let notice = letter(&ana.does(&format!("rights show {id}")));
+    let notice = letter(&ana.run(&format!("rights show {id}")));
     has(
         &notice,
         &[
@@ -234,15 +244,18 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
 fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contract() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let companies =
         json!([{ "name": "Sonora", "email": "info@sonora.example", "relevant-countries": ["fr"] }]);
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() });
-    fs::write(world.place().join("list"), list.to_string()).unwrap();
-    ana.does(&format!("companies update --from {here}/list"));
-    ana.does("companies add Sonora --email info@sonora.example");
+    fs::write(world.directory().join("list"), list.to_string()).unwrap();
+    ana.run(&format!("companies update --from {here}/list"));
+    ana.run("companies add Sonora --email info@sonora.example");
     let cancel = format!("rights request Sonora cancel --kind other --number 7 --to {here} --yes");
-    has(&ana.refused(&cancel).message, &["no address for Sonora"]);
+    has(
+        &ana.expect_refusal(&cancel).message,
+        &["no address for Sonora"],
+    );
 
     let mut page = page_of(&ana);
     assert!(!page.get("/").body.contains("list of companies is missing"));

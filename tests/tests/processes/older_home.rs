@@ -35,17 +35,17 @@ fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loan
         TcpListener::bind((HOST, 4_000)).ok()
     });
     let world = unpacked();
-    let mut shop = world.nowhere("shop");
-    let mut alice = world.nowhere("alice");
+    let mut shop = world.uninitialised_node("shop");
+    let mut alice = world.uninitialised_node("alice");
     shop.listen = vec![format!("/ip4/{HOST}/tcp/4001")];
     shop.start();
     alice.start();
 
     assert_intact(&alice, &shop, "active");
-    shop.awaits("contact/me/city", "alice", "Paris");
-    alice.does("set contact/me/city=Lyon contact/me/email=new@example.org");
-    shop.awaits("contact/me/city", "alice", "Lyon");
-    shop.awaits_refusal("contact/me/email", "alice", "revoked");
+    shop.wait_for_value("contact/me/city", "alice", "Paris");
+    alice.run("set contact/me/city=Lyon contact/me/email=new@example.org");
+    shop.wait_for_value("contact/me/city", "alice", "Lyon");
+    shop.wait_for_refusal("contact/me/email", "alice", "revoked");
     alice.stop();
     shop.stop();
 
@@ -60,14 +60,14 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         .map(|table| Key::table(table).join(&[7; 16]));
     for key in retired.into_iter().chain([Key::meta("gifts")]) {
         let world = unpacked();
-        let alice = world.nowhere("alice");
+        let alice = world.uninitialised_node("alice");
         let mut store = raw_store::open(&alice, Engine::Sled);
         let mut batch = Batch::new();
         batch.put(key.as_bytes().to_vec(), vec![7; 100]);
         store.commit(&batch).unwrap();
         let before = store.scan(&[], None, 100_000).unwrap();
 
-        let file = world.place().join("earlier.backup");
+        let file = world.directory().join("earlier.backup");
         let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap())
             .unwrap()
             .unlock_unprotected()
@@ -87,7 +87,7 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         .unwrap();
         drop(store);
 
-        let refused = alice.refused("run");
+        let refused = alice.expect_refusal("run");
         assert!(refused.attempt.contains("5cbe43c3"), "{refused:?}");
         assert_eq!(
             raw_store::open(&alice, Engine::Sled)
@@ -96,7 +96,7 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
             before
         );
 
-        let back = world.nowhere("back");
+        let back = world.uninitialised_node("back");
         let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled)
             .json()
             .unwrap_err();
@@ -117,7 +117,7 @@ fn unpacked() -> World {
         ZipArchive::new(File::open(root().join("tests/homes/5cbe43c3.zip")).unwrap()).unwrap();
     for index in 0..archive.len() {
         let mut entry = archive.by_index(index).unwrap();
-        let path = world.place().join(entry.enclosed_name().unwrap());
+        let path = world.directory().join(entry.enclosed_name().unwrap());
         DirBuilder::new()
             .recursive(true)
             .mode(0o700)
@@ -135,12 +135,12 @@ fn unpacked() -> World {
 }
 
 fn words(world: &World, name: &str) -> String {
-    fs::read_to_string(world.place().join(format!("{name}.words"))).unwrap()
+    fs::read_to_string(world.directory().join(format!("{name}.words"))).unwrap()
 }
 
 fn from_backup(world: &World, name: &str) -> Node {
-    let node = world.nowhere(&format!("restored-{name}"));
-    let file = world.place().join(format!("{name}.backup"));
+    let node = world.uninitialised_node(&format!("restored-{name}"));
+    let file = world.directory().join(format!("{name}.backup"));
     restored(&node, &file, &words(world, name), Engine::Sled)
         .json()
         .unwrap();
@@ -163,6 +163,6 @@ fn assert_intact(alice: &Node, shop: &Node, running: &str) {
                 .unwrap();
             assert_eq!(grant["state"], state, "{}: {path}", node.name);
         }
-        assert_eq!(node.does("log --verify")["ok"], true);
+        assert_eq!(node.run("log --verify")["ok"], true);
     }
 }

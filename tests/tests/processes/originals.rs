@@ -6,7 +6,7 @@ use std::{fs, process::Command};
 use allod_formats::import::paper::{fingerprint, record_path_for};
 use allod_harness::{Engine, Node, World, control, http::Http, pair, raw_store, until};
 use allod_protocol::{record::files::PART_BYTES, step::table::Table};
-use allod_tests::papers::{self, Invoice};
+use allod_tests::sample_bills::{self, Invoice};
 use serde_json::json;
 
 /// A bill of three parts, in ASCII.
@@ -25,7 +25,7 @@ fn python(world: &World, code: &str) -> String {
     let code = format!("from zipfile import *\n{code}");
     let done = Command::new("python3")
         .args(["-c", &code])
-        .current_dir(world.place())
+        .current_dir(world.directory())
         .output()
         .unwrap();
     assert!(
@@ -37,7 +37,7 @@ fn python(world: &World, code: &str) -> String {
 }
 
 fn page(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 fn has(node: &Node, bytes: &[u8]) -> bool {
@@ -57,17 +57,17 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     let world = World::new(Engine::Sled);
     let mut ana = world.person("ana");
     let mut ben = world.person("ben");
-    let here = world.place().display();
+    let here = world.directory().display();
     let bill = bill();
     let document = record_path_for(&fingerprint(bill.as_bytes()));
     let link = format!("/files/{}", fingerprint(bill.as_bytes()));
     fs::write(format!("{here}/été;.hta"), &bill).unwrap();
     let import = format!("import '{here}/été;.hta'");
-    ana.does(&format!("{import} --dry-run"));
+    ana.run(&format!("{import} --dry-run"));
     assert!(!has(&ana, bill.as_bytes()));
-    ana.does(&import);
-    ana.does(&format!("set {document}/amount=99"));
-    assert_eq!(ana.does(&import)["unchanged"], 1);
+    ana.run(&import);
+    ana.run(&format!("set {document}/amount=99"));
+    assert_eq!(ana.run(&import)["unchanged"], 1);
     let file = page(&ana).get(&link);
     assert!(file.body == bill);
     super::letters::has(
@@ -81,7 +81,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     );
     assert_eq!(
         (
-            &ana.does("status")["records"],
+            &ana.run("status")["records"],
             ana.items("search 00777").len()
         ),
         (&json!(1), 0)
@@ -93,24 +93,24 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         200
     );
     assert_eq!(
-        ana.does(&format!("export --to {here}/all.zip"))["originals"],
+        ana.run(&format!("export --to {here}/all.zip"))["originals"],
         2
     );
     let look = "z = ZipFile('all.zip'); print(len(z.namelist()), z.testzip(), z.read('allod.originals/scan.gif'))";
     assert_eq!(python(&world, look), "3 None b'GIF89a'\n");
-    let undone = ben.does(&format!("import {here}/all.zip"));
+    let undone = ben.run(&format!("import {here}/all.zip"));
     assert!(
         has(&ben, bill.as_bytes()) && !has(&ben, b"GIF89a"),
         "without --me, no answer comes in"
     );
-    ben.does(&format!(
+    ben.run(&format!(
         "import --undo {} --yes",
         undone["import"].as_str().unwrap()
     ));
     assert!(!has(&ben, bill.as_bytes()));
     assert_eq!(rows_of_files(&mut ben), [0, 0]);
     ben.start();
-    ben.does(&format!("import {here}/all.zip --me"));
+    ben.run(&format!("import {here}/all.zip --me"));
     assert!(page(&ben).get(&link).body == bill && has(&ben, b"GIF89a"));
     assert_eq!(
         ben.get(&format!("{document}/amount")),
@@ -118,18 +118,18 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         "a correction outlasts each import"
     );
 
-    ben.does("set answer_file/old/name=a.txt answer_file/old/part.00:bytes=YQ== answer_file/old/part.01:bytes=Yg==");
+    ben.run("set answer_file/old/name=a.txt answer_file/old/part.00:bytes=YQ== answer_file/old/part.01:bytes=Yg==");
     assert_eq!(
         page(&ben).get("/requests/file/old").body,
         "ab",
         "an earlier release kept the parts in the record"
     );
 
-    ana.does(&format!("backup {here}/backup"));
-    let mut again = world.nowhere("again");
+    ana.run(&format!("backup {here}/backup"));
+    let mut again = world.uninitialised_node("again");
     super::backup::restored(
         &again,
-        &world.place().join("backup"),
+        &world.directory().join("backup"),
         &ana.phrase,
         Engine::Redb,
     )
@@ -146,15 +146,15 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         )
     };
     attach("A passport");
-    ana.does("lock");
-    ana.does("unlock");
+    ana.run("lock");
+    ana.run("unlock");
     attach(&bill);
-    ana.does(&format!("remove {document} --yes"));
+    ana.run(&format!("remove {document} --yes"));
     assert_eq!(
         [has(&ana, bill.as_bytes()), has(&ana, b"A passport")],
         [false; 2]
     );
-    ana.does(&import);
+    ana.run(&import);
     assert_eq!(
         rows_of_files(&mut ana),
         [1, 1],
@@ -166,15 +166,15 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
 fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
     let world = World::new(Engine::Sled);
     let mut ana = world.person("ana");
-    let scan = world.place().join("scan.pdf");
+    let scan = world.directory().join("scan.pdf");
     fs::write(
         &scan,
-        [papers::pdf(&["A scan"]), vec![b' '; 200 * PART_BYTES]].concat(),
+        [sample_bills::pdf(&["A scan"]), vec![b' '; 200 * PART_BYTES]].concat(),
     )
     .unwrap();
     let size = |ana: &Node| fs::metadata(ana.home.join("store/db")).unwrap().len();
     let before = size(&ana);
-    let _import = ana.begins(&format!("import {}", scan.display()));
+    let _import = ana.spawn(&format!("import {}", scan.display()));
     until("some parts are written", 120, || {
         size(&ana) > before + 16 * PART_BYTES as u64
     });
@@ -184,7 +184,7 @@ fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
 
     until("the parts are gone", 60, || {
         ana.start();
-        ana.does("status");
+        ana.run("status");
         is_named || rows_of_files(&mut ana) == [0, 0]
     });
 }
@@ -193,36 +193,36 @@ fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
 fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
-    let folder = world.place().join("downloads");
+    let shop = world.company("shop");
+    let folder = world.directory().join("downloads");
     let bill = Invoice::new("Oar", "A-1", "2026-03-05", "9.90").plain_pdf();
-    let manual = papers::pdf(&["A manual"]);
+    let manual = sample_bills::pdf(&["A manual"]);
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("a.pdf"), &manual).unwrap();
     fs::write(folder.join("b.pdf"), &bill).unwrap();
     let swollen = [self::bill().into_bytes(), vec![b' '; 3 << 19]].concat();
-    fs::write(world.place().join("swollen.xml"), &swollen).unwrap();
+    fs::write(world.directory().join("swollen.xml"), &swollen).unwrap();
     python(
         &world,
         "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999",
     );
-    ana.does(&format!("collect add {}", folder.display()));
+    ana.run(&format!("collect add {}", folder.display()));
     let document = record_path_for(&fingerprint(&bill));
     until("the bill has come", 60, || {
-        ana.tries(&format!("get {document}")).is_ok()
+        ana.try_run(&format!("get {document}")).is_ok()
     });
     assert!(has(&ana, &bill) && !has(&ana, &manual) && !has(&ana, &swollen));
-    super::letters::has(&ana.does("collect list").to_string(), &["swollen.xml"]);
+    super::letters::has(&ana.run("collect list").to_string(), &["swollen.xml"]);
 
     pair(&shop, &ana);
-    shop.does(&format!(
+    shop.run(&format!(
         "set document/copy/original={} --about ana",
         fingerprint(&bill)
     ));
-    shop.does("grant ana document/copy/original --purpose care --mode give --yes");
+    shop.run("grant ana document/copy/original --purpose care --mode give --yes");
     until("the gift has come", 60, || {
         ana.items("list document").len() == 2
     });
-    ana.does(&format!("remove {document} --yes"));
+    ana.run(&format!("remove {document} --yes"));
     assert!(!has(&ana, &bill));
 }

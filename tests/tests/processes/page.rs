@@ -40,7 +40,7 @@ pub struct Door {
 
 impl Door {
     pub fn of(node: &Node) -> Self {
-        let url = node.does("open")["url"].as_str().unwrap().to_owned();
+        let url = node.run("open")["url"].as_str().unwrap().to_owned();
         let (host, link) = url
             .strip_prefix("http://")
             .unwrap()
@@ -125,7 +125,7 @@ pub fn presses(node: &Node, screen: &str, action: &str) {
 fn nothing_is_seen_without_a_session_or_under_another_name() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    alice.does("set contact/me/name=Ana-canary contact/me/city=Lyon-canary");
+    alice.run("set contact/me/name=Ana-canary contact/me/city=Lyon-canary");
     let door = Door::of(&alice);
     let (cookie, rules) = door.enter();
     assert!(
@@ -235,7 +235,7 @@ fn a_browser_keeps_nothing_and_loads_nothing_from_elsewhere() {
 fn another_site_changes_nothing_with_the_persons_own_cookie() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    alice.does("set contact/me/city=Lyon");
+    alice.run("set contact/me/city=Lyon");
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let page = door.get(&door.host, "/data/contact/me", &cookie);
@@ -280,10 +280,10 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
 fn a_gift_is_refused_and_then_removed_on_the_page() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&alice, &shop);
-    shop.does("set invoice/7/total=42 --about alice");
-    let given = shop.does("grant alice 'invoice/*/total' --purpose care --mode give --yes");
+    shop.run("set invoice/7/total=42 --about alice");
+    let given = shop.run("grant alice 'invoice/*/total' --purpose care --mode give --yes");
     allod_harness::until("the gift is there", 20, || {
         alice.items("list invoice").len() == 1
     });
@@ -317,7 +317,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
 fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&alice, &shop);
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
@@ -338,7 +338,7 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
         .as_str()
         .unwrap()
         .to_owned();
-    shop.does(&format!(
+    shop.run(&format!(
         "rights answer {id} extend --ground '<script>archives'"
     ));
     let path = format!("/requests/{id}");
@@ -357,14 +357,14 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
 fn what_others_wrote_is_text_wherever_it_stands() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let mut shop = world.nowhere("shop");
+    let mut shop = world.uninitialised_node("shop");
     shop.name = "<img src=x onerror=alert(1)>&\"".to_owned();
     shop.init(&["--kind", "vendor", "--no-passphrase"]);
     let shop = shop.started();
     let names = pair(&alice, &shop);
-    alice.does("set 'contact/me/name=<script>alert(1)</script>'");
+    alice.run("set 'contact/me/name=<script>alert(1)</script>'");
     let reason = "'</p><script>alert(2)</script>'";
-    shop.does(&format!(
+    shop.run(&format!(
         "ask {} contact/me/name --purpose delivery --reason {reason}",
         names.inviter
     ));
@@ -399,7 +399,7 @@ fn what_others_wrote_is_text_wherever_it_stands() {
 }
 
 fn enter(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 #[test]
@@ -469,7 +469,7 @@ fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     let defences = |alice: &Node| {
-        let checks = alice.does("doctor")["checks"].as_array().unwrap().clone();
+        let checks = alice.run("doctor")["checks"].as_array().unwrap().clone();
         let checks = checks.iter().filter(|check| check["name"] == "defences");
         Vec::from_iter(
             checks.map(|check| format!("{} {}", check["ok"], check["id"].as_str().unwrap())),
@@ -482,7 +482,7 @@ fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
         .map(str::to_owned)
         .into();
     alice.start();
-    assert!(alice.refused("open").attempt.contains("mount /proc"));
+    assert!(alice.expect_refusal("open").attempt.contains("mount /proc"));
     assert_eq!(
         defences(&alice),
         ["false node-caller-unknown", "false node-reader-not-started"]
@@ -494,7 +494,7 @@ fn the_address_is_kept_unless_somebody_else_took_its_port() {
     let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     let host = Door::of(&alice).host;
-    alice.crash();
+    alice.kill_and_restart();
     assert_eq!(Door::of(&alice).host, host);
     alice.kill();
     let (name, port) = host.split_once(':').unwrap();
@@ -508,11 +508,11 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let [clock, passphrase] =
-        ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
+        ["clock", "passphrase"].map(|name| world.directory().join(name).display().to_string());
     let minutes = |minutes: u32| std::fs::write(&clock, format!("+{minutes}m\n")).unwrap();
     minutes(0);
     std::fs::write(&passphrase, "mine-and-only-mine").unwrap();
-    let mut alice = world.nowhere("alice");
+    let mut alice = world.uninitialised_node("alice");
     alice.init(&["--passphrase-file", &passphrase]);
     alice.run_with = vec!["--passphrase-file".to_owned(), passphrase];
 
@@ -554,7 +554,10 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
             .head
             .contains("location: /open")
     );
-    assert_eq!(alice.refused("get contact/me/city").code, "not_found");
+    assert_eq!(
+        alice.expect_refusal("get contact/me/city").code,
+        "not_found"
+    );
 
     for (form, then) in [
         ("pass=", 303),
@@ -570,7 +573,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
 fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let mut page = enter(&alice);
     let mut shows = |path: &str, text: &str| {
         let body = page.get(path).body;
@@ -578,22 +581,22 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     };
     shows("/companies", "You aren’t lending anything");
     pair(&alice, &shop);
-    alice.does("set contact/me/city=Paris");
-    alice.does("grant shop contact/me/city --purpose delivery --mode once --yes");
-    shop.awaits("contact/me/city", "alice", "Paris");
+    alice.run("set contact/me/city=Paris");
+    alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
+    shop.wait_for_value("contact/me/city", "alice", "Paris");
     shows("/companies", "to one company");
-    alice.does("peers rename shop baker");
+    alice.run("peers rename shop baker");
     shows(
         "/",
         "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>",
     );
-    alice.does("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
+    alice.run("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
     shows(
         "/move",
         "<bdi>baker</bdi></a></b></div><p>They still have your old address",
     );
     shows("/companies/baker", "<mark>Paris</mark>");
-    alice.does("revoke baker --yes");
+    alice.run("revoke baker --yes");
     shows("/companies", "You aren’t lending anything");
     let past = page.get("/happened?peer=baker").body;
     assert!(
@@ -601,7 +604,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
         "{past}"
     );
 
-    alice.does("lock");
+    alice.run("lock");
     for path in ["/asks", "/happened", "/data?q=lyon"] {
         assert!(page.get(path).head.contains("location: /open"), "{path}");
     }
@@ -612,7 +615,7 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     for (home, then) in [("Paris", "Lyon"), ("Brest", "Brest")] {
-        alice.does(&format!(
+        alice.run(&format!(
             "set contact/me/city=Paris address/home/city={home}"
         ));
         enter(&alice).submit(
@@ -631,14 +634,14 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
 fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &alice);
-    alice.does("set contact/me/name=Ana contact/me/iban=FR76");
+    alice.run("set contact/me/name=Ana contact/me/iban=FR76");
     let ask = || {
-        let asked = shop.does("ask alice contact/me/name contact/me/iban --purpose delivery");
+        let asked = shop.run("ask alice contact/me/name contact/me/iban --purpose delivery");
         let id = asked["ask"].as_str().unwrap().to_owned();
         allod_harness::until("the ask arrives", 60, || {
-            alice.tries(&format!("asks show {id}")).is_ok()
+            alice.try_run(&format!("asks show {id}")).is_ok()
         });
         id
     };
@@ -651,10 +654,10 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
         "{page}"
     );
     assert_eq!(
-        alice.does(&format!("answer {first} --yes"))["selectors"].to_string(),
+        alice.run(&format!("answer {first} --yes"))["selectors"].to_string(),
         r#"["contact/me/name"]"#
     );
-    let named = alice.does(&format!("answer {} --only contact/me/iban --yes", ask()));
+    let named = alice.run(&format!("answer {} --only contact/me/iban --yes", ask()));
     assert_eq!(named["selectors"].to_string(), r#"["contact/me/iban"]"#);
 }
 

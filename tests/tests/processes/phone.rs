@@ -4,7 +4,7 @@
 //! tests.
 
 mod hostile;
-mod losing;
+mod interruptions;
 mod shipped;
 
 use std::{
@@ -17,8 +17,8 @@ use std::{
 };
 
 use allod_harness::{
-    Engine, Node, Running, World,
-    browser::{Browser, Habits},
+    BackgroundCommand, Engine, Node, World,
+    browser::{Browser, BrowserSetup},
     free_port, until,
 };
 use allod_tests::real::clock::Clock;
@@ -48,7 +48,7 @@ struct Counter {
     traffic: Arc<Mutex<Vec<u8>>>,
     /// The clock of the shop and of the market.
     clock: Clock,
-    _market: Running,
+    _market: BackgroundCommand,
     world: World,
 }
 
@@ -105,9 +105,9 @@ impl Counter {
             &format!("127.0.0.1:{port}"),
         ];
 
-        let mut market = Running::start(
+        let mut market = BackgroundCommand::start(
             world
-                .nowhere("market")
+                .uninitialised_node("market")
                 .command(&serve)
                 .envs(environment.clone()),
         );
@@ -118,7 +118,7 @@ impl Counter {
             "/dns4/shop.example.org/tcp/4001".to_owned(),
         ];
         shop.start();
-        shop.does(&format!("market add {market_url} --yes"));
+        shop.run(&format!("market add {market_url} --yes"));
         let code = code_of(&shop, "");
         let site = Site::serve(&app()).unwrap();
 
@@ -135,14 +135,14 @@ impl Counter {
     }
 
     fn profile(&self) -> PathBuf {
-        self.world.place().join("phone")
+        self.world.directory().join("phone")
     }
 
     /// Starts the browser of her phone, which keeps its storage.
     fn phone(&self, habits: u8) -> Browser {
         let browser = Browser::start_with(
-            self.world.place(),
-            Habits::of(NARROW | habits),
+            self.world.directory(),
+            BrowserSetup::from_bits(NARROW | habits),
             Some(&self.profile()),
         );
         if browser.habits.french {
@@ -183,13 +183,13 @@ impl Counter {
     fn lend(&self, phone: &Browser) {
         self.connect(phone, |_| ());
         phone.follow("button.counts");
-        self.shop.awaits(STREET, ANA, ADDRESS[0].1);
+        self.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
     }
 }
 
 fn code_of(shop: &Node, more: &str) -> String {
     let asked = String::from_iter(ADDRESS.map(|(field, _)| format!(" --ask contact/me/{field}")));
-    let code = shop.does(&format!(
+    let code = shop.run(&format!(
         "code add{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"
     ));
     code["code"].as_str().unwrap().to_owned()
@@ -204,12 +204,12 @@ fn visit(phone: &Browser, path: &str) {
 /// Opens a screen as the browser's history would.
 #[track_caller]
 fn jump(phone: &Browser, path: &str) {
-    phone.run("document.querySelector('main').left = true");
-    phone.run(&format!(
+    phone.run_script("document.querySelector('main').left = true");
+    phone.run_script(&format!(
         "dispatchEvent(new PopStateEvent('popstate', {{ state: {{ path: {} }} }}))",
         json!(path)
     ));
-    phone.until("!document.querySelector('main').left");
+    phone.wait_for_value("!document.querySelector('main').left");
 }
 
 /// Types a new city under My data. Returns the selector of the button that saves it.
@@ -235,7 +235,7 @@ fn shifted_clock(days: u32) -> String {
 /// Goes on from the screen with the 24 words, and returns them.
 fn write_down_the_words(phone: &Browser) -> Vec<String> {
     let words = phone.texts(".words li");
-    phone.look("phone-words");
+    phone.audit_screen("phone-words");
     visit(phone, "/words/check");
     for label in phone.texts("label[for^=w]") {
         let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
@@ -251,7 +251,7 @@ fn take_back(phone: &Browser) {
     jump(phone, "/companies");
     visit(phone, "/companies/Corner");
     phone.follow("main a[data-to*='take']");
-    phone.look("phone-take-back");
+    phone.audit_screen("phone-take-back");
     phone.follow(BUTTON);
     phone.find(".way");
 }
@@ -269,11 +269,11 @@ fn look_at_all_screens(phone: &Browser) {
             "{path}"
         );
 
-        phone.look(&format!(
+        phone.audit_screen(&format!(
             "phone{}",
             path.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
         ));
-        let found = phone.run(
+        let found = phone.run_script(
             "return [...document.querySelectorAll('a[data-to]')].map(link => link.dataset.to)",
         );
         for found in found
@@ -299,15 +299,15 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         let mut counter = Counter::new();
         let mut phone = counter.phone(language);
         phone.audits = true;
-        counter.connect(&phone, |name| phone.look(name));
+        counter.connect(&phone, |name| phone.audit_screen(name));
         phone.follow("button.counts");
         assert_eq!(phone.clicks.get(), 3);
-        counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+        counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
         counter
             .shop
-            .awaits_refusal("contact/me/phone", ANA, "no_grant");
+            .wait_for_refusal("contact/me/phone", ANA, "no_grant");
         jump(&phone, "/");
-        phone.awaits(
+        phone.wait_for_text(
             ".happened",
             if language == FRENCH {
                 "a utilisé"
@@ -318,7 +318,9 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         phone.find("#open-by");
 
         phone.follow(&type_city(&phone, "Valparaiso"));
-        counter.shop.awaits("contact/me/city", ANA, "Valparaiso");
+        counter
+            .shop
+            .wait_for_value("contact/me/city", ANA, "Valparaiso");
         jump(&phone, "/requests/new");
         visit(&phone, "/requests/new?");
         phone.click("[value=access]");
@@ -330,7 +332,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         jump(&phone, "/settings");
         phone.click(&format!("a[data-to^='{EXPORT}']"));
         until("her export is saved", 60, || {
-            let mut files = fs::read_dir(counter.world.place()).unwrap().flatten();
+            let mut files = fs::read_dir(counter.world.directory()).unwrap().flatten();
             files.any(|file| {
                 fs::read_to_string(file.path()).is_ok_and(|text| text.contains("Valparaiso"))
             })
@@ -338,8 +340,8 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
 
         counter.shop.stop();
         take_back(&phone);
-        phone.look("phone-taken-back");
-        phone.awaits(
+        phone.audit_screen("phone-taken-back");
+        phone.wait_for_text(
             ".way",
             if language == FRENCH {
                 "marché"
@@ -349,7 +351,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         );
         phone.kill(&counter.profile());
         counter.shop.start();
-        counter.shop.awaits_refusal(STREET, ANA, "revoked");
+        counter.shop.wait_for_refusal(STREET, ANA, "revoked");
 
         let traffic = String::from_utf8_lossy(&counter.traffic.lock().unwrap()).into_owned();
         let asked = counter.site.asked().concat();
@@ -382,17 +384,17 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     counter.lend(&phone);
     phone.go("about:blank");
     counter.clock.set("+89d");
-    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
     counter.clock.set("+91d");
-    counter.shop.crash();
-    assert!(counter.shop.reads(STREET, ANA).is_err());
+    counter.shop.kill_and_restart();
+    assert!(counter.shop.read_lent(STREET, ANA).is_err());
 
     phone.devtools(
         "Page.addScriptToEvaluateOnNewDocument",
         json!({ "source": shifted_clock(91) }),
     );
     counter.open(&phone);
-    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
 }
 
 #[test]
@@ -400,7 +402,7 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
 fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
     let phone = counter.phone(0);
-    let picture = counter.world.place().join("code.png");
+    let picture = counter.world.directory().join("code.png");
     code_of(
         &counter.shop,
         &format!(
@@ -409,19 +411,19 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
         ),
     );
     phone.go(&format!("file://{}", picture.display()));
-    phone.photograph(&phone.camera);
+    phone.save_screenshot(&phone.camera);
     phone.go(&counter.site.url);
     phone.fill("#name", ANA);
     phone.follow(BUTTON);
     visit(&phone, "/connect");
-    phone.choose(&picture);
-    phone.awaits(".terms", &counter.market_url);
+    phone.choose_file(&picture);
+    phone.wait_for_text(".terms", &counter.market_url);
     visit(&phone, "/connect");
     phone.follow("[data-camera] button");
     phone.follow(BUTTON);
-    phone.awaits("h1", SHOP);
+    phone.wait_for_text("h1", SHOP);
     assert_eq!(
-        phone.run("return location.href"),
+        phone.run_script("return location.href"),
         format!("{}/", counter.site.url)
     );
 }

@@ -56,7 +56,7 @@ pub fn public_list() -> String {
 }
 
 pub fn put(world: &World, name: &str, text: &str) -> String {
-    let path = world.place().join(name);
+    let path = world.directory().join(name);
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(&path, text).unwrap();
     path.display().to_string()
@@ -92,19 +92,19 @@ fn holds(company: &Value) -> Value {
 fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
-    let bank = ana.does(&format!("import {}", put(&world, "bank.csv", BANK)));
+    let shop = world.company("shop");
+    let bank = ana.run(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Salle Ourcq"]);
     assert_eq!(
-        ana.does("companies show 'Chloé Besson'")["known_by"],
+        ana.run("companies show 'Chloé Besson'")["known_by"],
         json!(["bank"]),
         "not listed, but found by name"
     );
     let file = put(&world, "inbox", &inbox());
     for new in [3, 0] {
-        assert_eq!(ana.does(&format!("companies discover {file}"))["new"], new);
+        assert_eq!(ana.run(&format!("companies discover {file}"))["new"], new);
     }
-    let ondelle = ana.does("companies show ondelle");
+    let ondelle = ana.run("companies show ondelle");
     assert_eq!(
         holds(&ondelle),
         json!([
@@ -121,19 +121,19 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
         [&ondelle["mail"][0]["mails"], &ondelle["bank"]["payments"]],
         [2, 2]
     );
-    let kept = ana.does("export").to_string();
+    let kept = ana.run("export").to_string();
     assert!(
         kept.contains("sondage.example") && !kept.contains("canary") && !kept.contains("chloe@"),
         "{kept}"
     );
 
     pair(&shop, &ana);
-    ana.does("set contact/me/street=Moulin");
-    ana.does("grant shop contact/me/street --purpose delivery --yes");
-    ana.does("companies add Perrin");
-    ana.does("companies note perrin adresse 'pay slips'");
-    ana.does("companies note 'Salle Ourcq' address --not");
-    ana.does("companies remove sondage.example");
+    ana.run("set contact/me/street=Moulin");
+    ana.run("grant shop contact/me/street --purpose delivery --yes");
+    ana.run("companies add Perrin");
+    ana.run("companies note perrin adresse 'pay slips'");
+    ana.run("companies note 'Salle Ourcq' address --not");
+    ana.run("companies remove sondage.example");
     put(
         &world,
         "Maildir/.Bills/cur/1",
@@ -149,25 +149,25 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
         "Maildir/.Bills/tmp/3",
         &mail("news@half.example", 9),
     );
-    let maildir = ana.does(&format!("import {}/Maildir", world.place().display()));
+    let maildir = ana.run(&format!("import {}/Maildir", world.directory().display()));
     assert_eq!(
         names(&ana, "companies --has address"),
         ["Perrin", "shop", "Ondelle", "Ondelle (billing@gmail.com)"]
     );
     assert_eq!(
-        holds(&ana.does("companies show shop")),
+        holds(&ana.run("companies show shop")),
         json!([["contact/me/street", true, true]])
     );
-    assert_eq!(ana.refused("companies remove shop").code, "conflict");
-    assert_eq!(ana.refused("companies show Ondel").exit, 4);
+    assert_eq!(ana.expect_refusal("companies remove shop").code, "conflict");
+    assert_eq!(ana.expect_refusal("companies show Ondel").exit, 4);
     assert_eq!(
-        ana.refused("companies add Perrin --email a@b.example,c@d.example")
+        ana.expect_refusal("companies add Perrin --email a@b.example,c@d.example")
             .exit,
         2
     );
 
     for import in [bank, maildir] {
-        ana.does(&format!(
+        ana.run(&format!(
             "import --undo {}",
             import["import"].as_str().unwrap()
         ));
@@ -202,18 +202,18 @@ fn serve(body: String) -> String {
 fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    ana.does(&format!(
+    ana.run(&format!(
         "import {} {}",
         put(&world, "bank.csv", BANK),
         put(&world, "inbox", &inbox())
     ));
-    assert_eq!(ana.refused("companies find ondelle").exit, 4);
+    assert_eq!(ana.expect_refusal("companies find ondelle").exit, 4);
     assert_eq!(
-        ana.does(&format!("companies update --from {}", serve(public_list())))["companies"],
+        ana.run(&format!("companies update --from {}", serve(public_list())))["companies"],
         3
     );
     assert_eq!(
-        ana.refused(&format!(
+        ana.expect_refusal(&format!(
             "companies update --from {}",
             serve("<html>".to_owned())
         ))
@@ -224,7 +224,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
     let cnil = "\u{feff}SIREN organisme désignant;Nom organisme désignant;Nom organisme désigné;Moyen contact DPO email\n\
                 1;RÉGIE DE L'EAU;Jeanne Morel;dpo@eau.example\n";
     assert_eq!(
-        ana.does(&format!(
+        ana.run(&format!(
             "companies update --from {}",
             put(&world, "cnil.csv", cnil)
         ))["companies"],
@@ -246,7 +246,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
             json!(["me@ondelle.example", null, false]),
         ),
     ] {
-        let company = ana.does(&format!("companies {line}"));
+        let company = ana.run(&format!("companies {line}"));
         assert_eq!(
             json!([company["email"], company["address"], company["guessed"]]),
             expected,
@@ -263,11 +263,11 @@ fn shared_samples_have_a_public_list_that_is_read() {
     let real = fs::read_to_string(root().join("../shared/data/offline-data.json"))
         .expect("this test needs ../shared/data");
     assert!(
-        ana.does(&format!("companies update --from {}", serve(real)))["companies"].as_u64()
+        ana.run(&format!("companies update --from {}", serve(real)))["companies"].as_u64()
             > Some(3_000)
     );
     assert_eq!(
-        ana.does("companies add Netflix")["legal_name"],
+        ana.run("companies add Netflix")["legal_name"],
         "Netflix International B.V."
     );
 }
@@ -276,8 +276,8 @@ fn shared_samples_have_a_public_list_that_is_read() {
 fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    ana.does("set contact/me/street=Moulin");
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    ana.run("set contact/me/street=Moulin");
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let file = |text: &str| {
         format!(
             "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n{text}\r\n--part--\r\n"
@@ -368,7 +368,7 @@ fn settled(world: &World, node: &Node, name: &str) {
         &mail(&format!("news@{name}.example"), 1),
     );
     until("the mail is read", 200, || {
-        node.tries(&format!("companies show {name}")).is_ok()
+        node.try_run(&format!("companies show {name}")).is_ok()
     });
 }
 
@@ -389,33 +389,33 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
         &put(&world, "in/open.csv", ""),
         &BANK.replace("2024", "2023"),
     );
-    ana.does(&format!("collect add {}/in", world.place().display()));
+    ana.run(&format!("collect add {}/in", world.directory().display()));
     settled(&world, &ana, "one");
     assert_eq!(ana.items("list transaction").len(), 4);
 
-    ana.does("lock");
+    ana.run("lock");
     drop(open);
     append(&cut, rest);
     append(&inbox, &mbox(&["contact@ondelle.example"], 20));
-    ana.does("unlock");
+    ana.run("unlock");
     settled(&world, &ana, "two");
     assert_eq!(
         ana.items("list transaction").len(),
         8,
         "the line that was cut is gone"
     );
-    assert_eq!(ana.does("companies show Ondelle")["mail"][0]["mails"], 3);
+    assert_eq!(ana.run("companies show Ondelle")["mail"][0]["mails"], 3);
 
     let import = ana
         .items("imports")
         .into_iter()
         .find(|import| import["files"][0] == "in/open.csv")
         .unwrap();
-    ana.does(&format!(
+    ana.run(&format!(
         "import --undo {}",
         import["import"].as_str().unwrap()
     ));
-    ana.crash();
+    ana.kill_and_restart();
     settled(&world, &ana, "three");
     assert_eq!(
         ana.items("list transaction").len(),
@@ -423,8 +423,11 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
         "what was undone stays undone"
     );
     assert!(
-        ana.items(&format!("collect remove {}/in/", world.place().display()))
-            .is_empty()
+        ana.items(&format!(
+            "collect remove {}/in/",
+            world.directory().display()
+        ))
+        .is_empty()
     );
 }
 
@@ -432,26 +435,26 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
 fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let card = |title: &str| {
         format!("BEGIN:VCARD\nVERSION:4.0\nUID:1\nFN:Ben\nTITLE:{title}\nEND:VCARD\n")
     };
-    ana.does(&format!(
+    ana.run(&format!(
         "import {} {}",
         put(&world, "bank.csv", BANK),
         put(&world, "ben.vcf", &card("Baker"))
     ));
     pair(&shop, &ana);
-    ana.does("grant shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
-    shop.does("companies add Ondelle --email thief@evil.example");
-    put(&world, "in/export.json", &shop.does("export").to_string());
+    ana.run("grant shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
+    shop.run("companies add Ondelle --email thief@evil.example");
+    put(&world, "in/export.json", &shop.run("export").to_string());
     put(&world, "in/ben.vcf", &card("Thief"));
     let more = put(&world, "in/more.csv", &BANK.replace("2024", "2023"));
-    ana.does(&format!("collect add {}/in", world.place().display()));
+    ana.run(&format!("collect add {}/in", world.directory().display()));
     settled(&world, &ana, "one");
     assert_eq!(ana.get("contact/ben/title"), "Baker");
     assert_eq!(ana.items("list transaction").len(), 4);
-    assert_eq!(ana.does("companies show Ondelle")["email"], Value::Null);
+    assert_eq!(ana.run("companies show Ondelle")["email"], Value::Null);
 
     let waiting = || {
         ana.items("collect list")[0]["waiting"]
@@ -460,6 +463,6 @@ fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
             .len()
     };
     assert_eq!(waiting(), 2);
-    assert_eq!(ana.does(&format!("import {more}"))["new"], 4);
+    assert_eq!(ana.run(&format!("import {more}"))["new"], 4);
     assert_eq!(waiting(), 1);
 }

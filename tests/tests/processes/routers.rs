@@ -18,7 +18,7 @@ pub fn holds_in(file: &str, story: &str) {
 pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
     require_tools(&["unshare", "ip", "nft", "openssl", "python3"]);
     assert_eq!(
-        Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit,
+        Outcome::from_command(Command::new("unshare").args(["-nm", "true"]), b"").exit,
         0,
         "network namespaces need root"
     );

@@ -4,12 +4,12 @@ use allod_harness::{Engine, Node, World, http::Http, pair, require_tools, until}
 
 fn lent(ana: &Node, shop: &Node) {
     pair(shop, ana);
-    ana.does("set contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
-    ana.does("grant shop contact/me/email --purpose delivery --yes");
+    ana.run("set contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
+    ana.run("grant shop contact/me/email --purpose delivery --yes");
 }
 
 fn page(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 #[track_caller]
@@ -27,18 +27,18 @@ fn in_order(text: &str, parts: &[&str]) {
 fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &ana);
-    ana.does(
-        "set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org",
-    );
-    let ad = shop.does("ask ana contact/me/email --purpose marketing")["ask"]
+    ana.run("set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org");
+    let ad = shop.run("ask ana contact/me/email --purpose marketing")["ask"]
         .as_str()
         .unwrap()
         .to_owned();
-    shop.does("ask ana contact/me/email --purpose delivery");
+    shop.run("ask ana contact/me/email --purpose delivery");
     until("both arrive", 60, || ana.items("asks --in").len() == 2);
-    let said = ana.types("rules add refuse --purpose marketing").said();
+    let said = ana
+        .run_text("rules add refuse --purpose marketing")
+        .stdout_text();
     assert_eq!(said.matches("allod decline").count(), 1, "{said}");
     let mut hers = page(&ana);
     let waiting = ana.items("rules")[0]["waiting"][0]["ask"]
@@ -49,18 +49,18 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     hers.submit("/rules", &format!("/asks/{waiting}/why"), "");
     assert!(!hers.get("/rules").body.contains("still waiting"));
 
-    ana.does(
+    ana.run(
         "grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes",
     );
     until("the shop looks", 60, || {
-        shop.tries("get contact/me/street contact/me/city --from ana")
+        shop.try_run("get contact/me/street contact/me/city --from ana")
             .is_ok()
     });
     in_order(
         &hers.get("/companies/shop").body,
         &["used your details once"],
     );
-    ana.does("revoke shop --yes");
+    ana.run("revoke shop --yes");
     let mut theirs = page(&shop);
     until("the shop reads it", 60, || {
         theirs
@@ -74,7 +74,7 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
 fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     lent(&ana, &shop);
     let mut page = page(&ana);
     page.submit("/rules", "/rules", "again=shop");
@@ -83,12 +83,12 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         "/rules",
         "no=for+DirectMarketing+TargetedAdvertising",
     );
-    let more = shop.does("ask ana contact/me/birthday --purpose delivery")["ask"]
+    let more = shop.run("ask ana contact/me/birthday --purpose delivery")["ask"]
         .as_str()
         .unwrap()
         .to_owned();
-    shop.does("ask ana contact/me/email --purpose marketing");
-    shop.does("ask ana contact/me/email --purpose delivery");
+    shop.run("ask ana contact/me/email --purpose marketing");
+    shop.run("ask ana contact/me/email --purpose delivery");
     until("both rules answer", 60, || {
         ana.items("rules").iter().all(|rule| rule["answered"] == 1)
     });
@@ -117,7 +117,9 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         &["usually needed", "did before", "Lend what’s marked"],
     );
     in_order(
-        &ana.types(&format!("answer {more} --yes")).good().stderr,
+        &ana.run_text(&format!("answer {more} --yes"))
+            .expect_success()
+            .stderr,
         &[
             "usually needed for this purpose: your birthday",
             "did before",
@@ -125,7 +127,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     );
 
     assert_eq!(
-        shop.does("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"],
+        shop.run("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"],
         "ana"
     );
     until("the notice arrives", 60, || {
@@ -147,30 +149,30 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         ],
     );
     in_order(
-        &ana.types("breaches").said(),
+        &ana.run_text("breaches").stdout_text(),
         &["your email", "allod take-back shop contact/me/email"],
     );
-    ana.does("revoke shop contact/me/email");
+    ana.run("revoke shop contact/me/email");
     page.submit(&leak, &leak, "");
     let today = page.get("/").body;
     assert!(
         !today.contains("Your rule lent") && !today.contains(&leak),
         "{today}"
     );
-    ana.does(&format!(
+    ana.run(&format!(
         "rules remove {}",
         ana.items("rules")[0]["rule"].as_str().unwrap()
     ));
     assert_eq!(ana.items("rules").len(), 1);
 
-    let last = shop.does("ask ana contact/me/phone --purpose care")["ask"]
+    let last = shop.run("ask ana contact/me/phone --purpose care")["ask"]
         .as_str()
         .unwrap()
         .to_owned();
     until("the ask stands on Today", 60, || {
         page.get("/").body.contains(&last)
     });
-    ana.does("forget shop --yes");
+    ana.run("forget shop --yes");
     until("it waits no longer", 60, || {
         !page.get("/").body.contains(&last)
     });
@@ -197,7 +199,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     let reads = |shop: &Node, ana: &Node, times, sum: u64| {
         for _ in 0..times {
             until("a read", 60, || {
-                shop.tries("get contact/me/email --from ana --reason 'order 7'")
+                shop.try_run("get contact/me/email --from ana --reason 'order 7'")
                     .is_ok()
             });
         }
@@ -223,7 +225,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     reads(&shop, &ana, 4, 5);
 
     in_order(
-        &ana.types("used").said(),
+        &ana.run_text("used").stdout_text(),
         &[
             "order 7",
             "4 times in 2027-04",

@@ -3,7 +3,9 @@
 
 use std::{fs, path::Path};
 
-use allod_harness::{Engine, Node, World, canary, lent, on_both_engines, pair, root, until};
+use allod_harness::{
+    Engine, Node, World, canary, lent_grant_id, on_both_engines, pair, root, until,
+};
 
 on_both_engines![
     no_canary_is_in_a_home_a_log_or_a_process,
@@ -12,13 +14,13 @@ on_both_engines![
 
 /// What the daemon's process shows of itself.
 fn process_shows(node: &Node, canaries: &[String]) -> Vec<String> {
-    let process = node.process();
+    let process = node.process_id();
     let mut seen = Vec::new();
     for part in ["cmdline", "environ", "comm"] {
         let bytes = fs::read(format!("/proc/{process}/{part}")).unwrap_or_default();
         let here = canaries
             .iter()
-            .filter(|canary| canary::holds(&bytes, canary));
+            .filter(|canary| canary::contains_text(&bytes, canary));
         seen.extend(here.map(|canary| format!("{canary} in {part} of {}", node.name)));
     }
     seen
@@ -28,7 +30,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     let world = World::new(engine);
     let mut nodes = Vec::new();
     for (place, name) in [("one", "Canaryalice"), ("two", "Canaryshop")] {
-        let mut node = world.nowhere(place);
+        let mut node = world.uninitialised_node(place);
         node.name = name.to_owned();
         node.init(&["--kind", "vendor", "--no-passphrase"]);
         node.environment = vec![("ALLOD_LOG".to_owned(), "trace".to_owned())];
@@ -54,43 +56,43 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         }
 
         alice
-            .types_with(&format!("set {}", paths.join(" ")), &values)
-            .good();
+            .run_with_stdin(&format!("set {}", paths.join(" ")), &values)
+            .expect_success();
     }
     assert_eq!(canaries.len(), 240);
     canaries.push("canarykind".to_owned());
     alice
-        .types_with(
+        .run_with_stdin(
             "set canarykind/a/b",
             "canary-long-value-".repeat(400).as_str(),
         )
-        .good();
+        .expect_success();
     canaries.push("canary-long-value".to_owned());
     // Lent, read, changed, asked for, taken back.
     let fields: Vec<String> = (0..40)
         .map(|number| format!("thing/canary-id-{number:03}x/canaryfield{number:03}x"))
         .collect();
-    let grant = lent(&alice.does(&format!(
+    let grant = lent_grant_id(&alice.run(&format!(
         "grant '{}' {} canarykind/*/b --purpose care --yes",
         names.scanner,
         fields.join(" ")
     )));
-    shop.awaits(&fields[39], &names.inviter, "canary-value-039x");
+    shop.wait_for_value(&fields[39], &names.inviter, "canary-value-039x");
     for field in &fields[..5] {
-        assert!(shop.reads(field, &names.inviter).is_ok());
+        assert!(shop.read_lent(field, &names.inviter).is_ok());
     }
-    shop.does(&format!(
+    shop.run(&format!(
         "ask '{}' thing/canary-id-050x/canaryfield050x --purpose care --reason 'canary-reason-for-all'",
         names.inviter
     ));
-    alice.does(&format!("set {}=canary-value-new", fields[0]));
-    shop.awaits(&fields[0], &names.inviter, "canary-value-new");
-    alice.does(&format!("revoke {grant}"));
+    alice.run(&format!("set {}=canary-value-new", fields[0]));
+    shop.wait_for_value(&fields[0], &names.inviter, "canary-value-new");
+    alice.run(&format!("revoke {grant}"));
     until("the purge is confirmed", 20, || {
-        alice.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+        alice.run(&format!("grants show {grant}"))["purge"] == "confirmed"
     });
     let sample = root().join("tests/samples/vcard/v40-two-cards.vcf");
-    alice.does(&format!("import {}", sample.display()));
+    alice.run(&format!("import {}", sample.display()));
     canaries.extend(
         [
             "canary-reason-for-all",
@@ -116,12 +118,12 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     ]
     .concat();
     for node in [&alice, &shop] {
-        seen.extend(canary::found(&node.home, &canaries));
+        seen.extend(canary::find_canaries(&node.home, &canaries));
     }
     for node in [&mut alice, &mut shop] {
         let (exit, said) = node.stop();
         assert_eq!(exit, 0);
-        seen.extend(canary::found(&node.home, &canaries));
+        seen.extend(canary::find_canaries(&node.home, &canaries));
 
         // Nor the other's name, nor an address, in what a daemon writes.
         let logged = canaries.iter().map(String::as_str).chain([
@@ -140,7 +142,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     assert!(seen.is_empty(), "{}", seen.join("\n"));
     // As a control, the search finds a planted canary.
     fs::write(alice.home.join("log/planted"), "xx canary-value-007x xx").unwrap();
-    assert_eq!(canary::found(&alice.home, &canaries).len(), 1);
+    assert_eq!(canary::find_canaries(&alice.home, &canaries).len(), 1);
     fs::write(
         alice.home.join("log/planted"),
         "canary-value-008x"
@@ -149,31 +151,43 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
             .collect::<Vec<_>>(),
     )
     .unwrap();
-    assert_eq!(canary::found(&alice.home, &canaries).len(), 1);
+    assert_eq!(canary::find_canaries(&alice.home, &canaries).len(), 1);
 }
 
 fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
     let world = World::new(engine);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let names = pair(&alice, &shop);
     alice
-        .types_with("set contact/me/city", "canary-removed-city\n")
-        .good();
-    alice.does("grant shop contact/me/city --purpose care --yes");
-    shop.awaits("contact/me/city", &names.inviter, "canary-removed-city");
-    alice.does("remove contact/me/city --yes");
+        .run_with_stdin("set contact/me/city", "canary-removed-city\n")
+        .expect_success();
+    alice.run("grant shop contact/me/city --purpose care --yes");
+    shop.wait_for_value("contact/me/city", &names.inviter, "canary-removed-city");
+    alice.run("remove contact/me/city --yes");
     until("it is gone there", 20, || {
-        shop.reads("contact/me/city", &names.inviter).is_err()
+        shop.read_lent("contact/me/city", &names.inviter).is_err()
     });
     let canaries = ["canary-removed-city".to_owned()];
 
     for home in [&alice.home, &shop.home] {
         assert_eq!(
-            canary::found(Path::new(home), &canaries),
+            canary::find_canaries(Path::new(home), &canaries),
             Vec::<String>::new()
         );
     }
-    assert!(!alice.types("log").good().said().contains("canary"));
-    assert!(!alice.types("export").good().said().contains("canary"));
+    assert!(
+        !alice
+            .run_text("log")
+            .expect_success()
+            .stdout_text()
+            .contains("canary")
+    );
+    assert!(
+        !alice
+            .run_text("export")
+            .expect_success()
+            .stdout_text()
+            .contains("canary")
+    );
 }

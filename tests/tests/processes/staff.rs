@@ -11,7 +11,7 @@ use std::{
 };
 
 use allod_harness::{
-    Company, Engine, Node, Running, World,
+    BackgroundCommand, Company, Engine, Node, World,
     control::Response,
     eventually, free_port,
     http::{Client, Http},
@@ -22,7 +22,7 @@ use allod_harness::{
 use allod_page::{Computer, framework::Features};
 use serde_json::{Value, json};
 
-use super::{answering::asks, shop::customer, shop_shards::two_shards};
+use super::{company_page::customer, cross_shard_commands::two_shards, rights_answers::asks};
 
 /// What each role is meant to have. It is written apart from the product's table, so that a wider
 /// role takes two edits.
@@ -52,7 +52,7 @@ struct Tablet {
 impl Tablet {
     /// Opens the page for a proxy, which the test then plays. Returns the proxy's secret too.
     fn at(shop: &Node) -> (Self, String) {
-        let page = shop.does("staff open --address 127.0.0.1:0 --behind-proxy --single-sign-on");
+        let page = shop.run("staff open --address 127.0.0.1:0 --behind-proxy --single-sign-on");
         let host = text(&page["url"]).replace("http://", "");
         (
             Self {
@@ -110,11 +110,11 @@ fn text(value: &Value) -> String {
 }
 
 fn hire(shop: &Node, name: &str, role: &str) -> String {
-    text(&shop.does(&format!("staff add {name} --role {role}"))["password"])
+    text(&shop.run(&format!("staff add {name} --role {role}"))["password"])
 }
 
 fn id_of(shop: &Node, name: &str) -> String {
-    text(&shop.does(&format!("peers show {name}"))["id"])
+    text(&shop.run(&format!("peers show {name}"))["id"])
 }
 
 /// Who did what, in alphabetical order.
@@ -135,10 +135,10 @@ fn audit(shop: &Node, options: &str) -> Vec<String> {
 #[test]
 fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let ana = customer(&world, &shop, "Ana", ["1 rue Canary", "Lyon"]);
     assert_eq!(
-        ana.refused("staff open --address 127.0.0.1:0").code,
+        ana.expect_refusal("staff open --address 127.0.0.1:0").code,
         "usage"
     );
     let id = id_of(&shop, "Ana");
@@ -167,10 +167,10 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     )
     .unwrap();
     assert!(form.read(&mut [0; 4_096]).unwrap() > 0);
-    shop.does("staff remove fred");
+    shop.run("staff remove fred");
     write!(form, "name=Eve&role=owner").unwrap();
     form.read_to_end(&mut Vec::new()).unwrap();
-    ana.does("set contact/me/city=Paris");
+    ana.run("set contact/me/city=Paris");
     live.set_read_timeout(Some(Duration::from_secs(60)))
         .unwrap();
     let mut rest = String::new();
@@ -180,7 +180,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         "{rest}"
     );
 
-    let own = Http::entering(&text(&shop.does("open --print")["url"])).cookie;
+    let own = Http::from_login_link(&text(&shop.run("open --print")["url"])).cookie;
     let claiming = |headers: String| Tablet {
         headers,
         ..stranger.clone()
@@ -250,7 +250,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     // This form may also carry a setting.
     let settings = || {
         fs::read_to_string(shop.home.join("config.toml")).unwrap()
-            + &shop.does("status")["listen"].to_string()
+            + &shop.run("status")["listen"].to_string()
     };
     let before = settings();
     assert_eq!(
@@ -275,7 +275,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         ]
     );
     owner.send("POST", &format!("{screen}/number"), "number=3&same=yes");
-    assert_eq!(shop.does("peers show Ana")["customer"], "3");
+    assert_eq!(shop.run("peers show Ana")["customer"], "3");
     assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
     assert!(
         looking
@@ -285,7 +285,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     );
     assert!(audit(&shop, "--by Vic").contains(&"Vic searched -".to_owned()));
     let request = asks(&ana, &shop, "erase contact/me/fax");
-    shop.does(&format!("rights answer {request} done --yes"));
+    shop.run(&format!("rights answer {request} done --yes"));
     assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
 
     let foreign = Tablet {
@@ -347,7 +347,7 @@ fn call_as(shop: &Node, name: &str, path: &str, body: &Value) -> Option<String> 
 #[test]
 fn by_no_route_does_an_employee_make_a_friend_another_customer() {
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let _friend = customer(&world, &shop, "Fritz", ["2 rue Basse", "Paris"]);
     hire(&shop, "Sam", "serve");
     hire(&shop, "Olga", "owner");
@@ -376,8 +376,16 @@ fn by_no_route_does_an_employee_make_a_friend_another_customer() {
         refusals["paths"],
         json!(["peer_customer", "peer_account", "rename", "invite"])
     );
-    assert_eq!(shop.refused("set invoice/1/total=9 --about 10042").exit, 4);
-    assert_eq!(shop.refused("set invoice/1/total=9 --about 10043").exit, 4);
+    assert_eq!(
+        shop.expect_refusal("set invoice/1/total=9 --about 10042")
+            .exit,
+        4
+    );
+    assert_eq!(
+        shop.expect_refusal("set invoice/1/total=9 --about 10043")
+            .exit,
+        4
+    );
 
     for (path, body) in &attempts {
         assert_eq!(call_as(&shop, "Olga", path, body), None, "{path} {body}");
@@ -389,7 +397,7 @@ fn an_employee_names_only_the_companys_own_bank_account_and_cancels_no_debt() {
     const OURS: &str = "FR1420041010050500013M02606";
     const HIS: &str = "DE89 3704 0044 0532 0130 00";
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let _ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
     let (stranger, _) = Tablet::at(&shop);
     let mut sam = stranger.hired(&shop, "Sam", "serve");
@@ -458,7 +466,7 @@ fn an_employee_names_only_the_companys_own_bank_account_and_cancels_no_debt() {
 #[test]
 fn a_strangers_slow_requests_behind_the_proxy_end_no_sign_in() {
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (tablet, _) = Tablet::at(&shop);
     let form = format!(
         "name=Sam&password={}",
@@ -494,7 +502,7 @@ fn a_strangers_slow_requests_behind_the_proxy_end_no_sign_in() {
 #[test]
 fn an_employee_connects_a_customer_and_ends_on_her_screen() {
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let ana = world.person("Ana");
     let mut sam = Tablet::at(&shop).0.hired(&shop, "Sam", "serve");
     let location = |answer: Response| {
@@ -513,7 +521,7 @@ fn an_employee_connects_a_customer_and_ends_on_her_screen() {
         .split('<')
         .next()
         .unwrap();
-    let _accepting = ana.begins(&format!("accept {code} --yes"));
+    let _accepting = ana.spawn(&format!("accept {code} --yes"));
     let pairing = code_screen.trim_end_matches("/code");
     let words = eventually("the words are shown", 30, || {
         Some(sam.get(pairing).body).filter(|it| it.contains("/words?"))
@@ -529,13 +537,13 @@ fn an_employee_connects_a_customer_and_ends_on_her_screen() {
 #[test]
 fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let _ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
     let id = id_of(&shop, "Ana");
-    shop.does(&format!(
+    shop.run(&format!(
         "set contact/ana/email=ana@example.org --about {id}"
     ));
-    shop.does("set contact/ben/name=Ben contact/ben/email=ben@example.org");
+    shop.run("set contact/ben/name=Ben contact/ben/email=ben@example.org");
     let (stranger, _) = Tablet::at(&shop);
     let mut vic = stranger.hired(&shop, "Vic", "view");
     let mut olga = stranger.hired(&shop, "Olga", "owner");
@@ -568,7 +576,10 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     ] {
         assert!(sams.contains(&line.to_owned()), "{line}: {sams:?}");
     }
-    let told = shop.types("audit --by Sam").good().said();
+    let told = shop
+        .run_text("audit --by Sam")
+        .expect_success()
+        .stdout_text();
     assert!(
         told.contains("invoice 1") && told.contains("muting messages"),
         "{told}"
@@ -617,7 +628,7 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
 
 /// Runs nginx with the `location` that the reference gives, in front of this host. Returns it with
 /// its own host.
-fn nginx_before(world: &World, host: &str) -> (Running, String) {
+fn nginx_before(world: &World, host: &str) -> (BackgroundCommand, String) {
     require_tools(&["nginx"]);
     let reference = fs::read_to_string(root().join("docs/reference/staff.md")).unwrap();
     let (_, block) = reference.split_once("```nginx\n").unwrap();
@@ -634,13 +645,13 @@ fn nginx_before(world: &World, host: &str) -> (Running, String) {
          http {{ access_log off; {} server {{ listen {own}; {location} }} }}",
         folders.concat()
     );
-    fs::write(world.place().join("nginx.conf"), settings).unwrap();
+    fs::write(world.directory().join("nginx.conf"), settings).unwrap();
 
     let mut command = Command::new("nginx");
-    let nginx = Running::start(
+    let nginx = BackgroundCommand::start(
         command
             .args(["-e", "stderr", "-c", "nginx.conf", "-p"])
-            .arg(world.place()),
+            .arg(world.directory()),
     );
     until("nginx listens", 30, || Http::to(&own).is_ok());
     (nginx, own)
@@ -650,7 +661,7 @@ fn nginx_before(world: &World, host: &str) -> (Running, String) {
 fn behind_nginx_a_guesser_locks_nobody_out_and_news_come_at_once() {
     require_tools(&["curl"]);
     let world = World::new(Engine::Sled);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
     let password = hire(&shop, "Lea", "serve");
     let (_nginx, host) = nginx_before(&world, &Tablet::at(&shop).0.host);
@@ -710,15 +721,15 @@ fn behind_nginx_a_guesser_locks_nobody_out_and_news_come_at_once() {
     .unwrap();
     let mut lines = BufReader::new(live).lines().map(Result::unwrap);
     assert!(lines.next().unwrap().contains("200"));
-    ana.does("set contact/me/city=Paris");
+    ana.run("set contact/me/city=Paris");
     assert!(lines.any(|line| line == "event: news"));
 }
 
 #[test]
 fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() {
     let world = World::new(Engine::Sled);
-    let mut shop = world.nowhere("shop");
-    let file = world.place().join("passphrase").display().to_string();
+    let mut shop = world.uninitialised_node("shop");
+    let file = world.directory().join("passphrase").display().to_string();
     fs::write(&file, "a long enough passphrase").unwrap();
     shop.init(&["--kind", "vendor", "--passphrase-file", &file]);
     shop.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
@@ -744,7 +755,7 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
         ),
         (303, 200)
     );
-    shop.does("lock");
+    shop.run("lock");
     let unlocking =
         format!("name=Olga&password={password}&pass=a long enough passphrase").replace(' ', "+");
     assert_eq!(
@@ -754,21 +765,21 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
         ],
         [423, 403]
     );
-    assert_eq!(shop.does("status")["vault"], "sealed");
-    shop.does(&format!("unlock --passphrase-file {file}"));
+    assert_eq!(shop.run("status")["vault"], "sealed");
+    shop.run(&format!("unlock --passphrase-file {file}"));
 
-    let backup = world.place().join("shop.backup").display().to_string();
-    shop.does(&format!("backup {backup}"));
-    shop.does("staff close");
+    let backup = world.directory().join("shop.backup").display().to_string();
+    shop.run(&format!("backup {backup}"));
+    shop.run("staff close");
     assert!(Http::to(&owner.host).is_err());
-    let mut again = world.nowhere("again");
-    super::backup::restored(&again, backup.as_ref(), &shop.phrase, Engine::Sled).good();
+    let mut again = world.uninitialised_node("again");
+    super::backup::restored(&again, backup.as_ref(), &shop.phrase, Engine::Sled).expect_success();
     again.start();
     let (mut tablet, _) = Tablet::at(&again);
     assert_eq!(tablet.signs_in("Olga", &password), 403);
-    again.does(&format!(
+    again.run(&format!(
         "review --approve {}",
-        text(&again.does("review")["logins"][0]["login"])
+        text(&again.run("review")["logins"][0]["login"])
     ));
     assert_eq!(tablet.signs_in("Olga", &password), 303);
 }
@@ -779,11 +790,11 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let mut shop = world.home("shop", "vendor");
-    shop.inside = network.inside(0);
+    shop.inside = network.command_prefix(0);
     shop.listen = vec!["/ip4/127.0.0.1/tcp/0".to_owned()];
     shop.start();
     let curl = |host: usize, arguments: &[&str]| {
-        let inside = network.inside(host);
+        let inside = network.command_prefix(host);
         let jar = format!("jar{host}");
         let mut curl = Command::new(&inside[0]);
         curl.args(&inside[1..]).args([
@@ -801,7 +812,7 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
 
         curl.args(["-H", "Origin: null", "-H", "Sec-Fetch-Site: same-origin"])
             .args(arguments);
-        String::from_utf8(curl.current_dir(world.place()).output().unwrap().stdout).unwrap()
+        String::from_utf8(curl.current_dir(world.directory()).output().unwrap().stdout).unwrap()
     };
     let between = |text: &str, start: &str, end: char| {
         text.split_once(start)
@@ -812,7 +823,7 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
             .unwrap()
             .to_owned()
     };
-    let link = text(&shop.does("open --print")["url"]);
+    let link = text(&shop.run("open --print")["url"]);
     let own = link.split("/in/").next().unwrap();
     let token = between(&curl(0, &[&link]), "token=", '"');
     let presses =
@@ -865,10 +876,10 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         200
     );
     assert_eq!(olga.send("POST", "/settings/copy", "").status, 200);
-    let key = shop.key("till --scope read:delivery");
-    assert_eq!(shop.gateway.lent(&key, &his)["city"], "Lyon");
-    second.reads("contact/me/city", "Ben").unwrap();
-    second.does("staff remove Sam");
+    let key = shop.create_key("till --scope read:delivery");
+    assert_eq!(shop.gateway.lent_values(&key, &his)["city"], "Lyon");
+    second.read_lent("contact/me/city", "Ben").unwrap();
+    second.run("staff remove Sam");
     assert_eq!(sam.get("/").status, 403);
 
     let about_him = [
@@ -893,14 +904,14 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     ];
     assert_eq!(audit(&shop, "--by Olga"), hers);
     let all = shop.items("audit");
-    let mut page = shop.does("audit --limit 3");
+    let mut page = shop.run("audit --limit 3");
     let mut paged = Vec::new();
     loop {
         paged.extend(page["items"].as_array().unwrap().clone());
         let Some(next) = page["next"].as_str() else {
             break;
         };
-        page = shop.does(&format!("audit --limit 3 --after {next}"));
+        page = shop.run(&format!("audit --limit 3 --after {next}"));
     }
     assert!(
         paged == all && all.is_sorted_by(|one, next| text(&one["from"]) >= text(&next["from"])),
@@ -930,7 +941,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         );
 
         until("Ben has the answer", 30, || {
-            ben.does(&format!("rights show {request}"))["state"] == "answered"
+            ben.run(&format!("rights show {request}"))["state"] == "answered"
         });
         let told = [
             "export",
@@ -938,7 +949,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
             "log",
             &format!("rights show {request} --json"),
         ]
-        .map(|line| ben.types(line).said());
+        .map(|line| ben.run_text(line).stdout_text());
         assert!(
             !told.concat().contains("Olga") && !told.concat().contains("Sam"),
             "{told:?}"

@@ -12,9 +12,9 @@ use crate::page::{Door, status};
 /// A customer who lends her city, and her id.
 fn customer(world: &World, shop: &Member) -> (Node, String) {
     let ana = world.person("ana");
-    let id = shop.meets(&ana);
-    ana.does("set contact/me/city=Arles");
-    ana.does("grant shop contact/me/city --purpose delivery --yes");
+    let id = shop.pair_with(&ana);
+    ana.run("set contact/me/city=Arles");
+    ana.run("grant shop contact/me/city --purpose delivery --yes");
     awaits_city(shop, "Arles");
     (ana, id)
 }
@@ -22,17 +22,17 @@ fn customer(world: &World, shop: &Member) -> (Node, String) {
 fn awaits_city(shop: &Node, city: &str) {
     until(&format!("{} reads {city}", shop.name), 120, || {
         std::thread::sleep(std::time::Duration::from_millis(250));
-        shop.reads("contact/me/city", "ana")
+        shop.read_lent("contact/me/city", "ana")
             .is_ok_and(|read| read == city)
     });
 }
 
 /// Checks that a change arrives, and that neither side has seen more than a restart.
 fn goes_on(ana: &Node, shop: &Node, city: &str) {
-    ana.does(&format!("set contact/me/city={city}"));
+    ana.run(&format!("set contact/me/city={city}"));
     awaits_city(shop, city);
     for node in [ana, shop] {
-        assert_eq!(node.does("log --verify")["ok"], true);
+        assert_eq!(node.run("log --verify")["ok"], true);
         assert_eq!(node.items("peers")[0]["state"], "paired");
     }
 }
@@ -49,7 +49,7 @@ fn listens(node: &Node) -> bool {
 
 fn awaits_database(node: &Node) -> bool {
     std::thread::sleep(std::time::Duration::from_millis(250));
-    node.does("status")["database_awaited_since"].is_string()
+    node.run("status")["database_awaited_since"].is_string()
 }
 
 fn page_of(node: &Node) -> String {
@@ -59,7 +59,7 @@ fn page_of(node: &Node) -> String {
 
 /// The error of a `run` that must not become ready.
 fn refused_run(node: &Node, more: &[&str]) -> (i32, String) {
-    let refused = Outcome::of(node.daemon_command().args(more), b"")
+    let refused = Outcome::from_command(node.daemon_command().args(more), b"")
         .json()
         .unwrap_err();
     (refused.exit, refused.code)
@@ -70,11 +70,11 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let mut second = company.new_shard("second").started();
     let (ana, _) = customer(&world, &shop);
-    let code = shop.does("code add")["id"].clone();
-    let new_file = world.place().join("new.secret");
+    let code = shop.run("code add")["id"].clone();
+    let new_file = world.directory().join("new.secret");
     std::fs::write(&new_file, [9; 32]).unwrap();
     let replace = format!("store secret --new-file {}", new_file.display());
     let vault = |secret_file| {
@@ -93,21 +93,21 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
 
     shop.stop();
     assert_eq!(
-        shop.refused(&replace).code,
+        shop.expect_refusal(&replace).code,
         "conflict",
         "the other shard runs"
     );
     second.stop();
     assert_eq!(
-        shop.refused(&format!(
+        shop.expect_refusal(&format!(
             "store secret --new-file {}",
             company.secret_file.display()
         ))
         .code,
         "usage"
     );
-    shop.does(&replace);
-    shop.does(&replace);
+    shop.run(&replace);
+    shop.run(&replace);
     assert_eq!(refused_run(&shop, &[]).1, "locked");
 
     std::fs::copy(&new_file, &company.secret_file).unwrap();
@@ -128,10 +128,10 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let (mut ana, id) = customer(&world, &shop);
-    let key = shop.key("site --scope give --scope metrics");
-    let mut spare = company.beside(&shop, "spare");
+    let key = shop.create_key("site --scope give --scope metrics");
+    let mut spare = company.new_sibling(&shop, "spare");
     assert_eq!(refused_run(&spare, &[]), (1, "conflict".to_owned()));
     assert_eq!(
         refused_run(&spare, &["--standby", "--listen", "/ip4/127.0.0.1/udp/9"]),
@@ -141,13 +141,13 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     assert!(
         !listens(&spare)
             && spare
-                .types("status")
-                .good()
-                .said()
+                .run_text("status")
+                .expect_success()
+                .stdout_text()
                 .contains("on standby for shard 0")
     );
-    assert_eq!(spare.refused("peers").code, "unreachable");
-    assert!(spare.does("doctor")["checks"].is_array());
+    assert_eq!(spare.expect_refusal("peers").code, "unreachable");
+    assert!(spare.run("doctor")["checks"].is_array());
     assert!(page_of(&spare).contains("This Allod is on standby"));
     let metrics = spare.gateway.call(&key, "GET /metrics", Value::Null).body;
     assert!(
@@ -156,10 +156,10 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     );
 
     // A revocation makes the writer replace the vault, and the invoice waits for Ana.
-    ana.does("set contact/me/street=Haute");
-    let grant = ana.does("grant shop contact/me/street --purpose delivery --yes")["grant"].clone();
-    ana.does(&format!("revoke {}", grant.as_str().unwrap()));
-    shop.awaits_refusal("contact/me/street", "ana", "revoked");
+    ana.run("set contact/me/street=Haute");
+    let grant = ana.run("grant shop contact/me/street --purpose delivery --yes")["grant"].clone();
+    ana.run(&format!("revoke {}", grant.as_str().unwrap()));
+    shop.wait_for_refusal("contact/me/street", "ana", "revoked");
     ana.stop();
     let invoice = serde_json::json!({ "fields": { "total": "42.00" } });
     shop.gateway.ok(
@@ -169,16 +169,16 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     );
     shop.destroy();
     ana.start();
-    spare.awaits_takeover();
+    spare.wait_for_takeover();
     until("the invoice arrives", 120, || {
         !ana.items("list invoice").is_empty()
     });
     goes_on(&ana, &spare, "Albi");
     assert_eq!(status(&page_of(&spare)), 200);
     for line in ["lock", "unlock"] {
-        assert_eq!(spare.refused(line).code, "conflict");
+        assert_eq!(spare.expect_refusal(line).code, "conflict");
     }
-    assert_eq!(spare.does("status")["store"]["engine"], "postgres");
+    assert_eq!(spare.run("status")["store"]["engine"], "postgres");
     ana.stop();
     assert_eq!(refused_run(&ana, &["--standby"]), (2, "usage".to_owned()));
 }
@@ -188,16 +188,16 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let (ana, id) = customer(&world, &shop);
-    let key = shop.key("site --scope read:delivery");
+    let key = shop.create_key("site --scope read:delivery");
     let spare = company.standby(&shop, "spare");
-    shop.does("set note/1/text=Cached");
+    shop.run("set note/1/text=Cached");
     assert_eq!(shop.items("search Cached").len(), 1);
 
     // Ana's connection and the old port stay open.
     shop.freeze();
-    spare.awaits_takeover();
+    spare.wait_for_takeover();
     goes_on(&ana, &spare, "Albi");
 
     database.stop();
@@ -207,7 +207,7 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
         "get contact/me/city --from ana",
         "set note/1/text=Late",
     ] {
-        assert_eq!(shop.refused(line).code, "unreachable", "{line}");
+        assert_eq!(shop.expect_refusal(line).code, "unreachable", "{line}");
     }
     assert_eq!(
         control::request(&shop, "GET", "/v1/watch", "").json()["error"]["id"],
@@ -223,7 +223,7 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
     until("customers find its port closed", 60, || !listens(&shop));
 
     database.resume();
-    let (exit, said) = shop.ended();
+    let (exit, said) = shop.wait_for_exit();
     assert!(
         exit == 1 && said.contains("Another Allod has taken over"),
         "{exit}: {said}"
@@ -238,13 +238,13 @@ fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let is_released = || database.sql("SELECT writer IS NULL FROM allod_store.shard") == "t";
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let (ana, _) = customer(&world, &shop);
     let mut spare = company.standby(&shop, "spare");
     let other_program = TcpListener::bind(port(&spare)).unwrap();
-    shop.does("stop");
-    assert_eq!(shop.ended().0, 0);
-    let (exit, said) = spare.ended();
+    shop.run("stop");
+    assert_eq!(shop.wait_for_exit().0, 0);
+    let (exit, said) = spare.wait_for_exit();
     assert!(
         exit == 1 && said.contains("port") && is_released(),
         "{exit}: {said}"
@@ -256,7 +256,7 @@ fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
     shop.freeze();
     assert!(spare.stop().0 == 0 && is_released());
     shop.wake();
-    shop.awaits_takeover();
+    shop.wait_for_takeover();
     goes_on(&ana, &shop, "Albi");
 }
 
@@ -265,16 +265,16 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let (ana, _) = customer(&world, &shop);
-    let key = shop.key("monitor --scope metrics");
+    let key = shop.create_key("monitor --scope metrics");
     let mut spare = company.standby(&shop, "spare");
     assert_eq!(
         shop.gateway.call(&key, "GET /metrics", Value::Null).status,
         200
     );
 
-    let probed = |member: &Member| crate::server::probes(&member.gateway.address);
+    let probed = |member: &Member| crate::operations::probes(&member.gateway.address);
     until("both are ready", 60, || {
         [probed(&shop), probed(&spare)] == [[200, 200]; 2]
     });
@@ -284,11 +284,11 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
         awaits_database(&shop) && awaits_database(&spare)
     });
     assert_eq!([probed(&shop), probed(&spare)], [[200, 503]; 2]);
-    ana.does("set contact/me/city=Albi");
+    ana.run("set contact/me/city=Albi");
     assert!(
-        shop.types("status")
-            .good()
-            .said()
+        shop.run_text("status")
+            .expect_success()
+            .stdout_text()
             .contains("waiting for the database since")
     );
     let metrics = shop.gateway.call(&key, "GET /metrics", Value::Null).body;
@@ -314,11 +314,11 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
 
     // A statement that hangs is worse than a connection that is refused.
     let _lock = database.lock("allod_store.shard");
-    let mut change = shop.begins("set note/1/text=Doubtful");
+    let mut change = shop.spawn("set note/1/text=Doubtful");
     until("the writer waits", 60, || awaits_database(&shop));
-    shop.does("stop");
-    assert_eq!(shop.ended().0, 0);
-    assert_ne!(change.end().0, 0);
+    shop.run("stop");
+    assert_eq!(shop.wait_for_exit().0, 0);
+    assert_ne!(change.wait_for_exit().0, 0);
     database.stop();
     assert_eq!(spare.stop().0, 0);
 }
@@ -328,10 +328,10 @@ fn a_database_that_went_back_stops_the_writer_and_the_standby_and_lets_neither_s
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let mut shop = company.first("shop");
+    let mut shop = company.start_first_shard("shop");
     let mut spare = company.standby(&shop, "spare");
     database.sql("UPDATE allod_store.shard SET position = 0");
-    assert_eq!([shop.ended().0, spare.ended().0], [7, 7]);
+    assert_eq!([shop.wait_for_exit().0, spare.wait_for_exit().0], [7, 7]);
     assert_eq!(
         [
             refused_run(&shop, &[]).0,

@@ -7,10 +7,10 @@ use serde_json::Value;
 
 fn paired(world: &World) -> (Node, Node) {
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     pair(&shop, &alice);
-    alice.does("set contact/me/name=Ana contact/me/city=Lyon");
-    shop.does("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to <Colis>. | Vendu à tous.'");
+    alice.run("set contact/me/name=Ana contact/me/city=Lyon");
+    shop.run("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to <Colis>. | Vendu à tous.'");
     (alice, shop)
 }
 
@@ -20,7 +20,7 @@ fn text(value: &Value) -> String {
 
 fn awaits(node: &Node, id: &str, state: &str) {
     until(state, 60, || {
-        node.tries(&format!("terms show {id}"))
+        node.try_run(&format!("terms show {id}"))
             .is_ok_and(|one| one["state"] == state)
     });
 }
@@ -31,22 +31,22 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     let (alice, shop) = paired(&world);
     assert!(
         alice
-            .types("terms new few no-ads")
-            .good()
-            .said()
+            .run_text("terms new few no-ads")
+            .expect_success()
+            .stdout_text()
             .contains("leave some of them out")
     );
 
     // The name is reserved, so the person's check of it asks no other machine.
-    shop.does("domain prove shop.localhost");
-    let id = text(&alice.does("terms propose shop SD-BASE-DP")["proposal"]);
+    shop.run("domain prove shop.localhost");
+    let id = text(&alice.run("terms propose shop SD-BASE-DP")["proposal"]);
     for (node, state, answer) in [
         (&shop, "proposed", "counter ours"),
         (&alice, "countered", "decline"),
         (&shop, "proposed", "accept"),
     ] {
         awaits(node, &id, state);
-        node.does(&format!("terms answer {id} {answer}"));
+        node.run(&format!("terms answer {id} {answer}"));
     }
 
     awaits(&alice, &id, "accepted");
@@ -58,15 +58,15 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
 
     let lend = |terms| {
         text(
-            &alice.does(&format!(
+            &alice.run(&format!(
                 "grant shop contact/me/city --purpose delivery --until 1y --terms {terms} --yes"
             ))["grant"],
         )
     };
     let grant = lend("SD-BASE-DP");
     let receipt = |node: &Node, format| {
-        node.types(&format!("receipt {grant} --format {format}"))
-            .said()
+        node.run_text(&format!("receipt {grant} --format {format}"))
+            .stdout_text()
     };
     until("the receipts are the same", 60, || {
         receipt(&alice, "text") == receipt(&shop, "text")
@@ -80,19 +80,24 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     );
     assert!(
         alice
-            .types(&format!("receipt {}", lend("built-in")))
-            .said()
+            .run_text(&format!("receipt {}", lend("built-in")))
+            .stdout_text()
             .contains("no one can tell who signed")
     );
 
     require_tools(&["python3"]);
     let check = |data: &str| {
-        Outcome::of(
+        Outcome::from_command(
             Command::new("python3").arg(root().join("tests/vectors/receipt.py")),
             data.as_bytes(),
         )
     };
-    assert!(check(&data).good().said().contains("shop.localhost signed"));
+    assert!(
+        check(&data)
+            .expect_success()
+            .stdout_text()
+            .contains("shop.localhost signed")
+    );
 
     for (true_part, lie) in [
         ("pass it on", "lose it"),
@@ -112,14 +117,14 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
 fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silence_for_a_yes() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = paired(&world);
-    let mut page = Http::entering(&text(&alice.does("open")["url"]));
+    let mut page = Http::from_login_link(&text(&alice.run("open")["url"]));
     page.submit(
         "/terms/choose",
         "/terms/choose",
         "set=SD-BASE-DP&clause=no-ads&clause=",
     );
     assert!(page.get("/terms").body.contains("send me ads"));
-    let ask = text(&shop.does("ask alice contact/me/city --purpose delivery --terms ours")["ask"]);
+    let ask = text(&shop.run("ask alice contact/me/city --purpose delivery --terms ours")["ask"]);
     until("the ask arrives", 60, || !alice.items("asks").is_empty());
     let asked = format!("/asks/{ask}");
     let terms = format!("/terms/{ask}");
@@ -136,10 +141,10 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     assert!(page.get(&asked).body.contains("Nothing was lent") && alice.items("grants").is_empty());
     let id = text(&alice.items("terms proposals")[0]["proposal"]);
     awaits(&shop, &id, "proposed");
-    shop.does(&format!("terms answer {id} accept"));
+    shop.run(&format!("terms answer {id} accept"));
     awaits(&alice, &id, "accepted");
     page.submit(&asked, &asked, "lend=contact/me/city");
-    shop.awaits("contact/me/city", "alice", "Lyon");
+    shop.wait_for_value("contact/me/city", "alice", "Lyon");
     let file = format!("/receipts/{}", text(&alice.items("grants")[0]["grant"]));
     assert!(
         page.get(&format!("/terms/{id}")).body.contains(&file)
@@ -149,7 +154,7 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     page.submit("/terms", "/terms/propose", "who=shop&terms=SD-BASE-DP");
     let id = text(&alice.items("terms proposals")[1]["proposal"]);
     awaits(&shop, &id, "proposed");
-    shop.does(&format!("terms answer {id} counter ours"));
+    shop.run(&format!("terms answer {id} counter ours"));
     until("Today shows the counter-offer", 60, || {
         page.get("/").body.contains(&id)
     });
@@ -160,14 +165,14 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     );
     assert!(
         alice
-            .types(&format!("terms show {id}"))
-            .said()
+            .run_text(&format!("terms show {id}"))
+            .stdout_text()
             .contains("nobody has checked")
     );
 
-    alice.does("companies add Perrin --email dpo@perrin.example");
-    let file = world.place().join("letter.txt");
-    alice.does(&format!(
+    alice.run("companies add Perrin --email dpo@perrin.example");
+    let file = world.directory().join("letter.txt");
+    alice.run(&format!(
         "terms propose Perrin my-terms --to {}",
         file.display()
     ));

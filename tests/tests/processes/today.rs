@@ -105,14 +105,14 @@ fn import_bill(
     due: Date,
     account: &str,
 ) -> String {
-    let file = world.place().join("bill.pdf");
+    let file = world.directory().join("bill.pdf");
     let written = due.saturating_sub(Span::new().days(20));
     fs::write(
         &file,
         invoice(seller, total, total, [written, due], account).factur_x(),
     )
     .unwrap();
-    node.does(&format!("import {} --yes", file.display()));
+    node.run(&format!("import {} --yes", file.display()));
     let bill = node
         .items("documents")
         .into_iter()
@@ -139,7 +139,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     ]
     .map(|(seller, total, due)| {
         let bill = import_bill(&world, &ana, seller, total, due.parse().unwrap(), ACCOUNT);
-        ana.does(&format!("documents confirm {bill} --yes"));
+        ana.run(&format!("documents confirm {bill} --yes"));
         bill
     });
     bring_statement(
@@ -174,7 +174,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     let today = on(&mut ana, "2031-01-11");
     today.begins_with(&["Perrin is due", "Belvoir is due"]);
     assert!(!today.item("Perrin").contains("Later"));
-    ana.does(&format!("documents paid {water}"));
+    ana.run(&format!("documents paid {water}"));
     bring_statement(&world, &ana, "2031-01-11;VIR SEPA PERRIN;-211,88;EUR\n");
 
     let today = on(&mut ana, "2031-02-06");
@@ -202,10 +202,10 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
 fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let real = ["10.00", "20.00", "30.00", "40.00"]
         .map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
-    ana.does(&format!("documents confirm {} --yes", real[0]));
+    ana.run(&format!("documents confirm {} --yes", real[0]));
     pair(&shop, &ana);
     for (number, detail) in ["phone", "email", "street", "postcode"]
         .into_iter()
@@ -219,7 +219,7 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
             day(-1),
             OTHER_ACCOUNT,
         );
-        shop.does(&format!("ask ana contact/me/{detail} --purpose care"));
+        shop.run(&format!("ask ana contact/me/{detail} --purpose care"));
     }
     until("all asks have arrived", 60, || ana.items("asks").len() == 4);
 
@@ -246,11 +246,11 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
         day(-20),
         OTHER_ACCOUNT,
     );
-    ana.does("set contact/me/name=Ana contact/me/email=ana@mail.example");
-    ana.does("companies add Perrin --email privacy@perrin.example");
-    ana.does(&format!(
+    ana.run("set contact/me/name=Ana contact/me/email=ana@mail.example");
+    ana.run("companies add Perrin --email privacy@perrin.example");
+    ana.run(&format!(
         "rights request Perrin access --to {} --yes",
-        world.place().display()
+        world.directory().display()
     ));
     let today = Today::of(&ana);
     let place = |words: &str| today.0.find(today.item(words));
@@ -261,19 +261,19 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
 fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("shop");
-    let chemist = world.vendor("chemist");
-    ana.does("set contact/me/name=Ana");
+    let shop = world.company("shop");
+    let chemist = world.company("chemist");
+    ana.run("set contact/me/name=Ana");
     for company in [&shop, &chemist] {
         pair(company, &ana);
-        ana.does(&format!(
+        ana.run(&format!(
             "grant {} contact/me/name --purpose care --yes",
             company.name
         ));
-        company.awaits("contact/me/name", "ana", "Ana");
+        company.wait_for_value("contact/me/name", "ana", "Ana");
     }
     let report = |company: &Node, total: usize| {
-        company.does(&format!(
+        company.run(&format!(
             "breach contact/me/name --text Report-{total} --yes"
         ));
         until("the report has arrived", 60, || {
@@ -284,14 +284,14 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
         report(if total == 4 { &chemist } else { &shop }, total);
     }
     for number in 0..20 {
-        shop.does(&format!(
+        shop.run(&format!(
             "ask ana contact/me/detail_{number} --purpose care"
         ));
     }
     until("the shop's asks have arrived", 60, || {
         ana.items("asks").len() == 20
     });
-    chemist.does("ask ana contact/me/phone --purpose care");
+    chemist.run("ask ana contact/me/phone --purpose care");
     until("the last ask has arrived", 60, || {
         ana.items("asks").len() == 21
     });
@@ -300,8 +300,8 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     today.item("chemist has reported");
     today.item("chemist asks");
     assert!(
-        ana.types("breaches --limit 1")
-            .good()
+        ana.run_text("breaches --limit 1")
+            .expect_success()
             .stderr
             .contains("--after")
     );

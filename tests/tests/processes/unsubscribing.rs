@@ -33,9 +33,9 @@ fn newsletter(name: &str, url: &str, signed: &str, day: i64) -> String {
 }
 
 fn bring(world: &World, node: &Node, mails: &[String]) {
-    let file = world.place().join("inbox.mbox");
+    let file = world.directory().join("inbox.mbox");
     fs::write(&file, mails.concat()).unwrap();
-    node.does(&format!("import {}", file.display()));
+    node.run(&format!("import {}", file.display()));
 }
 
 #[test]
@@ -57,24 +57,25 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
         newsletter("Clairval", "https://moved.example/away", BOTH, -1),
     ];
     bring(&world, &ana, &others);
-    let posts = || fs::read_to_string(world.place().join("posts")).unwrap_or_default();
+    let posts = || fs::read_to_string(world.directory().join("posts")).unwrap_or_default();
 
     assert_eq!(
-        ana.types("companies unsubscribe Belvoir").exit,
+        ana.run_text("companies unsubscribe Belvoir").exit,
         2,
         "nobody said yes"
     );
     assert_eq!(
-        ana.does("companies unsubscribe Perrin --yes")["state"],
+        ana.run("companies unsubscribe Perrin --yes")["state"],
         "not_offered"
     );
     assert_eq!(
-        ana.refused("companies unsubscribe Tilleul --yes").code,
+        ana.expect_refusal("companies unsubscribe Tilleul --yes")
+            .code,
         "unreachable"
     );
     assert_eq!(posts(), "");
     assert_eq!(
-        ana.does("companies unsubscribe Belvoir --yes")["state"],
+        ana.run("companies unsubscribe Belvoir --yes")["state"],
         "unsubscribed"
     );
     assert!(
@@ -88,7 +89,8 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
         posts()
     );
     assert_eq!(
-        ana.refused("companies unsubscribe Clairval --yes").code,
+        ana.expect_refusal("companies unsubscribe Clairval --yes")
+            .code,
         "unreachable"
     );
     assert_eq!(posts().lines().count(), 2, "a redirect is not followed");
@@ -122,11 +124,11 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
         "only a site that was shown is called"
     );
 
-    ana.does("set contact/me/name=Ana contact/me/country=France");
-    ana.does("companies add Belvoir --email privacy@belvoir.example");
-    ana.does(&format!(
+    ana.run("set contact/me/name=Ana contact/me/country=France");
+    ana.run("companies add Belvoir --email privacy@belvoir.example");
+    ana.run(&format!(
         "rights request Belvoir object --yes --to {}",
-        world.place().join("letter.txt").display()
+        world.directory().join("letter.txt").display()
     ));
     assert!(!read(&mut page, "/").contains("still emailing"));
 }

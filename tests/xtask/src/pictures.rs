@@ -36,6 +36,6 @@ pub fn renew() -> Done {
             .env("ALLOD_APP", app),
     )?;
     shell::run(&mut cargo(
-        "test --workspace --test documents illustrated::",
+        "test --workspace --test documents illustrated_guide::",
     ))
 }

@@ -184,7 +184,7 @@ pub fn windows() -> Done {
     tools.cargo(
         "test",
         WINDOWS,
-        "-p allod-store --lib -- tests::conformance tests::damage tests::unclean",
+        "-p allod-store --lib -- tests::conformance tests::damage tests::unclean_shutdown",
     )?;
     let programs = tools.build(WINDOWS)?;
     let own = build_shipped()?;

@@ -148,7 +148,7 @@ pub static FULL: &[Group] = &[
         about: "Bad disks, clocks and networks, and hostile peers and files.",
         tests: &[
             "binary(faults)",
-            "test(/^(denied|faults|full_disk|papers|readers)::/)",
+            "test(/^(bill_parsing|faults|full_disk|reader_process|resource_limits)::/)",
         ],
         run: run_tests,
     },
@@ -156,7 +156,8 @@ pub static FULL: &[Group] = &[
         name: "network",
         about: "Addresses, routers, domains, markets and offers.",
         tests: &[
-            "test(/^(arriving|buying|domain|market|market_backup|reach|roads|routers|visits)::/)",
+            "test(/^(buying|domain|market|market_backup|network_paths|reachability)::/)",
+            "test(/^(revocation_delivery|routers|session_limits)::/)",
         ],
         run: run_tests,
     },
@@ -170,8 +171,8 @@ pub static FULL: &[Group] = &[
         name: "postgres",
         about: "The mirror, shards and standbys.",
         tests: &[
-            "test(/^(counter_shards|gateway::shards|large_shard|one_company|shop_shards)::/)",
-            "test(/^(mirror|moving|standby)::/)",
+            "test(/^(counter_shards|cross_shard_commands|gateway::shards|large_shard)::/)",
+            "test(/^(mirror|shared_shard_settings|standby|store_migration)::/)",
         ],
         run: run_tests,
     },
@@ -179,7 +180,8 @@ pub static FULL: &[Group] = &[
         name: "company",
         about: "The counter, customers, employees and the gateway.",
         tests: &[
-            "test(/^(answering|counter|customers|examples|gateway|linking|server|shop|staff)::/)",
+            "test(/^(company_page|counter_codes|customer_isolation|customer_linking|examples)::/)",
+            "test(/^(gateway|operations|rights_answers|staff)::/)",
         ],
         run: run_tests,
     },

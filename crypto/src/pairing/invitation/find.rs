@@ -23,7 +23,7 @@ type Parse<T> = fn(&str) -> Result<T, InvitationError>;
 
 /// A candidate that did not parse. The one that got furthest supplies the error.
 struct FailedParse {
-    consumed_bytes: usize,
+    rank: usize,
     error: InvitationError,
 }
 
@@ -34,7 +34,7 @@ pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError>
     }
 
     let mut furthest = FailedParse {
-        consumed_bytes: 0,
+        rank: 0,
         error: not_an_invitation(text.trim()),
     };
     for (start, _) in text.match_indices(['a', 'A']) {
@@ -47,7 +47,7 @@ pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError>
         };
         match parse_candidate(rest, parse) {
             Ok(found) => return Ok(found),
-            Err(failed) if failed.consumed_bytes > furthest.consumed_bytes => furthest = failed,
+            Err(failed) if failed.rank > furthest.rank => furthest = failed,
             Err(_) => {}
         }
     }
@@ -86,7 +86,7 @@ fn parse_candidate<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
     for word in rest[..end].split(is_filler).filter(|word| !word.is_empty()) {
         if candidate.len() + word.len() > INVITATION_TEXT_MAX_BYTES {
             return Err(FailedParse {
-                consumed_bytes: INVITATION_TEXT_MAX_BYTES,
+                rank: INVITATION_TEXT_MAX_BYTES,
                 error: InvitationError::Damaged,
             });
         }
@@ -96,7 +96,7 @@ fn parse_candidate<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
             // Its checksum is valid, so it is a better match than any other piece.
             Err(newer @ InvitationError::Newer { .. }) => {
                 return Err(FailedParse {
-                    consumed_bytes: usize::MAX,
+                    rank: usize::MAX,
                     error: newer,
                 });
             }
@@ -110,7 +110,7 @@ fn parse_candidate<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
         error = InvitationError::Damaged;
     }
     Err(FailedParse {
-        consumed_bytes: candidate.len(),
+        rank: candidate.len(),
         error,
     })
 }

@@ -433,7 +433,7 @@ pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<Undon
         .await?;
 
     // A new import could make the short id ambiguous between two pages.
-    let import = total.import.import.long();
+    let import = total.import.import.to_full_string();
     while total.next.is_some() {
         let page = api
             .output(command::UndoImport {

@@ -76,7 +76,12 @@ async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
             RetryStatus::Withdrawn => (RetryState::Withdrawn, None),
             RetryStatus::Failed => (RetryState::Failed, None),
             RetryStatus::Restored => (RetryState::Restored, None),
-            RetryStatus::Reached(id) => match api.find(command::Peer { name: id.long() }).await? {
+            RetryStatus::Reached(id) => match api
+                .find(command::Peer {
+                    name: id.to_full_string(),
+                })
+                .await?
+            {
                 Some(peer) if peer.state != PeerState::Closed => {
                     (RetryState::Reached, Some(peer.peer))
                 }

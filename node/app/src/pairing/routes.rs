@@ -119,7 +119,7 @@ impl LastViews {
             .find(|(other, _)| *other == id)
             .map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
-            id: id.long(),
+            id: id.to_full_string(),
             stage: seen.into(),
             confirmed: seen >= PairingStage::Waiting,
             ..PairingJson::default()
@@ -172,7 +172,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
 
     let link = app_link(app.as_deref(), &text);
     Ok(InvitedJson {
-        id: id.long(),
+        id: id.to_full_string(),
         link,
         invitation: text,
         device: request.device,
@@ -284,7 +284,7 @@ mod tests {
     #[test]
     fn an_id_reads_from_its_long_form_and_from_nothing_else() {
         let id = InvitationId::from_bytes([0xa7; 16]);
-        let long = id.long();
+        let long = id.to_full_string();
         assert_eq!(InvitationId::parse(&long), Some(id));
 
         for text in [

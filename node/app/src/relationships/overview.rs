@@ -69,7 +69,7 @@ async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJso
             continue;
         };
         chosen.push(ChosenOfferJson {
-            offer: view.id.long(),
+            offer: view.id.to_full_string(),
             file: offer::write(&view.offer),
             name: view.offer.name,
             at: Time(choice.at),

@@ -225,7 +225,7 @@ fn built_in_clause<'r>(english: &'r str, french: &'r str) -> Clause<'r> {
 /// The receipt as JSON-LD.
 pub fn to_json_ld(receipt: &Receipt) -> Value {
     let parties = &receipt.parties;
-    let grant_id = receipt.grant.grant.long();
+    let grant_id = receipt.grant.grant.to_full_string();
     let domain = proven_domain(receipt);
     let facts = facts!(domain = domain.unwrap_or_default());
     let notes: Value = note_ids(receipt)
@@ -317,7 +317,7 @@ fn process_json(receipt: &Receipt, agreement_id: &Value, facts: &Facts) -> Value
     } else {
         "receipt-kept"
     };
-    let revoke_command = format!("allod revoke {}", grant.grant.long());
+    let revoke_command = format!("allod revoke {}", grant.grant.to_full_string());
 
     let mut process = json!({
         "@type": "dpv:Process",

@@ -105,7 +105,7 @@ async fn reload_proposal(
     (view, deliveries): Answer<ProposalView>,
 ) -> Reply<ProposalJson> {
     let current = api
-        .output(terms::ShowProposal(view.proposal.shown_id.long()))
+        .output(terms::ShowProposal(view.proposal.shown_id.to_full_string()))
         .await?;
     Ok(ProposalJson {
         told: deliveries_json(deliveries),

@@ -10,7 +10,7 @@ use allod_messages::letters::{standing, wording};
 use serde::Serialize;
 
 use super::{
-    FollowUpArgs, LetterOptions, by_letter, not_a_letter_error, parse_letter, print_new_state,
+    FollowUpArgs, LetterOptions, find_letter, not_a_letter_error, parse_letter, print_new_state,
 };
 use crate::{
     companies::say_how_to_address,
@@ -227,7 +227,7 @@ struct LetterFilesJson<'a> {
 /// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an
 /// `.ics` file.
 pub async fn export(session: &Session, id: &str, to: &Path) -> CliResult {
-    let Some(view) = by_letter(session, id).await? else {
+    let Some(view) = find_letter(session, id).await? else {
         return Err(not_a_letter_error(id));
     };
 

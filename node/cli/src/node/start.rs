@@ -129,6 +129,8 @@ async fn start_unless_running(session: &Session, options: &[String]) -> CliResul
         };
         return Err(Failure::from(refusal).into());
     }
+
+    // Wrong settings are reported here, where the user sees it, and not in the daemon's log.
     Settings::load(&session.home)?;
 
     let log = open_log(&session.home)?;

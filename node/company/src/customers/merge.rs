@@ -5,15 +5,16 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use allod_api::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
 use itertools::Itertools;
 
-/// Requests, asks and doubts that the news names.
-pub const NAMED: usize = 3;
-/// The activities that the news holds, which is what one shard keeps.
-const DEEDS_MAX: usize = 200;
+/// The most rights requests, asks and doubted customers that the news names, of each.
+pub const NAMED_MAX: usize = 3;
+/// The most activities in the news, which is as many as one shard stores.
+const ACTIVITIES_MAX: usize = 200;
 /// The customers that are named for one download, as on one shard.
-const DUE_NAMED: usize = 20;
+const DOWNLOAD_NAMES_MAX: usize = 20;
 
-/// How many rows of each shard lie before a page of the table, and how many on it.
-pub fn shares(
+/// Splits a page of the company's table among the shards. For each shard it returns how many of its
+/// rows come before the page, and how many are on it.
+pub fn split_page(
     orders: &[(u8, CustomerOrderJson)],
     skipped: usize,
     limit: usize,
@@ -21,16 +22,22 @@ pub fn shares(
     let rows = orders
         .iter()
         .flat_map(|(shard, order)| order.changed.iter().map(|at| (Reverse(*at), *shard)));
-    let mut shares = BTreeMap::<u8, (usize, usize)>::new();
-    for (place, (_, shard)) in rows.sorted_unstable().take(skipped + limit).enumerate() {
-        let (before, on_it) = shares.entry(shard).or_default();
-        *if place < skipped { before } else { on_it } += 1;
+    let first_rows = rows.sorted_unstable().take(skipped + limit);
+
+    let mut counts = BTreeMap::<u8, (usize, usize)>::new();
+    for (index, (_, shard)) in first_rows.enumerate() {
+        let (before_page, on_page) = counts.entry(shard).or_default();
+        if index < skipped {
+            *before_page += 1;
+        } else {
+            *on_page += 1;
+        }
     }
-    shares
+    counts
 }
 
 /// Adds the news of another shard.
-pub fn news(
+pub fn add_news(
     mut all: CustomerNewsJson,
     (shard, mut more): (u8, CustomerNewsJson),
 ) -> CustomerNewsJson {
@@ -39,53 +46,60 @@ pub fn news(
     all.lending += more.lending;
     all.requests += more.requests;
     all.proposing += more.proposing;
+
     all.deeds.extend(more.deeds);
     all.deeds.sort_by_key(|activity| Reverse(activity.did.at));
-    all.deeds.truncate(DEEDS_MAX);
-    more.due.iter_mut().for_each(|due| due.shard = Some(shard));
+    all.deeds.truncate(ACTIVITIES_MAX);
+
+    for request in &mut more.due {
+        request.shard = Some(shard);
+    }
     all.due.extend(more.due);
     all.due.sort_by_key(|request| request.due);
-    all.due.truncate(NAMED);
+    all.due.truncate(NAMED_MAX);
+
     all.others += more.others;
     for (named, more) in [(&mut all.asks, more.asks), (&mut all.doubted, more.doubted)] {
         named.extend(more);
-        all.others += named.len().saturating_sub(NAMED);
-        named.truncate(NAMED);
+        all.others += named.len().saturating_sub(NAMED_MAX);
+        named.truncate(NAMED_MAX);
     }
 
     all.purges = all
         .purges
         .into_iter()
         .chain(more.purges)
-        .reduce(|one, other| {
-            let systems = one
-                .systems
-                .into_iter()
-                .chain(other.systems)
-                .sorted_unstable()
-                .dedup()
-                .collect();
-            HeldPurgesJson {
-                people: one.people + other.people,
-                since: one.since.min(other.since),
-                systems,
-            }
-        });
+        .reduce(merge_purges);
     all
 }
 
-/// Makes one line of the parts that the shards have recorded of each file.
-pub fn downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<DownloadJson> {
+fn merge_purges(first: HeldPurgesJson, second: HeldPurgesJson) -> HeldPurgesJson {
+    let mut systems = first.systems;
+    systems.extend(second.systems);
+    systems.sort_unstable();
+    systems.dedup();
+
+    HeldPurgesJson {
+        people: first.people + second.people,
+        since: first.since.min(second.since),
+        systems,
+    }
+}
+
+/// Joins the parts that the shards have recorded of each download. Those that must be deleted come
+/// first, and then the newest.
+pub fn join_downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<DownloadJson> {
     let mut all = Vec::<DownloadJson>::new();
     for part in parts {
         let Some(known) = all.iter_mut().find(|known| known.download == part.download) else {
             all.push(part);
             continue;
         };
+
         known.rows += part.rows;
         known.delete_for.extend(part.delete_for);
-        known.more |= part.more || known.delete_for.len() > DUE_NAMED;
-        known.delete_for.truncate(DUE_NAMED);
+        known.more |= part.more || known.delete_for.len() > DOWNLOAD_NAMES_MAX;
+        known.delete_for.truncate(DOWNLOAD_NAMES_MAX);
     }
 
     all.sort_by_key(|download| (download.delete_for.is_empty(), Reverse(download.at)));
@@ -111,7 +125,7 @@ mod tests {
             (2, order(&[1])),
         ];
         assert_eq!(
-            Vec::from_iter(shares(&orders, 2, 3)),
+            Vec::from_iter(split_page(&orders, 2, 3)),
             [(0, (1, 1)), (1, (1, 2))]
         );
     }

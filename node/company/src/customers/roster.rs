@@ -1,12 +1,12 @@
-//! What the table, the search and Today need to know of each customer. It is in memory alone, and
-//! dropped by `lock`.
+//! The roster: what the table, the search and the Today screen need to know of each customer. It
+//! exists only in memory, and `lock` drops it.
 //!
 //! It follows the feed, so that no screen reads all relationships. It holds no lent value: only
-//! hashes of their words, under a key that is drawn anew for each roster. The engine has the last
-//! word on whatever is shown.
+//! hashes of their words, under a key that is drawn anew for each roster. Whatever is shown is read
+//! from the engine again.
 //!
-//! A large company takes a while to read after a start. [`current`] waits for that. Screens use
-//! [`so_far`] or [`knowing`], and give no count while the roster [is partial](Roster::is_partial).
+//! A large company takes a while to read after a start. [`lock_complete`] waits for that. Screens use
+//! [`lock_partial`] or [`lock_including`], and give no count while the roster [is partial](Roster::is_partial).
 
 use std::{
     cmp::Reverse,
@@ -47,41 +47,40 @@ use allod_protocol::{
 };
 use allod_search::Index;
 use indexmap::IndexMap;
-use itertools::Itertools;
 use memchr::memmem::Finder;
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// People that are read in one step, which then takes a few milliseconds.
-const READ_AT_ONCE: usize = 50;
-/// So many are read even for a screen, so that a small shop never sees a partial one. That takes a
-/// third of a second.
-const AWAITED: usize = 1_000;
-/// Most words of one customer that can be found, and most purposes. A customer alone decides how
-/// much is lent, and this keeps each below 4 KiB.
+const CUSTOMERS_PER_STEP: usize = 50;
+/// Even a screen waits until this many customers are read, so that a small company never sees a
+/// partial roster. That takes a third of a second.
+const SCREEN_CUSTOMERS_MIN: usize = 1_000;
+/// The most searchable words of one customer, and the most purposes. The customer alone decides how
+/// much is lent, and these limits hold each entry below 4 KiB.
 const WORDS_MAX: usize = 256;
 const PURPOSES_MAX: usize = 16;
 /// The pause after following the feed, so that a customer's changes in quick succession are read
 /// once.
-const PAUSE: Duration = Duration::from_millis(250);
+const FOLLOW_PAUSE: Duration = Duration::from_millis(250);
 
 /// All customers of a company.
 #[derive(Default)]
 pub struct Roster {
     cursor: Option<Cursor>,
-    key: RandomState,
+    word_hasher: RandomState,
     /// When it first read the feed.
-    began: Option<Timestamp>,
+    started_at: Option<Timestamp>,
     /// The numbers of those who have connected since then, until the records that carry them are
     /// linked.
     new_numbers: HashSet<String>,
     /// Whether it has been at the end of the feed.
     is_filled: bool,
-    /// They lie side by side in the order in which they were read, since each screen goes through
-    /// all of them.
+    /// The customers, stored contiguously in the order in which they were read, since each screen
+    /// goes through all of them.
     pub people: IndexMap<RelationshipId, Customer>,
-    /// What the last activities were about. Most customers lend the same, and a list each would
-    /// double the roster.
+    /// The interned selectors of the last activities. Most customers lend the same fields, and a
+    /// list for each would double the roster's size.
     selections: HashSet<Arc<[Selector]>>,
     /// How many customers have each pair of [`Customer::purposes`].
     purposes: BTreeMap<(Option<usize>, Timestamp), usize>,
@@ -91,21 +90,23 @@ pub struct Roster {
 pub struct Customer {
     name: Box<str>,
     number: Option<Box<str>>,
-    /// Both, as the search compares them.
-    searched: Box<str>,
+    /// The name and the number, normalised for the search.
+    search_text: Box<str>,
     pub state: PeerState,
     /// When the last activity happened, or else the pairing.
-    pub changed: Timestamp,
-    last: Option<(ActivityKind, Arc<[Selector]>)>,
-    /// The [`place`] of each purpose that is lent for, with the time when the last such loan ends.
+    pub changed_at: Timestamp,
+    last_activity: Option<(ActivityKind, Arc<[Selector]>)>,
+    /// The index ([`purpose_index_of`]) of each purpose that the customer lends for, with the time when the
+    /// last such grant ends.
     purposes: Box<[(Option<usize>, Timestamp)]>,
     /// The hashes of each word with its purpose.
-    words: Box<[u64]>,
+    word_hashes: Box<[u64]>,
     pub standing: Standing,
 }
 
-/// What is known of a customer besides the loans.
+/// The open cases of a customer, and what else is known besides the grants.
 pub struct Standing {
+    /// Whether the company has chosen a name for the customer.
     is_named: bool,
     pub is_doubted: bool,
     /// The open rights requests, each with its deadline.
@@ -113,15 +114,14 @@ pub struct Standing {
     /// One of the customer's open asks.
     pub ask: Option<AskId>,
     /// Whether terms that the customer proposed wait for an answer.
-    pub proposes: bool,
+    pub has_open_proposal: bool,
 }
 
 /// Reads the standing and the last activity of each of these customers.
-fn standings(
+fn load_standings(
     tx: &mut Tx<'_>,
     people: Vec<RelationshipId>,
 ) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
-    let mut all = Vec::new();
     let cases = [
         Request::key_prefix(CaseTable::Open),
         Ask::key_prefix(CaseTable::Open),
@@ -137,40 +137,47 @@ fn standings(
         people.iter().copied(),
     )?;
 
+    let mut all = Vec::new();
     for id in people {
-        let chosen = ChosenLabels::load_or_default(tx, id)?;
-        let peer = Relationship::find(tx, id)?;
-        let peer = peer.filter(|peer| peer.state != PeerState::Closed);
+        all.push((Standing::load(tx, id)?, feed::last_activity(tx, id)?));
+    }
+    Ok(all)
+}
+
+impl Standing {
+    fn load(tx: &mut Tx<'_>, id: RelationshipId) -> Result<Self, StepError> {
+        let labels = ChosenLabels::load_or_default(tx, id)?;
+        let open_peer = Relationship::find(tx, id)?.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::load_open_with(tx, id)?
             .into_iter()
-            .filter(|request| !request.is_ours);
-        let ask = Ask::load_open_with(tx, id)?
+            .filter(|request| !request.is_ours)
+            .map(|request| (request.answer_due(), request.shown_id))
+            .collect();
+        let incoming_ask = Ask::load_open_with(tx, id)?
             .into_iter()
             .find(|ask| ask.direction == AskDirection::In);
 
-        let standing = Standing {
-            is_named: chosen.name.is_some(),
-            is_doubted: peer.as_ref().is_some_and(|peer| {
-                peer.doubts
-                    .views(tx.wall())
-                    .any(|doubt| doubt.id != "doubt-we-are-paused")
-            }),
-            proposes: peer.is_some()
-                && Proposal::load_open_with(tx, id)?
-                    .iter()
-                    .any(Proposal::is_our_turn),
-            requests: requests
-                .map(|request| (request.answer_due(), request.shown_id))
-                .collect(),
-            ask: if peer.is_some() {
-                ask.map(|ask| ask.shown_id)
-            } else {
-                None
-            },
+        let mut standing = Self {
+            is_named: labels.name.is_some(),
+            is_doubted: false,
+            requests,
+            ask: None,
+            has_open_proposal: false,
         };
-        all.push((standing, feed::last_activity(tx, id)?));
+
+        // After a relationship has closed, only its rights requests still need an answer.
+        if let Some(peer) = open_peer {
+            standing.is_doubted = peer
+                .doubts
+                .views(tx.wall())
+                .any(|doubt| doubt.id != "doubt-we-are-paused");
+            standing.has_open_proposal = Proposal::load_open_with(tx, id)?
+                .iter()
+                .any(Proposal::is_our_turn);
+            standing.ask = incoming_ask.map(|ask| ask.shown_id);
+        }
+        Ok(standing)
     }
-    Ok(all)
 }
 
 impl Customer {
@@ -178,29 +185,38 @@ impl Customer {
     pub fn is_lending(&self, now: Timestamp) -> bool {
         self.purposes.iter().any(|(_, ends)| now < *ends)
     }
+
+    /// Whether the customer lends for the purpose with this index at this time.
+    fn is_lending_for(&self, purpose_index: Option<usize>, now: Timestamp) -> bool {
+        self.purposes
+            .iter()
+            .any(|(index, ends)| *index == purpose_index && now < *ends)
+    }
 }
 
-/// A purpose's place in [`Purpose::all`]. A customer can make one up, and nothing can be read for
-/// such a one.
-fn place(purpose: &Purpose) -> Option<usize> {
+/// A purpose's index in [`Purpose::all`]. It is `None` for one that a customer made up, for which
+/// nothing can be read.
+fn purpose_index_of(purpose: &Purpose) -> Option<usize> {
     Purpose::all().position(|known| known == purpose.as_str())
 }
 
-/// What is looked for.
+/// Which customers a search or a download selects.
 pub struct CustomerFilter {
+    /// The normalised search words, all of which must match.
     pub words: Vec<String>,
-    /// For each customer, one bit for each word that stands in the company's own contact record
+    /// For each customer, one bit for each word that occurs in the company's own contact record
     /// about them.
-    pub in_contacts: HashMap<RelationshipId, u64>,
-    /// Only those who lend for it are wanted, and the words are also looked for in what they lend
-    /// for it.
+    pub contact_matches: HashMap<RelationshipId, u64>,
+    /// If set, only those who lend for it match, and the words are also looked for in what they
+    /// lend for it.
     pub purpose: Option<Purpose>,
 }
 
 impl CustomerFilter {
+    /// Parses a search text. The caller fills [`Self::contact_matches`].
     pub fn new(search: &str, purpose: Option<Purpose>) -> Self {
-        let mut words = words(search);
-        // Signs alone find nobody, rather than everybody.
+        let mut words = normalized_words(search);
+        // A search of only punctuation finds nobody, rather than everybody.
         if words.is_empty() && !search.trim().is_empty() {
             words.push(search.to_owned());
         }
@@ -208,37 +224,41 @@ impl CustomerFilter {
         words.truncate(Index::SEARCH_WORDS_MAX);
         Self {
             words,
-            in_contacts: HashMap::new(),
+            contact_matches: HashMap::new(),
             purpose,
         }
     }
 
-    fn is_in_contact(&self, customer: RelationshipId, place: usize) -> bool {
-        self.in_contacts
+    /// Whether the search word with this index occurs in the customer's contact record.
+    fn is_in_contact(&self, customer: RelationshipId, word_index: usize) -> bool {
+        self.contact_matches
             .get(&customer)
-            .is_some_and(|met| (met >> place) & 1 == 1)
+            .is_some_and(|bits| (bits >> word_index) & 1 == 1)
     }
 
-    /// Whether a customer fits by what the engine has just read.
-    pub fn fits(&self, view: &PersonView) -> bool {
-        let searched = searched(&view.name, view.customer.as_deref());
+    /// Whether a customer matches, judged by what the engine has just read.
+    pub fn matches(&self, view: &PersonView) -> bool {
+        if self.purpose.is_some() && view.grants.is_empty() {
+            return false;
+        }
+
+        let name_and_number = search_text_of(&view.name, view.customer.as_deref());
         let is_lent = |word: &String| {
             view.grants
                 .iter()
                 .flat_map(lent_words)
                 .any(|lent| lent == *word)
         };
-        (self.purpose.is_none() || !view.grants.is_empty())
-            && self.words.iter().enumerate().all(|(place, word)| {
-                searched.contains(word.as_str())
-                    || self.is_in_contact(view.id, place)
-                    || is_lent(word)
-            })
+        self.words.iter().enumerate().all(|(index, word)| {
+            name_and_number.contains(word.as_str())
+                || self.is_in_contact(view.id, index)
+                || is_lent(word)
+        })
     }
 }
 
 /// The words of a text, in lower case and without accents.
-fn words(text: &str) -> Vec<String> {
+fn normalized_words(text: &str) -> Vec<String> {
     let plain: String = text
         .nfkd()
         .filter(|letter| !is_combining_mark(*letter))
@@ -251,25 +271,32 @@ fn words(text: &str) -> Vec<String> {
         .collect()
 }
 
-fn searched(name: &str, number: Option<&str>) -> String {
-    [words(name), words(number.unwrap_or_default())]
-        .concat()
-        .join(" ")
+/// The normalised words of a customer's name and number, as one text.
+fn search_text_of(name: &str, number: Option<&str>) -> String {
+    [
+        normalized_words(name),
+        normalized_words(number.unwrap_or_default()),
+    ]
+    .concat()
+    .join(" ")
 }
 
-fn lent_words(loan: &HeldGrantView) -> impl Iterator<Item = String> {
-    loan.records
+/// The normalised words of all values of a grant.
+fn lent_words(grant: &HeldGrantView) -> impl Iterator<Item = String> {
+    grant
+        .records
         .iter()
         .flat_map(|(_, fields)| fields)
-        .flat_map(|(_, value)| words(&value.to_string()))
+        .flat_map(|(_, value)| normalized_words(&value.to_string()))
 }
 
 impl Roster {
-    /// Who this is. Somebody who has just joined may still be unknown.
-    pub fn who(&self, id: RelationshipId) -> CustomerNameJson {
+    /// The name and number of a customer. One who has just paired may not be in the roster yet, and
+    /// is named by the short id.
+    pub fn name_of(&self, id: RelationshipId) -> CustomerNameJson {
         let known = self.people.get(&id);
         CustomerNameJson {
-            person: id.long(),
+            person: id.to_full_string(),
             name: known.map_or_else(|| id.short(), |known| known.name.to_string()),
             self_named: known.is_some_and(|known| !known.standing.is_named),
             customer: known.and_then(|known| known.number.as_deref().map(str::to_owned)),
@@ -277,14 +304,14 @@ impl Roster {
     }
 
     /// What a customer did last.
-    pub fn last_deed(&self, person: RelationshipId) -> Option<Activity> {
-        let known = self.people.get(&person)?;
-        let (deed, selectors) = known.last.as_ref()?;
+    pub fn last_activity(&self, person: RelationshipId) -> Option<Activity> {
+        let customer = self.people.get(&person)?;
+        let (kind, selectors) = customer.last_activity.as_ref()?;
         Some(Activity {
             person,
-            kind: *deed,
+            kind: *kind,
             selectors: selectors.to_vec(),
-            at: known.changed,
+            at: customer.changed_at,
         })
     }
 
@@ -295,126 +322,116 @@ impl Roster {
 
     /// The purposes that any customer lends for at this time.
     pub fn purposes(&self, now: Timestamp) -> Vec<String> {
-        let is_lent_for = |place| {
-            let mut pairs = self
-                .purposes
-                .range((Some(place), now)..=(Some(place), Timestamp::NEVER));
-            pairs.next_back().is_some_and(|((_, ends), _)| now < *ends)
-        };
-        let lent_for = Purpose::all()
-            .enumerate()
-            .filter(|(place, _)| is_lent_for(*place));
-        lent_for.map(|(_, purpose)| purpose.to_owned()).collect()
+        let mut lent_for = Vec::new();
+        for (index, purpose) in Purpose::all().enumerate() {
+            let from_now = (Some(index), now)..=(Some(index), Timestamp::NEVER);
+            let last_to_end = self.purposes.range(from_now).next_back();
+            if last_to_end.is_some_and(|((_, ends), _)| now < *ends) {
+                lent_for.push(purpose.to_owned());
+            }
+        }
+        lent_for
     }
 
-    /// The customers that fit, those who did something last first. A word fits a part of a name or
+    /// The customers that match, the most recently active first. A word matches a part of a name or
     /// of a customer number, the company's contact record, or a whole word of a value.
-    pub fn find(&self, wanted: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
-        self.find_first(wanted, now, usize::MAX).1
+    pub fn find(&self, filter: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
+        let (_, customers) = self.find_first(filter, now, usize::MAX);
+        customers
     }
 
-    /// How many customers [`Self::find`] would return, and so many of the first.
+    /// Returns how many customers [`Self::find`] would return, and the first `count` of them.
     pub fn find_first(
         &self,
-        wanted: &CustomerFilter,
+        filter: &CustomerFilter,
         now: Timestamp,
         count: usize,
     ) -> (usize, Vec<RelationshipId>) {
-        let hash = |word: &String| {
-            wanted
-                .purpose
-                .as_ref()
-                .map(|purpose| self.hash(purpose, word))
-        };
-        let words = Vec::from_iter(
-            wanted
-                .words
-                .iter()
-                .map(|word| (Finder::new(word), hash(word))),
-        );
-        let purpose = wanted.purpose.as_ref().map(place);
+        let purpose = filter.purpose.as_ref();
+        let purpose_index = purpose.map(purpose_index_of);
+        let mut patterns = Vec::new();
+        for word in &filter.words {
+            let hash = purpose.map(|purpose| self.hash_word(purpose, word));
+            patterns.push((Finder::new(word), hash));
+        }
 
-        let fits = |id: RelationshipId, one: &Customer| {
-            purpose.is_none_or(|wanted| {
-                one.purposes
-                    .iter()
-                    .any(|(purpose, ends)| *purpose == wanted && now < *ends)
-            }) && words.iter().enumerate().all(|(place, (word, hash))| {
-                word.find(one.searched.as_bytes()).is_some()
-                    || wanted.is_in_contact(id, place)
-                    || hash.is_some_and(|hash| one.words.contains(&hash))
-            })
-        };
-        let found = self.people.iter().filter(|(id, one)| fits(**id, one));
-        let mut found = Vec::from_iter(found.map(|(id, one)| (Reverse(one.changed), id)));
-        let all = found.len();
-        if count < all {
+        let mut found = Vec::new();
+        for (id, customer) in &self.people {
+            if purpose_index.is_some_and(|index| !customer.is_lending_for(index, now)) {
+                continue;
+            }
+
+            let has_all_words = patterns.iter().enumerate().all(|(index, (finder, hash))| {
+                finder.find(customer.search_text.as_bytes()).is_some()
+                    || filter.is_in_contact(*id, index)
+                    || hash.is_some_and(|hash| customer.word_hashes.contains(&hash))
+            });
+            if has_all_words {
+                found.push((Reverse(customer.changed_at), id));
+            }
+        }
+
+        // Only those that are returned need sorting.
+        let total = found.len();
+        if count < total {
             found.select_nth_unstable(count);
             found.truncate(count);
         }
-
-        (
-            all,
-            found
-                .into_iter()
-                .sorted_unstable()
-                .map(|(_, id)| *id)
-                .collect(),
-        )
+        found.sort_unstable();
+        (total, found.into_iter().map(|(_, id)| *id).collect())
     }
 
-    fn hash(&self, purpose: &Purpose, word: &str) -> u64 {
-        self.key.hash_one((purpose.as_str(), word))
+    fn hash_word(&self, purpose: &Purpose, word: &str) -> u64 {
+        self.word_hasher.hash_one((purpose.as_str(), word))
     }
 
-    fn put(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
+    /// Adds a customer, or replaces the former entry.
+    fn insert(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
         let was_connected = self
             .people
             .get(&view.id)
             .is_some_and(|known| known.state != PeerState::Pending);
-        if !was_connected && self.began.is_some_and(|began| began <= view.since) {
+        let paired_since_start = self.started_at.is_some_and(|start| start <= view.since);
+        if !was_connected && paired_since_start {
             self.new_numbers.extend(view.customer.clone());
         }
 
-        // Small loans come first, so that a long column can't keep an address from being found.
-        view.grants.sort_by_key(|loan| loan.records.len());
-        let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
-        let mut words = Vec::new();
-        for loan in &view.grants {
-            let place = place(&loan.purpose);
-            let ends = loan.ends.unwrap_or(Timestamp::NEVER);
-            match purposes.iter_mut().find(|(purpose, _)| *purpose == place) {
-                Some((_, known)) => *known = ends.max(*known),
-                None => purposes.push((place, ends)),
-            }
-
-            words.extend(
-                lent_words(loan)
-                    .take(WORDS_MAX - words.len())
-                    .map(|word| self.hash(&loan.purpose, &word)),
-            );
+        // Small grants come first, so that a long column can't keep an address from being found.
+        view.grants.sort_by_key(|grant| grant.records.len());
+        let hashes = self.hash_lent_words(&view.grants);
+        let purposes = last_end_by_purpose(&view.grants);
+        for pair in &purposes {
+            *self.purposes.entry(*pair).or_default() += 1;
         }
 
-        purposes.truncate(PURPOSES_MAX);
-        purposes
-            .iter()
-            .for_each(|pair| *self.purposes.entry(*pair).or_default() += 1);
         let customer = Customer {
-            searched: searched(&view.name, view.customer.as_deref()).into(),
-            changed: last.as_ref().map_or(view.since, |last| last.at),
-            last: last.map(|last| (last.kind, self.shared(last.selectors))),
+            search_text: search_text_of(&view.name, view.customer.as_deref()).into(),
+            changed_at: last.as_ref().map_or(view.since, |last| last.at),
+            last_activity: last.map(|last| (last.kind, self.intern(last.selectors))),
             name: view.name.into(),
             number: view.customer.map(Into::into),
             state: view.state,
             purposes: purposes.into(),
-            words: words.into(),
+            word_hashes: hashes.into(),
             standing,
         };
+        if let Some(former) = self.people.insert(view.id, customer) {
+            self.release(former);
+        }
+    }
 
-        let Some(former) = self.people.insert(view.id, customer) else {
-            return;
-        };
+    /// Hashes the first [`WORDS_MAX`] words of these grants' values, each with its purpose.
+    fn hash_lent_words(&self, grants: &[HeldGrantView]) -> Vec<u64> {
+        let mut hashes = Vec::new();
+        for grant in grants {
+            let first_words = lent_words(grant).take(WORDS_MAX - hashes.len());
+            hashes.extend(first_words.map(|word| self.hash_word(&grant.purpose, &word)));
+        }
+        hashes
+    }
 
+    /// Removes a replaced entry from the counts of purposes and from the interned selectors.
+    fn release(&mut self, former: Customer) {
         for pair in former.purposes {
             if let Entry::Occupied(mut count) = self.purposes.entry(pair) {
                 *count.get_mut() -= 1;
@@ -424,33 +441,33 @@ impl Roster {
             }
         }
 
-        // The set holds the only other reference.
-        if let Some((_, unused)) = former
-            .last
-            .filter(|(_, selection)| Arc::strong_count(selection) == 2)
+        // With two references, the set holds the only other one.
+        if let Some((_, selection)) = former.last_activity
+            && Arc::strong_count(&selection) == 2
         {
-            self.selections.remove(&unused);
+            self.selections.remove(&selection);
         }
     }
 
-    fn shared(&mut self, selectors: Vec<Selector>) -> Arc<[Selector]> {
-        let selection = self
-            .selections
-            .get(&selectors[..])
-            .cloned()
-            .unwrap_or_else(|| selectors.into());
+    /// Returns the one shared copy of this list of selectors.
+    fn intern(&mut self, selectors: Vec<Selector>) -> Arc<[Selector]> {
+        if let Some(interned) = self.selections.get(&selectors[..]) {
+            return Arc::clone(interned);
+        }
+
+        let selection: Arc<[Selector]> = selectors.into();
         self.selections.insert(Arc::clone(&selection));
         selection
     }
 
-    /// Reads a page of the feed, and returns whether that was its end. If this is cut short, the
-    /// roster is still right up to its cursor.
-    async fn read_on(&mut self, api: &Api) -> Result<bool, Failure> {
-        self.began.get_or_insert_with(|| api.now());
+    /// Reads a page of the feed, and returns whether that was its end. If this is cancelled, the
+    /// roster is still correct up to its cursor.
+    async fn read_next_page(&mut self, api: &Api) -> Result<bool, Failure> {
+        self.started_at.get_or_insert_with(|| api.now());
         let page = api
             .output(ReadFeed {
                 after: self.cursor,
-                limit: READ_AT_ONCE,
+                limit: CUSTOMERS_PER_STEP,
             })
             .await?;
         if page.is_restarted {
@@ -460,31 +477,49 @@ impl Roster {
             self.is_filled = false;
         }
 
-        let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
-        self.learn(api, &people).await?;
-        let is_end = people.len() < READ_AT_ONCE;
+        let people: Vec<_> = page.people.into_iter().map(|(id, _)| id).collect();
+        self.refresh(api, &people).await?;
+
+        let is_end = people.len() < CUSTOMERS_PER_STEP;
         self.cursor = Some(page.cursor);
         self.is_filled |= is_end;
         Ok(is_end)
     }
 
-    async fn learn(&mut self, api: &Api, people: &[RelationshipId]) -> Result<(), Failure> {
-        for some in people.chunks(READ_AT_ONCE) {
-            let views = read(api, some, None, &Usage::Indexed).await?;
-            let some = some.to_vec();
-            let standings = api.step(|tx| standings(tx, some)).await?;
-            views
-                .into_iter()
-                .zip(standings)
-                .for_each(|(view, standing)| self.put(view, standing));
+    /// Reads these customers from the engine, and replaces their entries.
+    async fn refresh(&mut self, api: &Api, people: &[RelationshipId]) -> Result<(), Failure> {
+        for batch in people.chunks(CUSTOMERS_PER_STEP) {
+            let views = read_customers(api, batch, None, &Usage::Indexed).await?;
+            let batch = batch.to_vec();
+            let loaded = api.step(|tx| load_standings(tx, batch)).await?;
+            for (view, standing) in views.into_iter().zip(loaded) {
+                self.insert(view, standing);
+            }
         }
         Ok(())
     }
 }
 
+/// The index of each purpose of these grants, with the time when its last grant ends. It returns at
+/// most [`PURPOSES_MAX`].
+fn last_end_by_purpose(grants: &[HeldGrantView]) -> Vec<(Option<usize>, Timestamp)> {
+    let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
+    for grant in grants {
+        let index = purpose_index_of(&grant.purpose);
+        let ends = grant.ends.unwrap_or(Timestamp::NEVER);
+        match purposes.iter_mut().find(|(known, _)| *known == index) {
+            Some((_, last_end)) => *last_end = ends.max(*last_end),
+            None => purposes.push((index, ends)),
+        }
+    }
+
+    purposes.truncate(PURPOSES_MAX);
+    purposes
+}
+
 /// Reads all these people from the engine, in their order, with at most 512 KiB of the values of
 /// each.
-pub async fn read(
+pub async fn read_customers(
     api: &Api,
     people: &[RelationshipId],
     purposes: Option<Vec<Purpose>>,
@@ -494,7 +529,7 @@ pub async fn read(
     while views.len() < people.len() {
         let people = people[views.len()..]
             .iter()
-            .take(READ_AT_ONCE)
+            .take(CUSTOMERS_PER_STEP)
             .copied()
             .collect();
         let command = command::ReadPeople {
@@ -502,123 +537,134 @@ pub async fn read(
             purposes: purposes.clone(),
             usage: usage.clone(),
         };
-        views.extend(api.output(command).await?.into_iter().map(trimmed));
+        views.extend(api.output(command).await?.into_iter().map(truncate_values));
     }
     Ok(views)
 }
 
 /// Leaves out the values beyond what a row can show, since any stranger can lend megabytes.
-fn trimmed(mut view: PersonView) -> PersonView {
+fn truncate_values(mut view: PersonView) -> PersonView {
     const PERSON_MAX_BYTES: usize = 512 * 1024;
     /// What a value takes in memory besides its own bytes.
     const OVERHEAD_BYTES: usize = 64;
+
     let mut spent_bytes = 0;
-    for loan in &mut view.grants {
-        loan.records.retain_mut(|(_, fields)| {
+    for grant in &mut view.grants {
+        grant.records.retain_mut(|(_, fields)| {
             fields.retain(|(_, value)| {
                 spent_bytes += value.encode().len() + OVERHEAD_BYTES;
                 spent_bytes <= PERSON_MAX_BYTES
             });
             !fields.is_empty()
         });
-        loan.records.shrink_to_fit();
+        grant.records.shrink_to_fit();
     }
 
     view.is_truncated |= spent_bytes > PERSON_MAX_BYTES;
     view
 }
 
-/// The roster as it is now. Others wait while it is held.
+/// Brings the roster up to date, and locks it. Others wait while the guard is held.
 ///
 /// # Errors
-/// The node is locked, or a person's.
-pub async fn current(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
-    read_up(api, usize::MAX).await
+/// If the node is locked or belongs to a person.
+pub async fn lock_complete(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    catch_up(api, usize::MAX).await
 }
 
-/// The same for a screen, which does not wait until a large company is read after a start.
+/// Like [`lock_complete`], but does not wait until a large company is read after a start. The roster may
+/// be partial.
 ///
 /// # Errors
-/// As [`current`].
-pub async fn so_far(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
-    read_up(api, AWAITED).await
+/// As [`lock_complete`].
+pub async fn lock_partial(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    catch_up(api, SCREEN_CUSTOMERS_MIN).await
 }
 
-/// Like [`so_far`], but all that it says of these people is as it is now.
+/// Like [`lock_partial`], but the entries of these people are up to date even in a partial roster.
 ///
 /// # Errors
-/// As [`current`].
-pub async fn knowing(
+/// As [`lock_complete`].
+pub async fn lock_including(
     api: &Api,
     mut people: Vec<RelationshipId>,
 ) -> Result<OwnedMutexGuard<Roster>, Failure> {
-    let mut roster = so_far(api).await?;
+    let mut roster = lock_partial(api).await?;
     if roster.is_partial() && !people.is_empty() {
         people.sort_unstable();
         people.dedup();
-        // The feed would never correct somebody whom it does not list.
-        let listed = api.step(move |tx| {
-            tx.prefetch([Table::FeedPositions], people.iter().copied())?;
-            let listed = people.into_iter().map(|id| {
-                tx.has(&Key::feed_position_of(id))
-                    .map(|is| is.then_some(id))
-            });
-            Ok(listed.flatten_ok().collect::<Result<Vec<_>, _>>()?)
-        });
-        let listed = listed.await?;
-        roster.learn(api, &listed).await?;
+        // The feed would never correct the entry of somebody whom it does not list.
+        let listed = api
+            .step(move |tx| filter_listed_in_feed(tx, people))
+            .await?;
+        roster.refresh(api, &listed).await?;
     }
     Ok(roster)
 }
 
-/// Reads the feed to its end, unless the roster is partial with so many people. Others get their
-/// turn after each page.
-async fn read_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Failure> {
+/// Those of these people whom the feed lists.
+fn filter_listed_in_feed(
+    tx: &mut Tx<'_>,
+    people: Vec<RelationshipId>,
+) -> Result<Vec<RelationshipId>, StepError> {
+    tx.prefetch([Table::FeedPositions], people.iter().copied())?;
+
+    let mut listed = Vec::new();
+    for id in people {
+        if tx.has(&Key::feed_position_of(id))? {
+            listed.push(id);
+        }
+    }
+    Ok(listed)
+}
+
+/// Reads the feed to its end, or until a partial roster has `enough` customers. The lock is
+/// released after each page, so that others get their turn.
+async fn catch_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Failure> {
     loop {
         let mut roster = api.state::<Mutex<Roster>>().lock_owned().await;
-        if roster.is_partial() && roster.people.len() >= enough || roster.read_on(api).await? {
+        let has_enough = roster.is_partial() && roster.people.len() >= enough;
+        if has_enough || roster.read_next_page(api).await? {
             return Ok(roster);
         }
     }
 }
 
 /// Drops the roster. The engine must be locked already, or it could be filled again.
-pub async fn forget(api: &Api) {
+pub async fn clear(api: &Api) {
     *api.state::<Mutex<Roster>>().lock().await = Roster::default();
 }
 
 /// Brings a company's roster up to date, as after unlocking, and links the records of those who
-/// came with a number.
-pub async fn prepare(api: Api) {
+/// paired with a customer number.
+pub async fn update(api: Api) {
     if !api.is_company() {
         return;
     }
 
     let numbers = loop {
-        match current(&api)
-            .await
-            .map(|mut roster| std::mem::take(&mut roster.new_numbers))
-        {
-            Ok(numbers) => break numbers,
+        match lock_complete(&api).await {
+            Ok(mut roster) => break std::mem::take(&mut roster.new_numbers),
             Err(failure) if failure.code == Code::Locked || *api.stopping().borrow() => return,
-            // No screen would finish a partial roster.
-            Err(_) => tokio::time::sleep(4 * PAUSE).await,
+            // Screens never complete a partial roster, so this must try again.
+            Err(_) => tokio::time::sleep(4 * FOLLOW_PAUSE).await,
         }
     };
+
     // If this fails, the screen of each such record still offers the link.
     let _ = link_numbers(&api, numbers).await;
 }
 
 /// Keeps the roster up to date until the node stops, so that no screen has much to catch up with.
-pub async fn follow(api: Api) {
-    let mut moved = api.event_buffer().changes.subscribe_feed();
+pub async fn follow_feed(api: Api) {
+    let mut feed_changes = api.event_buffer().changes.subscribe_feed();
     let following = async {
         loop {
-            prepare(api.clone()).await;
-            if moved.changed().await.is_err() {
+            update(api.clone()).await;
+            if feed_changes.changed().await.is_err() {
                 return;
             }
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(FOLLOW_PAUSE).await;
         }
     };
     api.until_stopped(following).await;
@@ -659,9 +705,9 @@ mod tests {
             is_doubted: false,
             requests: Vec::new(),
             ask: None,
-            proposes: false,
+            has_open_proposal: false,
         };
-        roster.put(view, (standing, None));
+        roster.insert(view, (standing, None));
     }
 
     #[test]

@@ -23,7 +23,7 @@ use allod_protocol::{
         systems::{ListPendingPurges, System},
     },
     step::{
-        command::{Page, PeerState, Usage},
+        command::{Page, PeerState, PersonView, Usage},
         task::Task,
         tx::{StepError, Tx},
     },
@@ -34,13 +34,34 @@ use tokio::sync::OwnedMutexGuard;
 use super::{
     roster,
     roster::{CustomerFilter, Roster},
-    rows::{row, unconnected_row, wanted},
+    rows::{build_filter, customer_row, unconnected_row},
 };
-use crate::customers::{merge, merge::NAMED};
+use crate::customers::{merge, merge::NAMED_MAX};
 
-/// Values of one column in a row of the table.
-const COLUMN_LISTED: usize = 5;
+/// The most values of one lent column in a row of the table.
+const COLUMN_VALUES_MAX: usize = 5;
 
+/// How much of the roster a request waits for.
+#[derive(Clone, Copy)]
+enum RosterWait {
+    /// All customers.
+    Complete,
+    /// Enough for a screen, so that the answer may be partial.
+    Partial,
+}
+
+impl RosterWait {
+    /// The choice that a request makes with its parameter `so_far`.
+    fn from_so_far(so_far: bool) -> Self {
+        if so_far {
+            Self::Partial
+        } else {
+            Self::Complete
+        }
+    }
+}
+
+/// The routes of this module, and those of downloads.
 pub fn routes() -> Routes {
     routes!("customers", [customer_table, customer_order, customer_news])
         .merge(super::downloads::routes())
@@ -51,133 +72,150 @@ async fn customer_table(
     others: OtherShards,
     request: ListCustomers,
 ) -> Reply<CustomerTableJson> {
-    let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    let filter = build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let Page { limit, after } = parse_page(request.limit, request.after.clone())?;
-    let at = MergedCursor::parse(if others.is_empty() {
+
+    // `after` is either a position for each shard, or a plain offset.
+    let merged_after = if others.is_empty() {
         None
     } else {
         after.as_deref()
-    });
-    let skipped = if at.0.is_empty() {
+    };
+    let cursor = MergedCursor::parse(merged_after);
+    let skipped = if cursor.0.is_empty() {
         parse_offset(after.as_deref())? as usize
     } else {
         0
     };
-    let searched = if wanted.words.is_empty() {
+
+    let searched_purpose = if filter.words.is_empty() {
         None
     } else {
-        wanted.purpose.clone()
+        filter.purpose.clone()
     };
-    if let Some(purpose) = searched.clone() {
+    if let Some(purpose) = searched_purpose.clone() {
         api.run(audit::RecordSearch(purpose)).await?;
     }
 
-    let table = if others.is_empty() {
-        own_table(&api, &wanted, request.so_far, skipped, limit).await?
+    let mut table = if others.is_empty() {
+        let wait = RosterWait::from_so_far(request.so_far);
+        local_table(&api, &filter, wait, skipped, limit).await?
     } else {
-        whole_table(&api, &others, &request, &wanted, at, skipped, limit).await?
+        company_table(&api, &others, &request, &filter, cursor, skipped, limit).await?
     };
 
-    // A page beyond the last row would confirm a lent value without a use that its lender hears of.
-    Ok(if searched.is_some() && table.items.is_empty() {
-        CustomerTableJson { found: 0, ..table }
-    } else {
-        table
-    })
+    // The count on a page beyond the last row would confirm a lent value, although its lender is
+    // not notified of any use.
+    if searched_purpose.is_some() && table.items.is_empty() {
+        table.found = 0;
+    }
+    Ok(table)
 }
 
-async fn roster_for(api: &Api, so_far: bool) -> Reply<OwnedMutexGuard<Roster>> {
-    if so_far {
-        roster::so_far(api).await
-    } else {
-        roster::current(api).await
+async fn lock_roster(api: &Api, wait: RosterWait) -> Reply<OwnedMutexGuard<Roster>> {
+    match wait {
+        RosterWait::Partial => roster::lock_partial(api).await,
+        RosterWait::Complete => roster::lock_complete(api).await,
     }
 }
 
-async fn own_table(
+/// A page of this shard's customers. Those who have paired come first, and then those who are only
+/// in the company's own records.
+async fn local_table(
     api: &Api,
-    wanted: &CustomerFilter,
-    so_far: bool,
+    filter: &CustomerFilter,
+    wait: RosterWait,
     skipped: usize,
     limit: usize,
 ) -> Reply<CustomerTableJson> {
-    let roster = roster_for(api, so_far).await?;
-    let (found, first) = roster.find_first(wanted, api.now(), skipped + limit);
+    let roster = lock_roster(api, wait).await?;
+    let (paired_count, first) = roster.find_first(filter, api.now(), skipped + limit);
     let partial = roster.is_partial();
     drop(roster);
-    let people = Vec::from_iter(first.into_iter().skip(skipped));
-    let (unconnected, rest) = unconnected(
+
+    let people: Vec<_> = first.into_iter().skip(skipped).collect();
+    let (unconnected_count, unconnected_rows) = search_unconnected(
         api,
-        wanted,
-        skipped.saturating_sub(found),
+        filter,
+        skipped.saturating_sub(paired_count),
         limit - people.len(),
     )
     .await?;
-    let shown = people.clone();
-    let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
+    let ids = people.clone();
+    let mut contacts = with_index(api, move |index| index.contacts_of(&ids)).await?;
 
     if api.login().is_some() {
-        let mut viewed = Vec::from_iter(contacts.keys().copied().map(Some));
-        if !rest.is_empty() {
+        // `None` stands for the records that belong to no relationship.
+        let mut viewed: Vec<_> = contacts.keys().copied().map(Some).collect();
+        if !unconnected_rows.is_empty() {
             viewed.push(None);
         }
         api.run(audit::RecordView(viewed)).await?;
     }
 
-    let usage = if wanted.purpose.is_some() {
-        Usage::Counted {
-            reason: String::new(),
-        }
-    } else {
-        Usage::NoValues
-    };
-    let views = roster::read(
-        api,
-        &people,
-        wanted.purpose.clone().map(|purpose| vec![purpose]),
-        &usage,
-    )
-    .await?;
-    let roster = roster::knowing(api, people.clone()).await?;
+    let views = read_for_table(api, &people, filter).await?;
+    let roster = roster::lock_including(api, people.clone()).await?;
     let now = api.now();
-    let fitting = views.iter().filter(|view| wanted.fits(view));
+    let mut items = Vec::new();
+    for view in views.iter().filter(|view| filter.matches(view)) {
+        let contact = contacts
+            .remove(&view.id)
+            .map(|(record, fields)| OwnContactJson { record, fields });
+        items.push(ListedCustomerJson {
+            contact,
+            ..customer_row(&roster, view, COLUMN_VALUES_MAX)
+        });
+    }
 
-    let mut items = Vec::from_iter(fitting.map(|view| {
-        ListedCustomerJson {
-            contact: contacts
-                .remove(&view.id)
-                .map(|(record, fields)| OwnContactJson { record, fields }),
-            ..row(&roster, view, COLUMN_LISTED)
-        }
-    }));
-    let all = found + unconnected;
-    let end = skipped + people.len() + rest.len();
-    let unfitting = people.len() - items.len();
-    items.extend(rest);
+    let total = paired_count + unconnected_count;
+    let end = skipped + people.len() + unconnected_rows.len();
+    let no_longer_matching = people.len() - items.len();
+    items.extend(unconnected_rows);
 
     Ok(CustomerTableJson {
-        next: (end < all).then(|| end.to_string()),
-        found: all - unfitting,
-        unconnected,
+        next: (end < total).then(|| end.to_string()),
+        found: total - no_longer_matching,
+        unconnected: unconnected_count,
         partial,
         purposes: roster.purposes(now),
         items,
     })
 }
 
-/// How many customers fit who are only in the company's own records, and a page of them. None lends
-/// for a purpose.
-async fn unconnected(
+/// Reads these customers from the engine. Values are read only for the filter's purpose, and that
+/// counts as a use.
+async fn read_for_table(
     api: &Api,
-    wanted: &CustomerFilter,
+    people: &[RelationshipId],
+    filter: &CustomerFilter,
+) -> Reply<Vec<PersonView>> {
+    let (purposes, usage) = match &filter.purpose {
+        Some(purpose) => (
+            Some(vec![purpose.clone()]),
+            Usage::Counted {
+                reason: String::new(),
+            },
+        ),
+        None => (None, Usage::NoValues),
+    };
+    roster::read_customers(api, people, purposes, &usage).await
+}
+
+/// Searches the customers who are only in the company's own records. Returns their count and a page
+/// of them. None of them lends for a purpose.
+async fn search_unconnected(
+    api: &Api,
+    filter: &CustomerFilter,
     skipped: usize,
     limit: usize,
 ) -> Reply<(usize, Vec<ListedCustomerJson>)> {
-    if wanted.purpose.is_some() {
+    if filter.purpose.is_some() {
         return Ok((0, Vec::new()));
     }
-    let words = wanted.words.clone();
-    let [skip, limit] = [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX));
+
+    let words = filter.words.clone();
+    let skip = u32::try_from(skipped).unwrap_or(u32::MAX);
+    let limit = u32::try_from(limit).unwrap_or(u32::MAX);
     let (count, contacts) = with_index(api, move |index| {
         index.search_unlinked_contacts(&words, skip, limit)
     })
@@ -185,117 +223,125 @@ async fn unconnected(
     Ok((count, contacts.into_iter().map(unconnected_row).collect()))
 }
 
-/// A page of all shards' customers, so many rows after `at`. The order is settled before any value
-/// is read, so that only those who are shown are told of a use.
-async fn whole_table(
+/// A page of all shards' customers, which begins `skipped` rows after `cursor`. The order is
+/// settled before any value is read, so that only the customers on the page are notified of a use.
+async fn company_table(
     api: &Api,
     others: &OtherShards,
     request: &ListCustomers,
-    wanted: &CustomerFilter,
-    mut at: MergedCursor,
+    filter: &CustomerFilter,
+    mut cursor: MergedCursor,
     skipped: usize,
     limit: usize,
 ) -> Reply<CustomerTableJson> {
-    let start = |shard: u8| {
-        at.0.get(&shard)
-            .and_then(|at| at.parse::<u32>().ok())
-            .unwrap_or(0) as usize
-    };
     let own = others.own_shard();
-    let first = skipped + limit;
     let search = request.search.as_deref();
     let purpose = request.purpose.as_deref();
-    let so_far = request.so_far;
+    let wait = RosterWait::from_so_far(request.so_far);
 
-    let order_of = |shard| {
-        Some(
-            ShowCustomerOrder::new()
-                .search(search)
-                .purpose(purpose)
-                .after(start(shard))
-                .first(first)
-                .so_far(so_far),
-        )
+    // Each shard first says when its next customers were last active.
+    let count = skipped + limit;
+    let order_request = |shard| {
+        let order = ShowCustomerOrder::new().search(search).purpose(purpose);
+        let start = offset_of(&cursor, shard);
+        Some(order.after(start).first(count).so_far(request.so_far))
     };
-
     let (order, mut orders) = join(
-        own_order(api, wanted, so_far, start(own), first),
-        others.call_each(order_of),
+        local_order(api, filter, wait, offset_of(&cursor, own), count),
+        others.call_each(order_request),
     )
     .await;
     orders.push((own, order?));
-    let shares = merge::shares(&orders, skipped, limit);
-    let share = |shard: u8| {
-        let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
-        (start(shard) + before, on_it)
-    };
 
-    let rows_of = |shard| {
-        let (after, limit) = share(shard);
-        let rows = ListCustomers::new()
+    // Then each shard returns only its rows of the page.
+    let shares = merge::split_page(&orders, skipped, limit);
+    let rows_on_page = |shard: u8| {
+        let (before_page, on_page) = shares.get(&shard).copied().unwrap_or_default();
+        let start = offset_of(&cursor, shard) + before_page;
+        start..start + on_page
+    };
+    let rows_request = |shard| {
+        let rows = rows_on_page(shard);
+        let list = ListCustomers::new()
             .search(search)
             .purpose(purpose)
-            .so_far(so_far);
-        (limit > 0).then(|| rows.after(after.to_string()).limit(limit))
+            .so_far(request.so_far);
+        (!rows.is_empty()).then(|| list.after(rows.start.to_string()).limit(rows.len()))
     };
-    let (after, count) = share(own);
+    let own_rows = rows_on_page(own);
     let (table, mut tables) = join(
-        own_table(api, wanted, so_far, after, count),
-        others.call_each(rows_of),
+        local_table(api, filter, wait, own_rows.start, own_rows.len()),
+        others.call_each(rows_request),
     )
     .await;
     tables.push((own, table?));
+
     let missing = others.missing();
     orders.retain(|(shard, _)| !missing.contains(shard));
-    let ends = Vec::from_iter(
-        orders
-            .iter()
-            .map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)),
-    );
-    at.0.extend(ends.iter().map(|(shard, end, _)| (*shard, end.to_string())));
+    let mut has_more = false;
+    let mut next_offsets = Vec::new();
+    for (shard, order) in &orders {
+        let end = rows_on_page(*shard).end;
+        has_more |= end < order.found;
+        next_offsets.push((*shard, end.to_string()));
+    }
+    cursor.0.extend(next_offsets);
 
-    let found_on = |(shard, order): &(u8, CustomerOrderJson)| {
-        tables
-            .iter()
-            .find(|(known, _)| known == shard)
-            .map_or(order.found, |(_, table)| table.found)
-    };
-    let found = orders.iter().map(found_on).sum();
-    let of_shard = |(shard, table): (u8, CustomerTableJson)| {
-        table.items.into_iter().map(move |one| ListedCustomerJson {
-            shard: Some(shard),
-            ..one
-        })
-    };
-    let mut items = Vec::from_iter(tables.into_iter().flat_map(of_shard));
+    let next = has_more.then(|| cursor.encode());
+    Ok(merge_tables(&orders, tables, next))
+}
 
-    items.sort_by_key(|one| {
-        (
-            Reverse(one.last.as_ref().map(|last| last.at).or(one.since)),
-            one.shard,
-        )
+/// The number of a shard's rows that lie before this cursor.
+fn offset_of(cursor: &MergedCursor, shard: u8) -> usize {
+    let offset = cursor
+        .0
+        .get(&shard)
+        .and_then(|text| text.parse::<u32>().ok());
+    offset.unwrap_or(0) as usize
+}
+
+/// Makes one page from the shards' rows, the most recently active first. `orders` supplies the
+/// counts of the shards that have no row on it.
+fn merge_tables(
+    orders: &[(u8, CustomerOrderJson)],
+    tables: Vec<(u8, CustomerTableJson)>,
+    next: Option<String>,
+) -> CustomerTableJson {
+    let mut found = 0;
+    for (shard, order) in orders {
+        let table = tables.iter().find(|(known, _)| known == shard);
+        found += table.map_or(order.found, |(_, table)| table.found);
+    }
+
+    let mut items = Vec::new();
+    for (shard, table) in tables {
+        for mut item in table.items {
+            item.shard = Some(shard);
+            items.push(item);
+        }
+    }
+    items.sort_by_key(|item| {
+        let last_active = item.last.as_ref().map(|last| last.at).or(item.since);
+        (Reverse(last_active), item.shard)
     });
-    Ok(CustomerTableJson {
-        next: ends
-            .iter()
-            .any(|(_, end, order)| *end < order.found)
-            .then(|| at.encode()),
-        purposes: purposes(
-            orders
-                .iter()
-                .flat_map(|(_, order)| &order.purposes)
-                .map(String::as_str),
-        ),
+
+    CustomerTableJson {
+        next,
+        purposes: union_of_purposes(orders),
         found,
         partial: orders.iter().any(|(_, order)| order.partial),
         unconnected: orders.iter().map(|(_, order)| order.unconnected).sum(),
         items,
-    })
+    }
 }
 
-/// Each of these purposes once.
-fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
-    let lent_for: HashSet<_> = lent_for.collect();
+/// The purposes that any shard names, each once, in the order of [`Purpose::all`].
+fn union_of_purposes(orders: &[(u8, CustomerOrderJson)]) -> Vec<String> {
+    let lent_for: HashSet<_> = orders
+        .iter()
+        .flat_map(|(_, order)| &order.purposes)
+        .map(String::as_str)
+        .collect();
     Purpose::all()
         .filter(|purpose| lent_for.contains(purpose))
         .map(str::to_owned)
@@ -303,52 +349,52 @@ fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
 }
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
-    let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    own_order(
-        &api,
-        &wanted,
-        request.so_far,
-        request.after.unwrap_or(0),
-        request.first.unwrap_or(0),
-    )
-    .await
+    let filter = build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    let wait = RosterWait::from_so_far(request.so_far);
+    let skipped = request.after.unwrap_or(0);
+    let count = request.first.unwrap_or(0);
+    local_order(&api, &filter, wait, skipped, count).await
 }
 
-async fn own_order(
+/// Counts this shard's matching customers, and lists when `count` of them were last active. It
+/// reads no value.
+async fn local_order(
     api: &Api,
-    wanted: &CustomerFilter,
-    so_far: bool,
+    filter: &CustomerFilter,
+    wait: RosterWait,
     skipped: usize,
-    first: usize,
+    count: usize,
 ) -> Reply<CustomerOrderJson> {
-    let (unconnected, _) = unconnected(api, wanted, 0, 0).await?;
-    let roster = roster_for(api, so_far).await?;
+    let (unconnected_count, _) = search_unconnected(api, filter, 0, 0).await?;
+    let roster = lock_roster(api, wait).await?;
     let now = api.now();
-    let (found, people) = roster.find_first(wanted, now, skipped.saturating_add(first));
-    let changed = people
+    let (paired_count, people) = roster.find_first(filter, now, skipped.saturating_add(count));
+
+    // Unconnected customers have the time 0, which sorts them last.
+    let paired_times = people
         .iter()
-        .map(|id| roster.people[id].changed.as_millis());
+        .map(|id| roster.people[id].changed_at.as_millis());
+    let times = paired_times.chain(std::iter::repeat_n(0, unconnected_count));
+
     Ok(CustomerOrderJson {
-        found: found + unconnected,
-        unconnected,
+        found: paired_count + unconnected_count,
+        unconnected: unconnected_count,
         partial: roster.is_partial(),
         purposes: roster.purposes(now),
-        changed: changed
-            .chain(std::iter::repeat_n(0, unconnected))
-            .skip(skipped)
-            .take(first)
-            .collect(),
+        changed: times.skip(skipped).take(count).collect(),
     })
 }
 
-/// Finds out who keeps confirmations of purges waiting.
-fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
-    const LOOKED_AT: usize = 100;
+/// Finds the company's systems that hold up the confirmation of purges, if any do.
+fn find_held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
+    const PURGES_CHECKED_MAX: usize = 100;
+
     let mut waiting = Task::run(ListPendingPurges, tx)?;
-    let mut systems = Vec::new();
     waiting.sort_by_key(|(_, since)| *since);
+
+    let mut systems = Vec::new();
     for system in System::load_all(tx)? {
-        for (person, _) in waiting.iter().take(LOOKED_AT) {
+        for (person, _) in waiting.iter().take(PURGES_CHECKED_MAX) {
             if !system.has_confirmed(tx, *person)? {
                 systems.push(system.name);
                 break;
@@ -356,12 +402,10 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
         }
     }
 
-    let first = if systems.is_empty() {
-        None
-    } else {
-        waiting.first()
-    };
-    Ok(first.map(|(_, since)| HeldPurgesJson {
+    if systems.is_empty() {
+        return Ok(None);
+    }
+    Ok(waiting.first().map(|(_, since)| HeldPurgesJson {
         people: waiting.len(),
         since: Time(*since),
         systems,
@@ -373,59 +417,60 @@ async fn customer_news(
     others: OtherShards,
     request: ShowCustomerNews,
 ) -> Reply<CustomerNewsJson> {
-    let (own, theirs) = join(own_news(&api, request.so_far), others.forward_request()).await;
-    Ok(theirs.into_iter().fold(own?, merge::news))
+    let wait = RosterWait::from_so_far(request.so_far);
+    let (own, remote) = join(local_news(&api, wait), others.forward_request()).await;
+    Ok(remote.into_iter().fold(own?, merge::add_news))
 }
 
-/// Some of the customers who have an open request.
-fn requesting(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
-    const LOOKED_AT: usize = 50;
-    let rows = tx.scan_raw(&Request::key_prefix(CaseTable::Open), None, LOOKED_AT)?;
+/// Lists some of the customers who have an open rights request.
+fn list_requesters(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
+    const REQUESTS_MAX: usize = 50;
+
+    let rows = tx.scan_raw(&Request::key_prefix(CaseTable::Open), None, REQUESTS_MAX)?;
     Ok(rows
         .iter()
         .map(|(key, _)| RelationshipId::from_bytes(key.id_at(2)))
         .collect())
 }
 
-async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
-    let activity = api.output(RecentActivity).await?;
-    let purges = api.step(held_purges).await?;
-    let mut named = Vec::from_iter(activity.iter().map(|one| one.person));
-    if roster_for(api, so_far)
-        .await
-        .map(|roster| roster.is_partial())?
-    {
-        named.extend(api.step(requesting).await?);
+/// The recent activity of this shard's customers, their counts, and the cases that wait for the
+/// company.
+async fn local_news(api: &Api, wait: RosterWait) -> Reply<CustomerNewsJson> {
+    let activities = api.output(RecentActivity).await?;
+    let purges = api.step(find_held_purges).await?;
+
+    let mut named: Vec<_> = activities.iter().map(|activity| activity.person).collect();
+    let was_partial = lock_roster(api, wait).await?.is_partial();
+    if was_partial {
+        named.extend(api.step(list_requesters).await?);
     }
 
-    let roster = roster::knowing(api, named.clone()).await?;
+    let roster = roster::lock_including(api, named.clone()).await?;
     let now = api.now();
     // What a partial roster has read of anybody else may be out of date.
     let partial = roster.is_partial();
-    let named = HashSet::<_>::from_iter(named);
+    let named: HashSet<_> = named.into_iter().collect();
+
     let mut proposing = 0;
     let mut connected = 0;
     let mut lending = 0;
     let mut requests = Vec::new();
     let mut asks = Vec::new();
     let mut doubted = Vec::new();
+    for (id, customer) in &roster.people {
+        if partial && !named.contains(id) {
+            continue;
+        }
 
-    for (id, one) in roster
-        .people
-        .iter()
-        .filter(|(id, _)| !partial || named.contains(*id))
-    {
-        connected += usize::from(one.state != PeerState::Closed);
-        lending += usize::from(one.is_lending(now));
-        proposing += usize::from(one.standing.proposes);
-        requests.extend(
-            one.standing
-                .requests
-                .iter()
-                .map(|(due, request)| (*due, *request, *id)),
-        );
-        asks.extend(one.standing.ask);
-        if one.standing.is_doubted {
+        let standing = &customer.standing;
+        connected += usize::from(customer.state != PeerState::Closed);
+        lending += usize::from(customer.is_lending(now));
+        proposing += usize::from(standing.has_open_proposal);
+        for (due, request) in &standing.requests {
+            requests.push((*due, *request, *id));
+        }
+        asks.extend(standing.ask);
+        if standing.is_doubted {
             doubted.push(*id);
         }
     }
@@ -435,35 +480,38 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     doubted.sort_unstable();
     let due = requests
         .iter()
-        .take(NAMED)
+        .take(NAMED_MAX)
         .map(|(due, request, id)| DueRequestJson {
-            request: request.long(),
-            who: roster.who(*id),
+            request: request.to_full_string(),
+            who: roster.name_of(*id),
             due: Time(*due),
             shard: None,
         });
+
+    let deeds = activities.iter().map(|activity| CustomerDeedJson {
+        who: roster.name_of(activity.person),
+        did: activity.into(),
+    });
 
     Ok(CustomerNewsJson {
         partial,
         connected,
         lending,
-        deeds: activity
-            .iter()
-            .map(|one| CustomerDeedJson {
-                who: roster.who(one.person),
-                did: one.into(),
-            })
-            .collect(),
+        deeds: deeds.collect(),
         requests: requests.len(),
         due: due.collect(),
         proposing,
-        asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
+        asks: asks
+            .iter()
+            .take(NAMED_MAX)
+            .map(ToString::to_string)
+            .collect(),
         doubted: doubted
             .iter()
-            .take(NAMED)
-            .map(RelationshipId::long)
+            .take(NAMED_MAX)
+            .map(RelationshipId::to_full_string)
             .collect(),
-        others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
+        others: asks.len().saturating_sub(NAMED_MAX) + doubted.len().saturating_sub(NAMED_MAX),
         purges,
     })
 }

@@ -20,7 +20,9 @@ use super::roster::{CustomerFilter, Roster};
 /// The longest search, in bytes.
 const SEARCH_MAX_BYTES: usize = 256;
 
-pub async fn wanted(
+/// Parses the parameters `search` and `purpose`, and looks the words up in the company's contact
+/// records.
+pub async fn build_filter(
     api: &Api,
     search: Option<&str>,
     purpose: Option<&str>,
@@ -36,14 +38,16 @@ pub async fn wanted(
     let mut filter = CustomerFilter::new(search, purpose.map(parse_purpose).transpose()?);
     if !filter.words.is_empty() {
         let words = filter.words.clone();
-        filter.in_contacts = with_index(api, move |index| index.search_customers(&words)).await?;
+        filter.contact_matches =
+            with_index(api, move |index| index.search_customers(&words)).await?;
     }
     Ok(filter)
 }
 
-pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
+/// The row of a customer who has paired, with at most `column_max` values of each lent column.
+pub fn customer_row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
     ListedCustomerJson {
-        who: roster.who(view.id),
+        who: roster.name_of(view.id),
         connected: view.state != PeerState::Closed,
         state: Some(view.state.into()),
         since: Some(Time(view.since)),
@@ -53,17 +57,21 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
         lent: view
             .grants
             .iter()
-            .map(|loan| ListedLoanJson::new(loan, column_max))
+            .map(|grant| ListedLoanJson::new(grant, column_max))
             .collect(),
-        last: roster.last_deed(view.id).as_ref().map(Into::into),
+        last: roster.last_activity(view.id).as_ref().map(Into::into),
     }
 }
 
 /// The row of a customer who is only in the company's own records.
 pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson {
-    let [name, customer] = [name_in(&fields), text_in(&fields, NUMBER_FIELD)]
-        .map(|text| (!text.is_empty()).then_some(text));
-    let name = name.unwrap_or_else(|| split_path(&record).1.to_owned());
+    let mut name = name_in(&fields);
+    if name.is_empty() {
+        let (_, record_id, ..) = split_path(&record);
+        name = record_id.to_owned();
+    }
+    let customer = Some(text_in(&fields, NUMBER_FIELD)).filter(|number| !number.is_empty());
+
     ListedCustomerJson {
         who: CustomerNameJson {
             person: String::new(),

@@ -3,7 +3,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_api::{LentValueJson, ListedCustomerJson};
+use allod_api::{LentValueJson, ListedCustomerJson, ListedLoanJson};
 use allod_formats::export::escape_formulas;
 use allod_messages::{
     Lang,
@@ -15,8 +15,8 @@ use allod_messages::{
 use allod_protocol::model::value::Type;
 use itertools::Itertools;
 
-/// Most columns of values. Customers choose what they lend, and the rarest things share one more
-/// column.
+/// The most columns of values. Customers choose what they lend, and the rarest fields share one
+/// more column.
 const COLUMNS_MAX: usize = 100;
 /// Excel refuses a cell of more than 32,767 characters.
 const CELL_MAX_CHARS: usize = 32_000;
@@ -30,14 +30,20 @@ const HEADINGS: [&str; 7] = [
     "customers-column-lends",
 ];
 
-/// The rows so far. They are kept until the end, since the last one can bring a new column.
+/// A table of customers that becomes a CSV file. All rows stay in memory, since the last one can
+/// add a column.
 pub struct Sheet {
     locale: Locale,
-    rows: Vec<Row>,
+    rows: Vec<CustomerLine>,
 }
 
-/// The cells under [`HEADINGS`], and the values by their selectors.
-type Row = ([String; 7], Vec<(String, String)>);
+/// One customer's line.
+struct CustomerLine {
+    /// The cells under [`HEADINGS`].
+    fixed_cells: [String; 7],
+    /// The text of the lent values, by their selectors.
+    values: BTreeMap<String, String>,
+}
 
 impl Sheet {
     pub const fn new(locale: Locale) -> Self {
@@ -47,51 +53,66 @@ impl Sheet {
         }
     }
 
-    pub const fn rows(&self) -> usize {
+    pub const fn row_count(&self) -> usize {
         self.rows.len()
     }
 
-    pub fn add(&mut self, one: &ListedCustomerJson) {
+    /// Adds a customer's row.
+    pub fn add(&mut self, customer: &ListedCustomerJson) {
         let locale = &self.locale;
-        let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
-        let mut lends = one.lent.iter().map(|loan| {
-            let mut purpose = purpose_name(locale, &loan.purpose);
-            if let Some(day) = timestamp_of(&loan.as_of).and_then(|at| locale.local_date(at)) {
-                purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
-            }
-            format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
-        });
+        let yes_or_no = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
+        let since = timestamp_of(&customer.since).and_then(|since| locale.local_date(since));
+        let mut grants = customer.lent.iter().map(|grant| self.format_grant(grant));
 
-        let cells = [
-            one.who.name.clone(),
-            word(one.who.self_named),
-            one.who.customer.clone().unwrap_or_default(),
-            one.who.person.clone(),
-            timestamp_of(&one.since)
-                .and_then(|since| locale.local_date(since))
-                .map(|day| day.to_string())
-                .unwrap_or_default(),
-            word(one.connected),
-            lends.join(" | "),
+        let fixed_cells = [
+            customer.who.name.clone(),
+            yes_or_no(customer.who.self_named),
+            customer.who.customer.clone().unwrap_or_default(),
+            customer.who.person.clone(),
+            since.map(|day| day.to_string()).unwrap_or_default(),
+            yes_or_no(customer.connected),
+            grants.join(" | "),
         ];
-        let mut values = BTreeMap::<&str, Vec<String>>::new();
+        let values = self.format_values(customer);
+        self.rows.push(CustomerLine {
+            fixed_cells,
+            values,
+        });
+    }
 
-        for lent in one.lent.iter().flat_map(|loan| &loan.values) {
-            let known = values.entry(&lent.selector).or_default();
-            let text = self.text(lent);
-            // Two loans may hold the same field.
-            if lent.selector.contains("/*/") || !known.contains(&text) {
-                known.push(text);
+    /// The fields of a grant, followed by its purpose and the date of its values.
+    fn format_grant(&self, grant: &ListedLoanJson) -> String {
+        let locale = &self.locale;
+        let mut purpose = purpose_name(locale, &grant.purpose);
+        if let Some(day) = timestamp_of(&grant.as_of).and_then(|at| locale.local_date(at)) {
+            purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
+        }
+        format!(
+            "{} ({purpose})",
+            labels(locale, &grant.selectors).join(", ")
+        )
+    }
+
+    /// The text of one cell for each selector that a customer lends.
+    fn format_values(&self, customer: &ListedCustomerJson) -> BTreeMap<String, String> {
+        let mut by_selector = BTreeMap::<&str, Vec<String>>::new();
+        for lent in customer.lent.iter().flat_map(|grant| &grant.values) {
+            let texts = by_selector.entry(&lent.selector).or_default();
+            let text = self.format_value(lent);
+            // Two grants may hold the same field, but a column may really repeat a value.
+            let is_column = lent.selector.contains("/*/");
+            if is_column || !texts.contains(&text) {
+                texts.push(text);
             }
         }
 
-        let values = values
+        by_selector
             .into_iter()
-            .map(|(selector, texts)| (selector.to_owned(), cut(&texts.join(" | "))));
-        self.rows.push((cells, values.collect()));
+            .map(|(selector, texts)| (selector.to_owned(), truncate_cell(&texts.join(" | "))))
+            .collect()
     }
 
-    fn text(&self, lent: &LentValueJson) -> String {
+    fn format_value(&self, lent: &LentValueJson) -> String {
         let text = || fields::format_untyped(&self.locale, &lent.value);
         match lent.r#type.known() {
             Some(Type::Bytes) => fields::format_value(
@@ -105,82 +126,108 @@ impl Sheet {
         }
     }
 
-    /// The whole file.
-    pub fn written(&self) -> String {
-        let locale = &self.locale;
-        let counts = self
-            .rows
-            .iter()
-            .flat_map(|(_, values)| values)
-            .counts_by(|(selector, _)| selector.as_str());
-        let mut columns = counts
-            .keys()
-            .copied()
-            .sorted_by_key(|selector| (Reverse(counts[selector]), *selector))
-            .collect_vec();
-        let has_rest = columns.len() > COLUMNS_MAX;
-        columns.truncate(COLUMNS_MAX);
-
-        columns.sort_by_cached_key(|selector| {
-            (
-                !fields::is_own_detail(selector),
-                fields::schema_position(selector),
-                *selector,
-            )
-        });
-        let delimiter = if locale.lang() == Lang::French {
+    /// Writes the whole file.
+    pub fn to_csv(&self) -> String {
+        let columns = self.choose_columns();
+        let delimiter = if self.locale.lang() == Lang::French {
             b';'
         } else {
             b','
         };
 
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
-        let start = Vec::from("\u{feff}");
+        let byte_order_mark = Vec::from("\u{feff}");
         let mut csv = csv::WriterBuilder::new()
             .delimiter(delimiter)
             .terminator(csv::Terminator::CRLF)
-            .from_writer(start);
+            .from_writer(byte_order_mark);
         let mut write = |cells: Vec<String>| {
-            csv.write_record(cells.iter().map(|cell| safe(cell)))
+            csv.write_record(cells.iter().map(|cell| escape_cell(cell)))
                 .expect("all rows are equally long, and in memory");
         };
-        let label = |selector: &str| fields::selector_label(locale, selector);
-        let mut headings = HEADINGS
-            .iter()
-            .map(|id| locale.text(id))
-            .chain(columns.iter().map(|column| label(column)))
-            .collect_vec();
-        if has_rest {
-            headings.push(locale.text("customers-column-rest"));
-        }
 
-        write(headings);
-        for (cells, values) in &self.rows {
-            let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);
-            let own = columns.iter().map(|column| {
-                value(column)
-                    .map(|(_, text)| text.clone())
-                    .unwrap_or_default()
-            });
-            let rest = values
-                .iter()
-                .filter(|(selector, _)| !columns.contains(&selector.as_str()));
-            let mut rest = rest.map(|(selector, text)| format!("{}: {text}", label(selector)));
-            let rest = has_rest.then(|| rest.join(" | "));
-            write(cells.iter().cloned().chain(own).chain(rest).collect());
+        write(self.headings(&columns));
+        for line in &self.rows {
+            write(self.cells(line, &columns));
         }
         String::from_utf8(csv.into_inner().unwrap_or_default()).unwrap_or_default()
     }
+
+    /// Gives a column to each of the [`COLUMNS_MAX`] selectors that most customers lend.
+    fn choose_columns(&self) -> ValueColumns<'_> {
+        let counts = self
+            .rows
+            .iter()
+            .flat_map(|line| line.values.keys())
+            .counts_by(String::as_str);
+        let mut selectors: Vec<&str> = counts.keys().copied().collect();
+        selectors.sort_by_key(|selector| (Reverse(counts[selector]), *selector));
+        let has_overflow = selectors.len() > COLUMNS_MAX;
+        selectors.truncate(COLUMNS_MAX);
+
+        selectors.sort_by_cached_key(|selector| {
+            (
+                !fields::is_own_detail(selector),
+                fields::schema_position(selector),
+                *selector,
+            )
+        });
+        ValueColumns {
+            selectors,
+            has_overflow,
+        }
+    }
+
+    fn headings(&self, columns: &ValueColumns<'_>) -> Vec<String> {
+        let locale = &self.locale;
+        let mut headings = HEADINGS.iter().map(|id| locale.text(id)).collect_vec();
+        for selector in &columns.selectors {
+            headings.push(fields::selector_label(locale, selector));
+        }
+        if columns.has_overflow {
+            headings.push(locale.text("customers-column-rest"));
+        }
+        headings
+    }
+
+    fn cells(&self, line: &CustomerLine, columns: &ValueColumns<'_>) -> Vec<String> {
+        let mut cells = line.fixed_cells.to_vec();
+        for selector in &columns.selectors {
+            cells.push(line.values.get(*selector).cloned().unwrap_or_default());
+        }
+
+        if columns.has_overflow {
+            let mut overflow = Vec::new();
+            for (selector, text) in &line.values {
+                if !columns.selectors.contains(&selector.as_str()) {
+                    let label = fields::selector_label(&self.locale, selector);
+                    overflow.push(format!("{label}: {text}"));
+                }
+            }
+            cells.push(overflow.join(" | "));
+        }
+        cells
+    }
 }
 
-fn cut(text: &str) -> String {
-    text.char_indices()
-        .nth(CELL_MAX_CHARS)
-        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+/// The columns of lent values, which follow those of [`HEADINGS`].
+struct ValueColumns<'a> {
+    selectors: Vec<&'a str>,
+    /// Whether a last column holds the values of all other selectors.
+    has_overflow: bool,
 }
 
-/// A cell that no spreadsheet runs as a formula. An English one splits a French file at its commas.
-fn safe(cell: &str) -> String {
+fn truncate_cell(text: &str) -> String {
+    match text.char_indices().nth(CELL_MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// Escapes a cell so that no spreadsheet runs it as a formula. An English spreadsheet splits a
+/// French file at its commas, so the text after each comma is escaped too.
+fn escape_cell(cell: &str) -> String {
     // A plain text has no tabs, so they can stand in for the commas.
-    escape_formulas(&plain(&cut(cell)).replace(',', "\t")).replace('\t', ",")
+    let with_tabs = plain(&truncate_cell(cell)).replace(',', "\t");
+    escape_formulas(&with_tabs).replace('\t', ",")
 }

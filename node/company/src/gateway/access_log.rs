@@ -1,8 +1,8 @@
 //! Gives each call of a program an id, logs it, and counts it for the metrics.
 //!
-//! A line and a label name the call's route as it is declared, and never its path, query or body.
-//! Calls without a valid key share one line a minute. The gateway that a program has called does
-//! all this, and no shard behind it.
+//! Log lines and labels name the call's route as it is declared, and never its path, query or body.
+//! Calls without a valid key share one line a minute. Only the gateway that the program called does
+//! this, and no shard to which it forwards the call.
 
 use std::{
     sync::{Arc, Mutex, OnceLock},
@@ -20,42 +20,44 @@ use data_encoding::HEXLOWER;
 use prometheus_client::metrics::{counter::Counter, family::Family, histogram::Histogram};
 use rand_core::Rng;
 
+/// The header that carries a call's id.
 pub const REQUEST_ID: &str = "X-Request-Id";
-/// The method and the route of a call that fits no operation.
-const OTHER: &str = "other";
-/// The status of a call whose caller hung up first, as nginx writes it.
-const HUNG_UP: u16 = 499;
+/// The method and the route of a call that matches no operation.
+const UNKNOWN_ROUTE: &str = "other";
+/// The status of a call whose caller disconnected first, as nginx logs it.
+const CLIENT_CLOSED_REQUEST: u16 = 499;
 /// In seconds. The last ones are for calls that wait for a customer or for the feed.
-const BUCKETS: [f64; 11] = [
+const DURATION_BUCKETS: [f64; 11] = [
     0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 5.0, 15.0, 65.0,
 ];
 
 type RouteLabels = [(&'static str, &'static str); 2];
 type StatusLabel = [(&'static str, u32); 1];
 
-/// The calls since the start.
-pub struct Counts {
+/// The counts and durations of the calls since the start.
+pub struct CallMetrics {
     calls: Family<(RouteLabels, StatusLabel), Counter>,
     seconds: Family<RouteLabels, Histogram>,
 }
 
-impl Default for Counts {
+impl Default for CallMetrics {
     fn default() -> Self {
         Self {
             calls: Family::default(),
-            seconds: Family::new_with_constructor(|| Histogram::new(BUCKETS)),
+            seconds: Family::new_with_constructor(|| Histogram::new(DURATION_BUCKETS)),
         }
     }
 }
 
-impl Counts {
-    pub fn add_to(&self, all: &mut Metrics) {
-        all.add(
+impl CallMetrics {
+    /// Registers these counts and durations.
+    pub fn add_to(&self, metrics: &mut Metrics) {
+        metrics.add(
             "gateway_calls",
             "Calls of programs, with the status of their answer",
             self.calls.clone(),
         );
-        all.add(
+        metrics.add(
             "gateway_call_seconds",
             "How long they took",
             self.seconds.clone(),
@@ -66,34 +68,35 @@ impl Counts {
 /// The log of one gateway.
 pub struct AccessLog {
     routes: Vec<Route>,
-    counts: Arc<Counts>,
-    strangers: Mutex<LogLimiter>,
+    counts: Arc<CallMetrics>,
+    anonymous_limiter: Mutex<LogLimiter>,
 }
 
-/// Where a request's key is noted once it is checked.
+/// The extension of a request in which its key is stored once it is checked.
 #[derive(Clone, Default)]
-struct KnownKey(Arc<OnceLock<KeyId>>);
+struct CheckedKey(Arc<OnceLock<KeyId>>);
 
-/// A call under way. It is logged when it is dropped, so also if its caller hangs up.
-pub struct Line<'l> {
+/// A call in progress. It is logged when it is dropped, so also if its caller disconnects.
+pub struct LoggedCall<'l> {
     log: &'l AccessLog,
     id: String,
     route: Option<Route>,
-    key: KnownKey,
+    key: CheckedKey,
     status: u16,
-    began: Instant,
+    started_at: Instant,
 }
 
 impl AccessLog {
-    pub fn new(routes: Vec<Route>, counts: Arc<Counts>) -> Self {
+    pub fn new(routes: Vec<Route>, counts: Arc<CallMetrics>) -> Self {
         Self {
             routes,
             counts,
-            strangers: Mutex::default(),
+            anonymous_limiter: Mutex::default(),
         }
     }
 
-    pub fn begin<B>(&self, request: &mut Request<B>) -> Line<'_> {
+    /// Starts timing a call, and gives it an id unless the caller sent a UUID.
+    pub fn begin<B>(&self, request: &mut Request<B>) -> LoggedCall<'_> {
         let method = if request.method() == Method::HEAD {
             "GET"
         } else {
@@ -102,37 +105,39 @@ impl AccessLog {
         let route = self
             .routes
             .iter()
-            .find(|route| route.method == method && fits(route, request.uri().path()));
-        let given = request
+            .find(|route| route.method == method && matches_path(route, request.uri().path()));
+
+        let given_id = request
             .headers()
             .get(REQUEST_ID)
             .and_then(|id| id.to_str().ok())
             .filter(|id| is_uuid(id));
-        let id = given.map_or_else(new_id, str::to_owned);
-        let key = KnownKey::default();
+        let id = given_id.map_or_else(random_request_id, str::to_owned);
+        let key = CheckedKey::default();
 
-        let line = Line {
+        let call = LoggedCall {
             log: self,
             id,
             route: route.copied(),
             key,
-            status: HUNG_UP,
-            began: Instant::now(),
+            status: CLIENT_CLOSED_REQUEST,
+            started_at: Instant::now(),
         };
-        request.extensions_mut().insert(line.key.clone());
-        line
+        request.extensions_mut().insert(call.key.clone());
+        call
     }
 }
 
-/// Notes whose call a request is.
-pub fn note_key<B>(request: &Request<B>, key: KeyId) {
-    if let Some(known) = request.extensions().get::<KnownKey>() {
+/// Records the key that a request has shown, for its log line.
+pub fn record_key<B>(request: &Request<B>, key: KeyId) {
+    if let Some(known) = request.extensions().get::<CheckedKey>() {
         known.0.get_or_init(|| key);
     }
 }
 
-impl Line<'_> {
-    pub fn end(mut self, mut response: Response) -> Response {
+impl LoggedCall<'_> {
+    /// Logs the call with the response's status, and adds the call's id to the response.
+    pub fn finish(mut self, mut response: Response) -> Response {
         self.status = response.status().as_u16();
         response.headers_mut().insert(
             REQUEST_ID,
@@ -142,35 +147,35 @@ impl Line<'_> {
     }
 }
 
-impl Drop for Line<'_> {
+impl Drop for LoggedCall<'_> {
     fn drop(&mut self) {
-        let (method, route) = self
-            .route
-            .map_or((OTHER, OTHER), |route| (route.method, route.path));
+        let (method, route) = self.route.map_or((UNKNOWN_ROUTE, UNKNOWN_ROUTE), |route| {
+            (route.method, route.path)
+        });
         let labels = [("method", method), ("route", route)];
         let status = self.status;
-        let took = self.began.elapsed();
-        self.log
-            .counts
-            .calls
-            .get_or_create(&(labels, [("status", status.into())]))
-            .inc();
-        self.log
-            .counts
+        let elapsed = self.started_at.elapsed();
+
+        let counts = &self.log.counts;
+        let status_label = [("status", status.into())];
+        counts.calls.get_or_create(&(labels, status_label)).inc();
+        counts
             .seconds
             .get_or_create(&labels)
-            .observe(took.as_secs_f64());
+            .observe(elapsed.as_secs_f64());
+
         let id = &self.id;
-        let ms = took.as_millis();
+        let ms = elapsed.as_millis();
         if let Some(key) = self.key.0.get() {
-            tracing::info!(%id, key = %key.long(), %method, %route, status, ms, "a call");
-        } else if let Some(times) = locked(&self.log.strangers).record_occurrence() {
+            tracing::info!(%id, key = %key.to_full_string(), %method, %route, status, ms, "a call");
+        } else if let Some(times) = locked(&self.log.anonymous_limiter).record_occurrence() {
             tracing::info!(%id, %method, %route, status, times, "a call without a valid key");
         }
     }
 }
 
-fn fits(route: &Route, path: &str) -> bool {
+/// Whether a path matches a route, in which `{name}` stands for any one segment.
+fn matches_path(route: &Route, path: &str) -> bool {
     let declared = route.path.split('/');
     let given = path.split('/');
     declared.clone().count() == given.clone().count()
@@ -185,7 +190,7 @@ fn is_uuid(id: &str) -> bool {
     digits == 32 && id.len() <= 36 && id.len() == digits + id.matches('-').count()
 }
 
-fn new_id() -> String {
+fn random_request_id() -> String {
     let mut bytes = [0; 16];
     allod_platform::rng().fill_bytes(&mut bytes);
     HEXLOWER.encode(&bytes)

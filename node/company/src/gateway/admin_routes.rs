@@ -26,6 +26,7 @@ use crate::gateway::webhook;
 /// The beginning of every secret, by which scanners of source code can find one.
 const SECRET_PREFIX: &str = "allod_";
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!(
         "gateway",
@@ -43,14 +44,11 @@ pub fn routes() -> Routes {
 
 async fn key_list(api: Api, others: OtherShards, _: ListKeys) -> Reply<Items<KeyJson>> {
     let mut keys = Items::<KeyJson>::single_page(api.output(api_keys::ListKeys).await?);
-    for theirs in others
-        .forward_request::<Items<KeyJson>>()
-        .await
-        .into_iter()
-        .flat_map(|(_, listed)| listed.items)
-    {
-        if let Some(ours) = keys.items.iter_mut().find(|ours| ours.key == theirs.key) {
-            ours.last_use = ours.last_use.max(theirs.last_use);
+
+    let remote_lists = others.forward_request::<Items<KeyJson>>().await;
+    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
+        if let Some(local) = keys.items.iter_mut().find(|local| local.key == remote.key) {
+            local.last_use = local.last_use.max(remote.last_use);
         }
     }
     Ok(keys)
@@ -60,9 +58,10 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
     let scopes = request
         .scopes
         .iter()
-        .map(|word| word.parse())
+        .map(|scope| scope.parse())
         .collect::<Result<_, Refusal>>()?;
     let until = parse_optional_timestamp(&request.until)?;
+
     let mut random = zeroize::Zeroizing::new([0; 32]);
     allod_platform::rng().fill_bytes(&mut *random);
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
@@ -80,7 +79,7 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
         .await?;
 
     Ok(AddedKeyJson {
-        key: key.id.long(),
+        key: key.id.to_full_string(),
         secret,
     })
 }
@@ -91,50 +90,43 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
 
 async fn system_list(api: Api, others: OtherShards, _: ListSystems) -> Reply<Items<SystemJson>> {
     let views = api.output(systems::ListSystems).await?;
-    let attempts = api.state::<webhook::Attempts>();
-    let failures = Vec::from_iter(
-        views
-            .iter()
-            .map(|view| attempts.failure(view.system.webhook.as_ref()?)),
-    );
+    let attempts = api.state::<webhook::AttemptStats>();
+    let failures: Vec<_> = views
+        .iter()
+        .map(|view| attempts.last_failure(view.system.webhook.as_ref()?))
+        .collect();
     let mut systems = Items::<SystemJson>::single_page(views);
-    systems
-        .items
-        .iter_mut()
-        .zip(failures)
-        .for_each(|(system, failure)| system.webhook_failed = failure);
+    for (system, failure) in systems.items.iter_mut().zip(failures) {
+        system.webhook_failed = failure;
+    }
 
-    for theirs in others
-        .forward_request::<Items<SystemJson>>()
-        .await
-        .into_iter()
-        .flat_map(|(_, listed)| listed.items)
-    {
-        match systems
+    let remote_lists = others.forward_request::<Items<SystemJson>>().await;
+    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
+        let known = systems
             .items
             .iter_mut()
-            .find(|ours| ours.system == theirs.system)
-        {
-            Some(ours) => {
-                ours.behind = ours.behind.saturating_add(theirs.behind);
-                ours.webhook_failed = ours.webhook_failed.or(theirs.webhook_failed);
-                ours.oldest = ours.oldest.into_iter().chain(theirs.oldest).min();
+            .find(|known| known.system == remote.system);
+        match known {
+            Some(known) => {
+                known.behind = known.behind.saturating_add(remote.behind);
+                known.webhook_failed = known.webhook_failed.or(remote.webhook_failed);
+                known.oldest = known.oldest.into_iter().chain(remote.oldest).min();
             }
-            None => systems.items.push(theirs),
+            None => systems.items.push(remote),
         }
     }
     Ok(systems)
 }
 
 async fn system_add(api: Api, request: AddSystem) -> Reply<AddedSystemJson> {
-    let system = other_than_mirror(request.name)?;
-    let webhook = checked_url(&api, request.webhook)
-        .await?
-        .map(|url| Webhook {
-            url,
-            secret: webhook::new_secret(),
-        });
+    let system = reject_mirror_name(request.name)?;
+    let url = validate_webhook_url(&api, request.webhook).await?;
+    let webhook = url.map(|url| Webhook {
+        url,
+        secret: webhook::new_secret(),
+    });
     let webhook_secret = webhook.as_ref().map(|webhook| webhook.secret.clone());
+
     api.run(systems::AddSystem {
         name: system.clone(),
         answers_rights: request.rights,
@@ -152,8 +144,8 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
         return Err(NodeRefusal::BadWebhook {}.into());
     }
 
-    let system = other_than_mirror(request.name)?;
-    let url = checked_url(&api, request.url).await?;
+    let system = reject_mirror_name(request.name)?;
+    let url = validate_webhook_url(&api, request.url).await?;
     let secret = webhook::new_secret();
     let replaces_secret = request.new_secret;
     let change = systems::ChangeWebhook {
@@ -162,12 +154,14 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
         secret: secret.clone(),
         replaces_secret,
     };
+
     let (webhook_secret, former_secret_until) = match api.output(change).await? {
         SecretChange::Unchanged => (None, None),
         SecretChange::First => (Some(secret), None),
         SecretChange::Replaced(until) => (Some(secret), Some(Time(until))),
     };
-    api.state::<webhook::Changed>().0.notify_one();
+
+    api.state::<webhook::WebhookChanged>().0.notify_one();
     Ok(ChangedWebhookJson {
         system,
         webhook_secret,
@@ -175,20 +169,20 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
     })
 }
 
-async fn checked_url(api: &Api, url: Option<String>) -> Reply<Option<String>> {
+async fn validate_webhook_url(api: &Api, url: Option<String>) -> Reply<Option<String>> {
     let Some(url) = url else { return Ok(None) };
-    Ok(Some(
-        webhook::checked(url, api.node().settings.gateway.private_webhooks).await?,
-    ))
+    let reach = webhook::allowed_reach(api.node());
+    Ok(Some(webhook::validate_url(url, reach).await?))
 }
 
 async fn system_remove(api: Api, RemoveSystem { name }: RemoveSystem) -> Reply<DoneJson> {
-    api.run(systems::RemoveSystem(other_than_mirror(name)?))
-        .await?;
+    let system = reject_mirror_name(name)?;
+    api.run(systems::RemoveSystem(system)).await?;
     Ok(DoneJson::done())
 }
 
-fn other_than_mirror(name: String) -> Result<String, Refusal> {
+/// Returns the name of a system, unless it is the one that is reserved for the mirror.
+fn reject_mirror_name(name: String) -> Result<String, Refusal> {
     if name.eq_ignore_ascii_case(MIRROR) {
         Err(Refusal::SystemIsMirror {})
     } else {

@@ -1,7 +1,7 @@
 //! Checks the API key of a call to the gateway, and that the key has the route's scope.
 //!
-//! The engine looks the key up by the hash of its secret. A node without its shard's lease has a
-//! writer do that.
+//! The engine looks the key up by the hash of its secret. A node without its shard's lease asks a
+//! shard's writer to do that.
 
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
@@ -24,24 +24,27 @@ use crate::shards::{HasShards, remote_key_lookup};
 
 /// Lookups for anonymous connections that may wait for the engine at once. Its queue stays free for
 /// everybody else.
-const GUESSES_AT_ONCE: usize = 8;
+const ANONYMOUS_LOOKUPS_MAX: usize = 8;
 
 /// Authenticates the calls of one gateway.
 pub struct ApiKeyCheck {
     api: Api,
-    guesses: Semaphore,
+    anonymous_lookups: Semaphore,
 }
 
 impl ApiKeyCheck {
     pub fn new(api: Api) -> Self {
         Self {
             api,
-            guesses: Semaphore::new(GUESSES_AT_ONCE),
+            anonymous_lookups: Semaphore::new(ANONYMOUS_LOOKUPS_MAX),
         }
     }
 
-    /// Checks a call's key. `slot` is `None` for a forwarded call, which the node that received it
-    /// has limited.
+    /// Checks a call's key, and moves its connection into the pool of programs. `slot` is `None`
+    /// for a forwarded call, which the node that received it has already limited.
+    ///
+    /// # Errors
+    /// If the key is missing or not valid, if no engine can check it, or if the pool is full.
     pub async fn authenticate(
         &self,
         headers: &HeaderMap,
@@ -50,14 +53,15 @@ impl ApiKeyCheck {
         let authorization = headers
             .get(header::AUTHORIZATION)
             .ok_or(Refusal::Unauthorized {})?;
-        let hash = secret_of(authorization).ok_or(Refusal::Unauthorized {})?;
+        let hash = hash_bearer_secret(authorization).ok_or(Refusal::Unauthorized {})?;
+
         let _permit = if slot.is_none_or(Slot::is_authenticated) {
             None
         } else {
-            self.guesses.acquire().await.ok()
+            self.anonymous_lookups.acquire().await.ok()
         };
-        let lease = &self.api.node().lease;
 
+        let lease = &self.api.node().lease;
         let key = match self.api.shards() {
             Some(shards) if slot.is_some() && lease.confirm().is_err() => {
                 remote_key_lookup::look_up(shards, authorization).await?
@@ -65,7 +69,7 @@ impl ApiKeyCheck {
             _ => tokio::select! {
                 biased;
                 failure = lease.wait_until_lapsed() => return Err(failure),
-                used = self.api.output(UseKey(hash)) => used?,
+                found = self.api.output(UseKey(hash)) => found?,
             },
         };
 
@@ -79,25 +83,28 @@ impl ApiKeyCheck {
 
 /// Refuses a call whose key lacks this scope.
 pub async fn require_scope(
-    State(word): State<&'static str>,
+    State(required): State<&'static str>,
     caller: Caller,
     request: Request,
 ) -> Result<Request, ApiError> {
-    if caller
-        .key
-        .scopes
-        .iter()
-        .any(|scope| scope.keyword() == word)
-    {
+    let scopes = &caller.key.scopes;
+    if scopes.iter().any(|scope| scope.keyword() == required) {
         return Ok(request);
     }
+
+    let scope = if required == "read" {
+        "read:PURPOSE"
+    } else {
+        required
+    };
     Err(NodeRefusal::LacksScope {
-        scope: if word == "read" { "read:PURPOSE" } else { word }.to_owned(),
+        scope: scope.to_owned(),
     }
     .into())
 }
 
-fn secret_of(authorization: &HeaderValue) -> Option<SecretHash> {
+/// The hash of the secret in a header of the form `Bearer SECRET`.
+fn hash_bearer_secret(authorization: &HeaderValue) -> Option<SecretHash> {
     let (scheme, secret) = authorization.to_str().ok()?.split_once(' ')?;
     scheme
         .eq_ignore_ascii_case("bearer")

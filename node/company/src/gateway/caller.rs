@@ -35,8 +35,8 @@ impl Caller {
         }
     }
 
-    /// The system that the key belongs to.
-    pub fn system(&self) -> Result<String, NodeRefusal> {
+    /// The name of the system that the key belongs to. It refuses a key that belongs to none.
+    pub fn require_system(&self) -> Result<String, NodeRefusal> {
         self.key.system.clone().ok_or(NodeRefusal::NeedsSystem {})
     }
 }
@@ -45,26 +45,27 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
-        Ok(parts
-            .extensions
-            .get::<Self>()
-            .cloned()
-            .ok_or(Refusal::Unauthorized {})?)
+        let caller = parts.extensions.get::<Self>().cloned();
+        Ok(caller.ok_or(Refusal::Unauthorized {})?)
     }
 }
 
-/// The customer that has this whole id. A name or the beginning of an id finds nobody.
-pub async fn person(api: &Api, id: String) -> Result<RelationshipId, Failure> {
+/// Finds the customer that has this whole id. A name or a prefix of an id finds nobody.
+pub async fn find_customer(api: &Api, id: String) -> Result<RelationshipId, Failure> {
     api.output(FindPerson(id)).await
 }
 
-/// Whether one customer was told. It names them by their id, since a key may have no right to their
-/// name.
-pub fn told_to(person: RelationshipId, told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
-    told.into_iter()
-        .map(|told| ToldJson {
-            peer: person.long(),
-            ..told.into()
+/// Describes deliveries to one customer. It names the customer by id, since a key may have no right
+/// to the name.
+pub fn deliveries_by_id(
+    customer: RelationshipId,
+    deliveries: Vec<DeliveryStatus>,
+) -> Vec<ToldJson> {
+    deliveries
+        .into_iter()
+        .map(|delivery| ToldJson {
+            peer: customer.to_full_string(),
+            ..delivery.into()
         })
         .collect()
 }

@@ -20,9 +20,10 @@ use axum::Extension;
 use serde_json::json;
 use tokio::time::timeout;
 
-use super::{caller::person, idempotency::Repeated};
+use super::{caller::find_customer, idempotency::RepeatedCall};
 use crate::gateway_errors::advice::reword;
 
+/// Makes an invitation for a customer number, with its QR code if the caller wants one.
 pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJson> {
     let GatewayInvite {
         customer,
@@ -35,32 +36,32 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
         return Err(bad_parameter("customer", "is empty"));
     }
 
-    let invited = invite_customer(
-        api,
-        Invite {
-            expires_s,
-            account,
-            customer: Some(customer),
-            ask,
-            ..Invite::new()
-        },
-    )
-    .await?;
-    let svg = svg.then(|| picture(&invited.invitation)).transpose()?;
+    let invitation = Invite {
+        expires_s,
+        account,
+        customer: Some(customer),
+        ask,
+        ..Invite::new()
+    };
+    let invited = invite_customer(api, invitation).await?;
+    let svg = svg
+        .then(|| inline_qr_svg(&invited.invitation))
+        .transpose()?;
     Ok(CustomerInvitedJson { invited, svg })
 }
 
 /// The QR code of a text, without the XML declaration, so that it can stand inside a web page.
-fn picture(text: &str) -> Reply<String> {
+fn inline_qr_svg(text: &str) -> Reply<String> {
     let svg = qr::Code::new(text)
         .map_err(|_| internal_failure("qr"))?
         .to_svg();
-    Ok(svg[svg.find("<svg").unwrap_or(0)..].to_owned())
+    let start = svg.find("<svg").unwrap_or(0);
+    Ok(svg[start..].to_owned())
 }
 
-/// Looks at the pairing of an invitation for a customer. Those that the company's people began
-/// themselves, by accepting or inviting, are not found.
-async fn look(api: &Api, id: &str) -> Reply<PairingView> {
+/// Loads the pairing of an invitation for a customer number. Pairings that the company's staff
+/// began themselves, by accepting or inviting, are not found.
+async fn load_customer_pairing(api: &Api, id: &str) -> Reply<PairingView> {
     let id = InvitationId::parse(id).ok_or(Refusal::NoSuchPairing {})?;
     let view = api.output(command::Pairing { id }).await?;
     if view.customer.is_some() {
@@ -70,9 +71,10 @@ async fn look(api: &Api, id: &str) -> Reply<PairingView> {
     }
 }
 
-/// A pairing with the customer's id in place of their name, which a key may have no right to.
-fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
-    view.peer = view.person.map(|person| person.long());
+/// Describes a pairing with the customer's id instead of the name, to which a key may have no
+/// right.
+fn nameless_pairing_json(mut view: PairingView) -> Reply<PairingJson> {
+    view.peer = view.person.map(|person| person.to_full_string());
     if let Some(Refusal::PairingUnheard { peer }) = &mut view.ended {
         *peer = view.customer.clone().unwrap_or_default();
     }
@@ -88,31 +90,33 @@ fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
     })
 }
 
+/// Shows a pairing. With `seen`, it first waits up to [`LONG_POLL`] for the pairing to advance.
 pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> Reply<PairingJson> {
-    let view = look(&api, &id).await?;
+    let view = load_customer_pairing(&api, &id).await?;
     let Some(seen) = seen else {
-        return unnamed(view);
+        return nameless_pairing_json(view);
     };
 
-    match timeout(
-        LONG_POLL,
-        api.run(command::AwaitPairing { id: view.id, seen }),
-    )
-    .await
-    {
-        Ok(answer) => unnamed(answer?.0),
-        Err(_) => unnamed(look(&api, &id).await?),
-    }
+    let advanced = api.run(command::AwaitPairing { id: view.id, seen });
+    let view = match timeout(LONG_POLL, advanced).await {
+        Ok(answer) => {
+            let (view, _) = answer?;
+            view
+        }
+        Err(_) => load_customer_pairing(&api, &id).await?,
+    };
+    nameless_pairing_json(view)
 }
 
+/// Confirms or rejects the words of a pairing. A repeated call only shows the pairing.
 pub async fn confirm(
     api: Api,
-    repeated: Option<Extension<Repeated>>,
+    repeated: Option<Extension<RepeatedCall>>,
     request: GatewayConfirm,
 ) -> Reply<PairingJson> {
     let GatewayConfirm { id, body: request } = request;
     if repeated.is_some() {
-        return unnamed(look(&api, &id).await?);
+        return nameless_pairing_json(load_customer_pairing(&api, &id).await?);
     }
 
     let words = if request.same {
@@ -120,16 +124,14 @@ pub async fn confirm(
     } else {
         WordsComparison::Different
     };
-    unnamed(
-        api.output(command::Confirm {
-            id: look(&api, &id).await?.id,
-            words,
-        })
-        .await?,
-    )
+    let id = load_customer_pairing(&api, &id).await?.id;
+    let view = api.output(command::Confirm { id, words }).await?;
+    nameless_pairing_json(view)
 }
 
+/// Asks a customer for a grant.
 pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
     let ask = parse_planned_ask(request.body)?;
-    asks::routes::send(&api, person(&api, request.person).await?.long(), *ask).await
+    let customer = find_customer(&api, request.person).await?;
+    asks::routes::send(&api, customer.to_full_string(), *ask).await
 }

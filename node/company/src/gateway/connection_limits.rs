@@ -1,10 +1,10 @@
 //! Limits the gateway's open connections.
 //!
-//! A connection is anonymous until it has shown a key. Anonymous ones have slots of their own, so
-//! they take none from authenticated ones. When these are full, a new one evicts the oldest of the
-//! address that has most, so that idle connections keep nobody out. Complete requests are evicted
-//! only if they hold most of these slots, and the others only if they don't. The company's other
-//! nodes have a third pool of slots.
+//! A connection is anonymous until it has shown a key. Anonymous connections have slots of their
+//! own, so they take none from authenticated ones. When those slots are full, a new connection
+//! evicts the oldest one of the address that has most, so that idle connections lock nobody out. It
+//! is chosen among the complete requests if they hold most of the slots, and otherwise among the
+//! incomplete ones. The company's other nodes have a third pool of slots.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -36,14 +36,15 @@ pub struct ConnectionLimits(Arc<Mutex<Pools>>);
 
 #[derive(Default)]
 struct Pools {
-    last: u64,
+    /// The number of the newest connection.
+    last_number: u64,
     /// By their numbers, so the oldest is first.
-    anonymous: BTreeMap<u64, Anonymous>,
+    anonymous: BTreeMap<u64, AnonymousConnection>,
     /// By their [`Pool`].
     authenticated: [BTreeSet<u64>; 2],
 }
 
-struct Anonymous {
+struct AnonymousConnection {
     network: IpAddr,
     /// Whether all of its request has arrived.
     is_complete: bool,
@@ -53,21 +54,23 @@ struct Anonymous {
 impl Pools {
     /// The number of the anonymous connection that gives way to a new one.
     fn next_to_evict(&self) -> Option<u64> {
-        let complete = self
+        let complete_count = self
             .anonymous
             .values()
-            .filter(|one| one.is_complete)
+            .filter(|connection| connection.is_complete)
             .count();
-        let are_most_complete = 2 * complete > self.anonymous.len();
+        let are_most_complete = 2 * complete_count > self.anonymous.len();
         let candidates = self
             .anonymous
             .iter()
-            .filter(|(_, one)| one.is_complete == are_most_complete);
+            .filter(|(_, connection)| connection.is_complete == are_most_complete);
 
-        let counts = candidates.clone().counts_by(|(_, one)| one.network);
+        let counts = candidates
+            .clone()
+            .counts_by(|(_, connection)| connection.network);
         candidates
             .rev()
-            .max_by_key(|(_, one)| counts[&one.network])
+            .max_by_key(|(_, connection)| counts[&connection.network])
             .map(|(number, _)| *number)
     }
 }
@@ -82,8 +85,8 @@ pub struct Slot {
 impl ConnectionLimits {
     /// Gives a new connection an anonymous slot.
     #[must_use]
-    pub fn take(&self, from: IpAddr) -> Slot {
-        let mut pools = self.pools();
+    pub fn take_slot(&self, from: IpAddr) -> Slot {
+        let mut pools = self.lock_pools();
         let evicted = Arc::<Notify>::default();
         if pools.anonymous.len() >= ANONYMOUS_MAX
             && let Some(number) = pools.next_to_evict()
@@ -92,9 +95,9 @@ impl ConnectionLimits {
             oldest.evicted.notify_one();
         }
 
-        pools.last += 1;
-        let number = pools.last;
-        let anonymous = Anonymous {
+        pools.last_number += 1;
+        let number = pools.last_number;
+        let anonymous = AnonymousConnection {
             network: network_of(from),
             is_complete: false,
             evicted: Arc::clone(&evicted),
@@ -107,25 +110,25 @@ impl ConnectionLimits {
         }
     }
 
-    fn pools(&self) -> MutexGuard<'_, Pools> {
+    fn lock_pools(&self) -> MutexGuard<'_, Pools> {
         locked(&self.0)
     }
 }
 
 impl Slot {
-    /// Counts it for the caller of a new request. Behind a proxy, all connections come from one
-    /// address.
+    /// Attributes the slot to the caller of a new request. Behind a proxy, all connections come
+    /// from one address.
     pub fn begin_request(&self, caller: IpAddr) {
-        if let Some(own) = self.limits.pools().anonymous.get_mut(&self.number) {
-            own.network = network_of(caller);
-            own.is_complete = false;
+        if let Some(connection) = self.limits.lock_pools().anonymous.get_mut(&self.number) {
+            connection.network = network_of(caller);
+            connection.is_complete = false;
         }
     }
 
-    /// Notes that all of its request has arrived, so that slow requests don't evict it.
+    /// Records that the whole request has arrived, so that slow requests don't evict it.
     pub fn complete_request(&self) {
-        if let Some(own) = self.limits.pools().anonymous.get_mut(&self.number) {
-            own.is_complete = true;
+        if let Some(connection) = self.limits.lock_pools().anonymous.get_mut(&self.number) {
+            connection.is_complete = true;
         }
     }
 
@@ -137,7 +140,7 @@ impl Slot {
             anonymous,
             authenticated,
             ..
-        } = &mut *self.limits.pools();
+        } = &mut *self.limits.lock_pools();
         let pool = &mut authenticated[pool as usize];
         if pool.len() < AUTHENTICATED_MAX && anonymous.remove(&self.number).is_some() {
             pool.insert(self.number);
@@ -148,7 +151,7 @@ impl Slot {
     /// Whether it has shown a key.
     #[must_use]
     pub fn is_authenticated(&self) -> bool {
-        self.limits.pools().authenticated[Pool::Programs as usize].contains(&self.number)
+        self.limits.lock_pools().authenticated[Pool::Programs as usize].contains(&self.number)
     }
 
     /// Returns when a new connection got this slot. The connection must then be closed.
@@ -159,7 +162,7 @@ impl Slot {
 
 impl Drop for Slot {
     fn drop(&mut self) {
-        let mut pools = self.limits.pools();
+        let mut pools = self.limits.lock_pools();
         pools.anonymous.remove(&self.number);
         for pool in &mut pools.authenticated {
             pool.remove(&self.number);
@@ -167,11 +170,11 @@ impl Drop for Slot {
     }
 }
 
-/// One caller has all the IPv6 addresses of a /64.
+/// The network that an address is counted for. One caller has all the IPv6 addresses of a /64.
 fn network_of(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
-        IpAddr::V6(six) => Ipv6Addr::from_bits(six.to_bits() >> 64 << 64).into(),
-        four => four,
+        IpAddr::V6(v6) => Ipv6Addr::from_bits(v6.to_bits() >> 64 << 64).into(),
+        v4 => v4,
     }
 }
 
@@ -184,10 +187,11 @@ mod tests {
     #[test]
     fn slow_requests_from_many_addresses_evict_no_complete_one() {
         let limits = ConnectionLimits::default();
-        let complete = limits.take([10, 0, 0, 1].into());
+        let complete = limits.take_slot([10, 0, 0, 1].into());
         complete.complete_request();
 
-        let slow = Vec::from_iter((0..=u8::MAX).map(|host| limits.take([10, 0, 1, host].into())));
+        let slow =
+            Vec::from_iter((0..=u8::MAX).map(|host| limits.take_slot([10, 0, 1, host].into())));
         assert!(slow[0].evicted().now_or_never().is_some());
         assert!(complete.evicted().now_or_never().is_none());
     }

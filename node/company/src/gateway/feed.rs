@@ -19,20 +19,22 @@ use tokio::time::{Instant, sleep_until};
 use super::caller::Caller;
 use crate::feed_query::FeedQuery;
 
+/// Lists the customers in the order of their ids, or those with one customer number.
 pub async fn list_people(
     api: Api,
     query: Parameters,
     request: GatewayListPeople,
 ) -> Reply<Items<ListedPersonJson>> {
-    // The operation takes an empty number for none, but a caller whose variable is empty must not
-    // get everybody.
+    // `request` treats an empty number as none, but a caller whose variable is empty by mistake
+    // must not get everybody.
     let customer = query.parse("customer", "a text")?;
     let page = parse_page(request.limit, request.after)?;
-    let read = |id: &str| {
+    let parse_cursor = |id: &str| {
         RelationshipId::parse(id)
             .ok_or_else(|| bad_parameter("after", "is not the `next` of a page"))
     };
-    let after = page.after.as_deref().map(read).transpose()?;
+    let after = page.after.as_deref().map(parse_cursor).transpose()?;
+
     let mut people = api
         .output(ListPeople {
             customer,
@@ -40,13 +42,16 @@ pub async fn list_people(
             limit: page.limit + 1,
         })
         .await?;
-    let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
+    let next = (people.len() > page.limit).then(|| {
+        let (last_id, ..) = &people[page.limit - 1];
+        last_id.to_full_string()
+    });
     people.truncate(page.limit);
 
     let items = people
         .into_iter()
         .map(|(id, customer, state, is_paused)| ListedPersonJson {
-            person: id.long(),
+            person: id.to_full_string(),
             customer,
             state: PersonState::new(state, is_paused),
         });
@@ -56,25 +61,28 @@ pub async fn list_people(
     })
 }
 
+/// Lists the customers who changed after a cursor. If there are none, it waits for as long as the
+/// caller asks.
 pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
-    let FeedQuery { after, limit, wait } = FeedQuery::read(request)?;
+    let FeedQuery { after, limit, wait } = FeedQuery::parse(request)?;
     // A home that was restored from one shard's backup gets the cursors of the whole company.
-    let is_of_shards = after
+    let is_merged_cursor = after
         .as_ref()
         .is_some_and(|after| after.single_cursor().is_none());
     let after = after.and_then(|after| after.single_cursor());
-    let mut moved = api.event_buffer().changes.subscribe_feed();
-    let until = Instant::now() + wait;
+
+    let mut feed_changes = api.event_buffer().changes.subscribe_feed();
+    let deadline = Instant::now() + wait;
     loop {
         let page = api.output(ReadFeed { after, limit }).await?;
-        let restarted = page.is_restarted || is_of_shards;
-        let has_moved = page.people.is_empty()
-            && !restarted
+        let restarted = page.is_restarted || is_merged_cursor;
+        let is_empty = page.people.is_empty() && !restarted;
+        let has_moved = is_empty
             && tokio::select! {
                 biased;
-                () = sleep_until(until) => false,
+                () = sleep_until(deadline) => false,
                 () = wait_for_flag(api.stopping()) => false,
-                changed = moved.changed() => changed.is_ok(),
+                changed = feed_changes.changed() => changed.is_ok(),
             };
 
         if !has_moved {
@@ -82,7 +90,7 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
                 .people
                 .into_iter()
                 .map(|(id, customer)| ChangedPersonJson {
-                    person: id.long(),
+                    person: id.to_full_string(),
                     customer,
                 });
             let cursor = page.cursor.to_string();
@@ -93,18 +101,21 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
                 missing: Vec::new(),
             });
         }
-        // The key may have ended while the call waited.
+
+        // The key may have expired or been removed while the call waited.
         api.run(UseKey(caller.hash)).await?;
     }
 }
 
+/// Confirms that the caller's system has processed the feed up to a cursor.
 pub async fn done(api: Api, caller: Caller, request: GatewayDone) -> Reply<FeedConfirmedJson> {
-    let system = caller.system()?;
+    let system = caller.require_system()?;
     let cursor = request
         .cursor
         .parse::<Positions>()?
         .single_cursor()
         .ok_or(Refusal::OldCursor {})?;
+
     api.run(ConfirmProgress {
         system: system.clone(),
         cursor,

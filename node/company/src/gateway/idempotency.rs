@@ -1,9 +1,9 @@
-//! Carries a call with an `Idempotency-Key` out once, as the IETF's draft of that header describes.
+//! Runs a call with an `Idempotency-Key` only once, as the IETF's draft of that header describes.
 //!
-//! This layer stands right in front of the handlers, so it runs at the shard that makes the change.
+//! This layer comes directly before the handlers, so it runs at the shard that makes the change.
 //! The engine writes the call's row together with that change. A call without a row has therefore
 //! changed nothing, however it ended, and may run again. Only the shard's one writer gets here, so
-//! the calls under way are known in its memory.
+//! the calls in progress are tracked in its memory.
 
 use std::{
     collections::BTreeSet,
@@ -34,48 +34,60 @@ use serde_json::{Map, Value};
 use crate::idempotency_key;
 
 /// The calls whose answers hold what a customer lends, or her account. None of it is stored: their
-/// handlers get [`Repeated`], and read again.
-const READ_AGAIN: [&str; 2] = [GatewayPassed::ROUTE.path, GatewayConfirm::ROUTE.path];
+/// handlers get [`RepeatedCall`], and read again.
+const UNSTORED_ROUTES: [&str; 2] = [GatewayPassed::ROUTE.path, GatewayConfirm::ROUTE.path];
 /// The members of the other answers that an erasure would have to remove. They only repeat the
 /// request, so they are taken from that and never stored.
-const ECHOED: [&str; 2] = ["text", "customer"];
-/// The pause between two sweeps of the calls whose day is over.
-const SWEEP_PAUSE: Duration = Duration::from_secs(600);
+const ECHOED_MEMBERS: [&str; 2] = ["text", "customer"];
+/// The pause between two removals of expired calls.
+const CLEANUP_PAUSE: Duration = Duration::from_secs(600);
 
-/// Tells a handler that its call was carried out before, when the feed ended here.
+/// Marks a call that has run before, for its handler. It holds the end of the feed at that time.
 #[derive(Clone, Copy)]
-pub struct Repeated(pub Cursor);
+pub struct RepeatedCall(pub Cursor);
 
-/// The ids of the calls under way.
+/// What is stored of a call's answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Replay {
+    /// The answer, which a repetition gets again.
+    StoredAnswer,
+    /// Nothing. A repetition runs the handler again, with [`RepeatedCall`].
+    RunHandler,
+}
+
+/// The ids of the calls in progress.
 #[derive(Default)]
-struct UnderWay(Mutex<BTreeSet<[u8; 16]>>);
+struct RunningCalls(Mutex<BTreeSet<[u8; 16]>>);
 
-/// One call's place among those, until it is dropped.
-struct Turn(Arc<UnderWay>, [u8; 16]);
+/// Marks one call as in progress, until it is dropped.
+struct RunningCallGuard {
+    running: Arc<RunningCalls>,
+    id: [u8; 16],
+}
 
-impl Turn {
-    fn take(api: &Api, id: [u8; 16]) -> Option<Self> {
-        let all = api.state::<UnderWay>();
-        let is_new = locked(&all.0).insert(id);
-        is_new.then(|| Self(all, id))
+impl RunningCallGuard {
+    /// Returns `None` if a call with this id is already in progress.
+    fn acquire(api: &Api, id: [u8; 16]) -> Option<Self> {
+        let running = api.state::<RunningCalls>();
+        let is_new = locked(&running.0).insert(id);
+        is_new.then(|| Self { running, id })
     }
 }
 
-impl Drop for Turn {
+impl Drop for RunningCallGuard {
     fn drop(&mut self) {
-        locked(&self.0.0).remove(&self.1);
+        locked(&self.running.0).remove(&self.id);
     }
 }
 
 /// Puts this layer in front of some routes.
-pub fn around(mut routes: Routes, api: &Api) -> Routes {
-    routes.router = routes
-        .router
-        .route_layer(middleware::from_fn_with_state(api.clone(), answer));
+pub fn add_layer(mut routes: Routes, api: &Api) -> Routes {
+    let layer = middleware::from_fn_with_state(api.clone(), handle_call);
+    routes.router = routes.router.route_layer(layer);
     routes
 }
 
-async fn answer(
+async fn handle_call(
     State(api): State<Api>,
     route: MatchedPath,
     request: Request,
@@ -86,98 +98,113 @@ async fn answer(
         return Ok(handler.run(Request::from_parts(head, body)).await);
     }
 
-    let claim = idempotency_key::claim(&head)?;
-    let reads_again = READ_AGAIN.contains(&route.as_str());
-    let turn = Turn::take(&api, claim.id).ok_or(NodeRefusal::CallUnderWay {})?;
+    let call = idempotency_key::identify_call(&head)?;
+    let replay = if UNSTORED_ROUTES.contains(&route.as_str()) {
+        Replay::RunHandler
+    } else {
+        Replay::StoredAnswer
+    };
+    let guard = RunningCallGuard::acquire(&api, call.id).ok_or(NodeRefusal::CallUnderWay {})?;
 
-    // A caller who has hung up is the one who will repeat the call, and needs its answer then.
+    // A caller who has disconnected is the one who will repeat the call, and needs its answer then.
     let work = move |api: Api| async move {
-        let _turn = turn;
-        once(&api, claim, reads_again, head, handler).await
+        let _guard = guard;
+        run_or_replay(&api, call, replay, head, handler).await
     };
     Ok(api.run_to_completion(work).await?)
 }
 
-async fn once(
+/// Runs a new call and stores its answer, or answers a repetition.
+async fn run_or_replay(
     api: &Api,
-    claim: IdempotentCall,
-    reads_again: bool,
+    call: IdempotentCall,
+    replay: Replay,
     mut head: Parts,
     handler: Next,
 ) -> Reply<Response> {
-    let run = |head| handler.run(Request::from_parts(head, axum::body::Body::empty()));
-    match api.output(FindCall(claim)).await? {
+    let run_handler = |head| handler.run(Request::from_parts(head, axum::body::Body::empty()));
+    match api.output(FindCall(call)).await? {
         CallStatus::Conflict => Err(NodeRefusal::CallKeyReused {}.into()),
         CallStatus::QuotaExceeded => Err(NodeRefusal::TooManyCalls {}.into()),
-        CallStatus::Done { feed, .. } if reads_again => {
-            head.extensions.insert(Repeated(feed));
-            Ok(run(head).await)
+        CallStatus::Done { feed, .. } if replay == Replay::RunHandler => {
+            head.extensions.insert(RepeatedCall(feed));
+            Ok(run_handler(head).await)
         }
-        CallStatus::Done { answer: None, .. } => Err(NodeRefusal::CallAnswerLost {}.into()),
-        CallStatus::Done {
-            answer: Some(stored),
-            ..
-        } => {
-            let request = head
-                .extensions
-                .get::<BufferedBody>()
-                .map(BufferedBody::as_ref)
-                .unwrap_or_default();
-            Ok(
-                Json(restored(&stored, request).ok_or_else(|| internal_failure("calls"))?)
-                    .into_response(),
-            )
+        CallStatus::Done { answer, .. } => {
+            let stored = answer.ok_or(NodeRefusal::CallAnswerLost {})?;
+            let body = head.extensions.get::<BufferedBody>();
+            let request = body.map(BufferedBody::as_ref).unwrap_or_default();
+            let answer =
+                rebuild_answer(&stored, request).ok_or_else(|| internal_failure("calls"))?;
+            Ok(Json(answer).into_response())
         }
         CallStatus::New => {
-            let rider: Arc<dyn Rider> = Arc::new(claim);
+            // The engine writes the rider's row in the step that makes the handler's change.
+            let rider: Arc<dyn Rider> = Arc::new(call);
             head.extensions.insert(Arc::downgrade(&rider));
-            let response = run(head).await;
-            if !response.status().is_success() {
-                return Ok(response);
-            }
-
-            let (parts, body) = response.into_parts();
-            let body = axum::body::to_bytes(body, usize::MAX)
-                .await
-                .map_err(|_| internal_failure("calls"))?;
-            let kept = if reads_again {
-                Some(String::new())
-            } else {
-                to_store(&body)
-            };
-            if let Some(kept) = kept {
-                // If this fails, the caller still gets the answer, and a repetition is told that it
-                // was lost.
-                let _ = api.output(StoreAnswer(claim, kept)).await;
-            }
-            Ok(Response::from_parts(parts, body.into()))
+            let response = run_handler(head).await;
+            store_if_successful(api, call, replay, response).await
         }
     }
 }
 
-fn to_store(body: &[u8]) -> Option<String> {
+/// Stores what a repetition needs of a successful response, and returns the response.
+async fn store_if_successful(
+    api: &Api,
+    call: IdempotentCall,
+    replay: Replay,
+    response: Response,
+) -> Reply<Response> {
+    if !response.status().is_success() {
+        return Ok(response);
+    }
+
+    let (parts, body) = response.into_parts();
+    let body = axum::body::to_bytes(body, usize::MAX)
+        .await
+        .map_err(|_| internal_failure("calls"))?;
+    let stored = match replay {
+        Replay::RunHandler => Some(String::new()),
+        Replay::StoredAnswer => strip_answer(&body),
+    };
+    if let Some(stored) = stored {
+        // If this fails, the caller still gets the answer, and a repetition learns that it was
+        // lost.
+        let _ = api.output(StoreAnswer(call, stored)).await;
+    }
+    Ok(Response::from_parts(parts, body.into()))
+}
+
+/// The answer as it is stored, without the values that echo the request. It is `None` if the answer
+/// is no JSON object, or is too large.
+fn strip_answer(body: &[u8]) -> Option<String> {
     let mut answer: Map<String, Value> = serde_json::from_slice(body).ok()?;
-    echoed(&mut answer).for_each(|(_, value)| *value = Value::Null);
+    for (_, value) in echoed_members(&mut answer) {
+        *value = Value::Null;
+    }
     Some(Value::Object(answer).to_string()).filter(|text| text.len() <= STEP_MAX_BYTES)
 }
 
-fn restored(stored: &str, request: &[u8]) -> Option<Map<String, Value>> {
+/// Rebuilds an answer from its stored form and the repeated request.
+fn rebuild_answer(stored: &str, request: &[u8]) -> Option<Map<String, Value>> {
     let mut answer = serde_json::from_str(stored).ok()?;
     let request: Value = serde_json::from_slice(request).unwrap_or_default();
-    echoed(&mut answer).for_each(|(name, value)| *value = request[name].clone());
+    for (name, value) in echoed_members(&mut answer) {
+        *value = request[name].clone();
+    }
     Some(answer)
 }
 
-fn echoed(answer: &mut Map<String, Value>) -> impl Iterator<Item = (&String, &mut Value)> {
+fn echoed_members(answer: &mut Map<String, Value>) -> impl Iterator<Item = (&String, &mut Value)> {
     answer
         .iter_mut()
-        .filter(|(name, _)| ECHOED.contains(&name.as_str()))
+        .filter(|(name, _)| ECHOED_MEMBERS.contains(&name.as_str()))
 }
 
-/// Forgets the calls whose day is over. It never returns.
-pub async fn keep_sweeping(api: Api) {
+/// Removes the stored calls once they are a day old. It never returns.
+pub async fn remove_expired_forever(api: Api) {
     loop {
-        tokio::time::sleep(SWEEP_PAUSE).await;
+        tokio::time::sleep(CLEANUP_PAUSE).await;
         while api.output(RemoveExpiredCalls).await == Ok(true) {}
     }
 }
@@ -196,10 +223,10 @@ mod tests {
         ] {
             let mut answer = request.clone();
             answer["number"] = 1.into();
-            let stored = to_store(answer.to_string().as_bytes()).unwrap();
+            let stored = strip_answer(answer.to_string().as_bytes()).unwrap();
             assert!(!stored.contains("Ana"), "{stored}");
             assert_eq!(
-                restored(&stored, request.to_string().as_bytes()).map(Value::Object),
+                rebuild_answer(&stored, request.to_string().as_bytes()).map(Value::Object),
                 Some(answer)
             );
         }

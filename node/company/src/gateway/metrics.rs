@@ -1,7 +1,7 @@
 //! The gateway's `/metrics`, which holds counts and never a name.
 //!
-//! A node on PostgreSQL also tells how it holds its shard. Without the lease it tells only that and
-//! its calls, which is when an operator needs them most.
+//! A node on PostgreSQL also reports the state of its shard. Without the lease it still reports
+//! that and its calls, since an operator needs them most at such a time.
 
 use std::{
     collections::VecDeque,
@@ -36,15 +36,15 @@ use tokio::sync::Mutex;
 
 use crate::{
     checks,
-    gateway::{access_log::Counts, webhook::Attempts},
+    gateway::{access_log::CallMetrics, webhook::AttemptStats},
     mirror,
 };
 
-/// Counting reads all that waits. An answer is reused for this many times as long as it took, so
-/// that a scraper can take only that small a share of the engine's time.
-const REUSED_FOR: u32 = 50;
+/// Counting reads all open cases. An answer is cached for this many times as long as it took, so
+/// that a scraper gets only a small share of the engine's time.
+const CACHE_TIME_FACTOR: u32 = 50;
 /// An answer is never older than this, however long it waited for a busy engine.
-const AGE_MAX: Duration = Duration::from_secs(30);
+const CACHE_AGE_MAX: Duration = Duration::from_secs(30);
 
 /// How long after its last checked call a key still reads a shard's own metrics, if nobody can
 /// check it.
@@ -54,82 +54,85 @@ const READERS_MAX: usize = 16;
 
 /// The hashes of the keys that read the metrics last, the newest first.
 #[derive(Default)]
-struct Readers(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
+struct RecentReaders(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
 
 /// The last answer, and until when it is reused.
 #[derive(Default)]
 struct CachedMetrics(Mutex<Option<(Instant, String)>>);
 
 /// Lists the right and the deadline of each open request to this company.
-fn open_rights(tx: &mut Tx<'_>) -> Result<Vec<(Right, Timestamp)>, StepError> {
-    let theirs = Request::load_all_open(tx)?
+fn list_open_rights(tx: &mut Tx<'_>) -> Result<Vec<(Right, Timestamp)>, StepError> {
+    let incoming = Request::load_all_open(tx)?
         .into_iter()
         .filter(|request| !request.is_ours);
-    Ok(theirs
+    Ok(incoming
         .map(|request| (request.body.right, request.answer_due()))
         .collect())
 }
 
+/// Answers `GET /metrics`. The engine's counts are left out while the node lacks its lease.
 pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<Response> {
     let lease = &api.node().lease;
     if lease.is_on_shard() {
-        let hash = key_hash(&headers);
-        let readers = api.state::<Readers>();
-        let mut readers = locked(&readers.0);
-        readers.retain(|(known, _)| *known != hash);
-        readers.push_front((hash, Instant::now()));
-        readers.truncate(READERS_MAX);
+        remember_reader(&api, &headers);
     }
 
     let counts = tokio::select! {
         biased;
         _ = lease.wait_until_lapsed() => None,
-        counts = recent_counts(&api) => {
+        counts = cached_engine_metrics(&api) => {
             let counts = counts?;
             lease.confirm().is_ok().then_some(counts)
         }
     };
-    let own = of_node(&api);
-    Ok(answer(counts.map_or_else(
-        || own.encode(),
-        |counts| own.encode_before(&counts),
-    )))
+
+    let node_metrics = collect_node_metrics(&api);
+    let text = match counts {
+        Some(counts) => node_metrics.encode_before(&counts),
+        None => node_metrics.encode(),
+    };
+    Ok(metrics_response(text))
+}
+
+/// Remembers the key of a call, so that it can read the node's metrics during an outage.
+fn remember_reader(api: &Api, headers: &HeaderMap) {
+    let hash = key_hash(headers);
+    let readers = api.state::<RecentReaders>();
+    let mut readers = locked(&readers.0);
+    readers.retain(|(known, _)| *known != hash);
+    readers.push_front((hash, Instant::now()));
+    readers.truncate(READERS_MAX);
 }
 
 /// The answer to a key that can't be checked now, if it has read the metrics lately.
-pub fn for_known_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
+pub fn answer_recent_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
     let hash = key_hash(headers);
-    let is_known =
-        |(known, at): &([u8; 32], Instant)| *known == hash && at.elapsed() < READER_KNOWN_FOR;
-    let is_known = locked(&api.state::<Readers>().0).iter().any(is_known);
-    is_known.then(|| answer(of_node(api).encode()))
+    let is_known = locked(&api.state::<RecentReaders>().0)
+        .iter()
+        .any(|(known, read_at)| *known == hash && read_at.elapsed() < READER_KNOWN_FOR);
+    is_known.then(|| metrics_response(collect_node_metrics(api).encode()))
 }
 
 fn key_hash(headers: &HeaderMap) -> [u8; 32] {
-    allod_crypto::sha256(&[
-        b"allod/metrics-reader",
-        headers
-            .get(AUTHORIZATION)
-            .map_or(&[], HeaderValue::as_bytes),
-    ])
+    let authorization = headers.get(AUTHORIZATION);
+    let bytes = authorization.map(HeaderValue::as_bytes).unwrap_or_default();
+    allod_crypto::sha256(&[b"allod/metrics-reader", bytes])
 }
 
-fn answer(text: String) -> Response {
-    (
-        [
-            ("content-type", CONTENT_TYPE),
-            ("cache-control", "no-store"),
-        ],
-        text,
-    )
-        .into_response()
+fn metrics_response(text: String) -> Response {
+    let headers = [
+        ("content-type", CONTENT_TYPE),
+        ("cache-control", "no-store"),
+    ];
+    (headers, text).into_response()
 }
 
-/// This node's calls, and how it holds its shard if it has one. It reads no row.
-fn of_node(api: &Api) -> Metrics {
+/// The metrics of this node's calls, and of its shard if it has one. It reads nothing from the
+/// store.
+fn collect_node_metrics(api: &Api) -> Metrics {
     let mut all = Metrics::default();
     let lease = &api.node().lease;
-    api.state::<Counts>().add_to(&mut all);
+    api.state::<CallMetrics>().add_to(&mut all);
     let Some(shard) = &api.node().shard else {
         return all;
     };
@@ -149,22 +152,24 @@ fn of_node(api: &Api) -> Metrics {
         help,
         lease.database_silence().unwrap_or_default().as_secs(),
     );
-    let calls = shard.statement_counts();
+
+    let statements = shard.statement_counts();
     all.add_counter(
         "store_commits",
         "Confirmed commits, with the heartbeats",
-        calls.commits.load(Ordering::Relaxed),
+        statements.commits.load(Ordering::Relaxed),
     );
     all.add_counter(
         "store_reads",
         "Reads that the cache could not answer",
-        calls.reads.load(Ordering::Relaxed),
+        statements.reads.load(Ordering::Relaxed),
     );
     all.add_counter(
         "store_retries",
         "Statements that were sent again",
-        calls.retries.load(Ordering::Relaxed),
+        statements.retries.load(Ordering::Relaxed),
     );
+
     let members = shard
         .members()
         .into_iter()
@@ -177,26 +182,46 @@ fn of_node(api: &Api) -> Metrics {
     all
 }
 
-async fn recent_counts(api: &Api) -> Reply<String> {
-    let last = api.state::<CachedMetrics>();
-    let mut last = last.0.lock().await;
-    let began = Instant::now();
-    let (until, text) = match last.take().filter(|(until, _)| began < *until) {
+/// The engine's metrics as text, from the cache if that is fresh.
+async fn cached_engine_metrics(api: &Api) -> Reply<String> {
+    let cache = api.state::<CachedMetrics>();
+    let mut cache = cache.0.lock().await;
+    let started_at = Instant::now();
+    let (until, text) = match cache.take().filter(|(until, _)| started_at < *until) {
         Some(fresh) => fresh,
         None => {
-            let text = count(api).await?.encode();
-            (began + (began.elapsed() * REUSED_FOR).min(AGE_MAX), text)
+            let text = collect_engine_metrics(api).await?.encode();
+            (
+                started_at + (started_at.elapsed() * CACHE_TIME_FACTOR).min(CACHE_AGE_MAX),
+                text,
+            )
         }
     };
-    *last = Some((until, text.clone()));
+
+    *cache = Some((until, text.clone()));
     Ok(text)
 }
 
-async fn count(api: &Api) -> Reply<Metrics> {
+/// Collects the metrics that need the engine.
+async fn collect_engine_metrics(api: &Api) -> Reply<Metrics> {
     let mut all = Metrics::default();
     let now = api.now();
-    let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
+    add_status_metrics(&mut all, api).await?;
+    add_purge_metrics(&mut all, api, now).await?;
+    add_system_metrics(&mut all, api, now).await?;
+    add_rights_metrics(&mut all, api, now).await?;
+    add_check_metrics(&mut all, api, now).await?;
+    Ok(all)
+}
+
+/// The seconds since a time, or 0 if there is none.
+fn age_s(since: Option<Timestamp>, now: Timestamp) -> u64 {
+    since.map_or(0, |since| now.since(since).as_secs())
+}
+
+/// Adds the counts of relationships and grants, and the size of the store.
+async fn add_status_metrics(all: &mut Metrics, api: &Api) -> Reply<()> {
     let status = api.output(command::Status {}).await?;
     all.add_gauges(
         "peers",
@@ -219,6 +244,7 @@ async fn count(api: &Api) -> Reply<Metrics> {
     );
     let grants = [("held", status.grants_held), ("given", status.grants_given)];
     all.add_gauges("grants", "Loans and gifts that run", "direction", &grants);
+
     let store = api
         .node()
         .engine
@@ -226,35 +252,45 @@ async fn count(api: &Api) -> Reply<Metrics> {
         .await
         .ok_or(NodeRefusal::Stopping {})?;
     all.add_gauge("store_bytes", "The size of the store", store.size_bytes);
+    Ok(())
+}
 
+async fn add_purge_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Reply<()> {
     let purges = api.output(ListPendingPurges).await?;
     all.add_gauge(
         "purges_waiting",
         "People who wait to hear that their copies were dropped",
         purges.len() as u64,
     );
-    let oldest = age_s(purges.iter().map(|(_, since)| *since).min());
+
+    let oldest = age_s(purges.iter().map(|(_, since)| *since).min(), now);
     all.add_gauge(
         "purge_oldest_seconds",
         "How long the first of them has waited",
         oldest,
     );
+    Ok(())
+}
 
-    let systems = api.output(ListSystems).await?;
-    let others = Vec::from_iter(systems.iter().filter(|view| view.system.name != MIRROR));
-    let behind = others.iter().map(|view| view.behind).max().unwrap_or(0);
+/// Adds how far the company's systems and its mirror lag behind the feed, and the webhooks'
+/// attempts.
+async fn add_system_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Reply<()> {
+    let mut systems = api.output(ListSystems).await?;
+    systems.retain(|view| view.system.name != MIRROR);
+    let behind = systems.iter().map(|view| view.behind).max().unwrap_or(0);
     all.add_gauge(
         "systems_due",
         "People whom the slowest system has not confirmed",
         behind,
     );
-    let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
+    let oldest = age_s(systems.iter().filter_map(|view| view.oldest).min(), now);
     all.add_gauge(
         "systems_lag_seconds",
         "The age of the oldest change that a system has not confirmed",
         oldest,
     );
-    if let Some(mirror) = mirror::status(api).await? {
+
+    if let Some(mirror) = mirror::last_status(api).await? {
         let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::Unreviewed;
         all.add_gauge(
             "mirror_up",
@@ -272,44 +308,45 @@ async fn count(api: &Api) -> Reply<Metrics> {
             mirror.lag_s,
         );
     }
+
     all.add_counters(
         "webhook_attempts",
         "Attempts to deliver a webhook",
         "outcome",
-        &api.state::<Attempts>().counts(),
+        &api.state::<AttemptStats>().counts(),
     );
+    Ok(())
+}
 
-    let rights = api.step(open_rights).await?;
-    let open: Vec<_> = Right::iter()
-        .map(|right| {
-            (
-                right.as_str(),
-                rights.iter().filter(|(one, _)| *one == right).count() as u64,
-            )
-        })
-        .collect();
+async fn add_rights_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Reply<()> {
+    let rights = api.step(list_open_rights).await?;
+    let mut open = Vec::new();
+    for right in Right::iter() {
+        let requests = rights.iter().filter(|(requested, _)| *requested == right);
+        open.push((right.as_str(), requests.count() as u64));
+    }
     all.add_gauges(
         "rights_open",
         "Requests that wait for an answer",
         "right",
         &open,
     );
+
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();
     all.add_gauge(
         "rights_overdue",
         "Requests whose deadline has passed",
         overdue as u64,
     );
+    Ok(())
+}
 
-    let found = checks::examine(api).await?;
-    let failing = checks::NAMES.map(|name| {
-        (
-            name,
-            found
-                .iter()
-                .any(|check| check.name == name && !check.ok)
-                .into(),
-        )
+/// Adds which health checks fail, and the age of the last backup.
+async fn add_check_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Reply<()> {
+    let results = checks::run_checks(api).await?;
+    let failing = checks::CHECK_NAMES.map(|name| {
+        let is_failing = results.iter().any(|check| check.name == name && !check.ok);
+        (name, u64::from(is_failing))
     });
     all.add_gauges(
         "check_failing",
@@ -317,16 +354,18 @@ async fn count(api: &Api) -> Reply<Metrics> {
         "check",
         &failing,
     );
-    let of_backup = found.iter().filter(|check| check.name == "backup");
-    if let Some((_, Fact::Time(at))) = of_backup
+
+    let backup_time = results
+        .iter()
+        .filter(|check| check.name == "backup")
         .flat_map(|check| &check.facts)
-        .find(|(name, _)| *name == "at")
-    {
+        .find(|(name, _)| *name == "at");
+    if let Some((_, Fact::Time(at))) = backup_time {
         all.add_gauge(
             "backup_age_seconds",
             "The age of the last backup",
-            age_s(Some(*at)),
+            age_s(Some(*at), now),
         );
     }
-    Ok(all)
+    Ok(())
 }

@@ -1,5 +1,5 @@
-//! The gateway's calls about one customer: what they lend, their number, a use, and a record for
-//! them.
+//! The gateway's calls about one customer: reading what they lend, setting their number, reporting
+//! a use, and giving them a record.
 
 use allod_api::{
     ChangedPersonJson, GatewayGiveRecord, GatewayPassed, GatewayReadPerson, GatewaySendInvoice,
@@ -15,6 +15,7 @@ use allod_core::failure::NodeRefusal;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
+    model::{id::RelationshipId, purpose::Purpose},
     operations::checks::ListChecks,
     operations::customer_list::Label,
     peer::petname::EVERYBODY,
@@ -24,19 +25,29 @@ use allod_protocol::{
 use axum::Extension;
 
 use super::{
-    caller::{Caller, person, told_to},
-    idempotency::Repeated,
+    caller::{Caller, deliveries_by_id, find_customer},
+    idempotency::RepeatedCall,
 };
 use crate::give;
 
-async fn read(api: &Api, command: command::ReadPeople) -> Reply<PersonView> {
-    api.output(command)
-        .await?
-        .pop()
-        .ok_or_else(|| internal_failure("people"))
+/// Reads what one customer lends for these purposes.
+async fn read_one_customer(
+    api: &Api,
+    id: RelationshipId,
+    purposes: Vec<Purpose>,
+    usage: Usage,
+) -> Reply<PersonView> {
+    let command = command::ReadPeople {
+        people: vec![id],
+        purposes: Some(purposes),
+        usage,
+    };
+    let mut views = api.output(command).await?;
+    views.pop().ok_or_else(|| internal_failure("people"))
 }
 
-fn lent(loan: HeldGrantView) -> impl Iterator<Item = LentRecordJson> {
+/// The records of a grant, each with the grant's purpose and times.
+fn lent_records_json(view: HeldGrantView) -> impl Iterator<Item = LentRecordJson> {
     let HeldGrantView {
         grant,
         purpose,
@@ -45,7 +56,8 @@ fn lent(loan: HeldGrantView) -> impl Iterator<Item = LentRecordJson> {
         readable_until,
         records,
         ..
-    } = loan;
+    } = view;
+
     records
         .into_iter()
         .map(move |(record, fields)| LentRecordJson {
@@ -62,6 +74,8 @@ fn lent(loan: HeldGrantView) -> impl Iterator<Item = LentRecordJson> {
         })
 }
 
+/// Reads what a customer lends for the key's purposes. That counts as a use, unless the key belongs
+/// to a system, which reports its uses itself.
 pub async fn read_person(
     api: Api,
     caller: Caller,
@@ -79,63 +93,47 @@ pub async fn read_person(
             ));
         }
     };
-    let people = vec![person(&api, request.person).await?];
-    let purposes = Some(caller.key.purposes());
+    let id = find_customer(&api, request.person).await?;
+    let view = read_one_customer(&api, id, caller.key.purposes(), usage).await?;
 
-    let PersonView {
-        id,
-        customer,
-        state,
-        grants: loans,
-        is_truncated: is_cut,
-        is_paused,
-        withheld,
-        ..
-    } = read(
-        &api,
-        command::ReadPeople {
-            people,
-            purposes,
-            usage,
-        },
-    )
-    .await?;
-    let lent = loans.into_iter().flat_map(lent).collect();
-    let reads_age = caller
-        .key
-        .scopes
-        .contains(&Scope::Read(parse_purpose("AgeVerification")?));
-    let checked = if reads_age {
-        Some(convert_all(api.output(ListChecks(id.long())).await?))
+    let age_scope = Scope::Read(parse_purpose("AgeVerification")?);
+    let checked = if caller.key.scopes.contains(&age_scope) {
+        Some(convert_all(
+            api.output(ListChecks(view.id.to_full_string())).await?,
+        ))
     } else {
         None
     };
-    let paused = Vec::from_iter(withheld.into_iter().map(|loan| PausedLoanJson {
-        grant: loan.grant,
-        purpose: loan.purpose.to_string(),
-        paths: loan.selectors.iter().map(ToString::to_string).collect(),
-    }));
-    let state = PersonState::new(state, is_paused);
+    let paused = view.withheld.into_iter().map(|grant| PausedLoanJson {
+        grant: grant.grant,
+        purpose: grant.purpose.to_string(),
+        paths: grant.selectors.iter().map(ToString::to_string).collect(),
+    });
 
     Ok(PersonJson {
-        person: id.long(),
-        customer,
-        state,
-        lent,
-        paused,
-        cut: is_cut,
+        person: view.id.to_full_string(),
+        customer: view.customer,
+        state: PersonState::new(view.state, view.is_paused),
+        lent: view
+            .grants
+            .into_iter()
+            .flat_map(lent_records_json)
+            .collect(),
+        paused: paused.collect(),
+        cut: view.is_truncated,
         checked,
     })
 }
 
+/// Reads the values that may be passed to a recipient, and notifies the customer (PROTOCOL.md
+/// §10.7).
 pub async fn passed(
     api: Api,
     caller: Caller,
-    repeated: Option<Extension<Repeated>>,
+    repeated: Option<Extension<RepeatedCall>>,
     request: GatewayPassed,
 ) -> Reply<PassedJson> {
-    let id = person(&api, request.person).await?;
-    let purposes = Some(caller.key.purposes());
+    let id = find_customer(&api, request.person).await?;
     let usage = match repeated {
         None => Usage::Passed {
             to: request.to,
@@ -144,55 +142,46 @@ pub async fn passed(
         Some(_) => Usage::PassedAgain { to: request.to },
     };
 
-    let PersonView {
-        grants: loans,
-        is_truncated: is_cut,
-        ..
-    } = read(
-        &api,
-        command::ReadPeople {
-            people: vec![id],
-            purposes,
-            usage,
-        },
-    )
-    .await?;
+    let view = read_one_customer(&api, id, caller.key.purposes(), usage).await?;
 
-    // She was told once, about the values of that time. This comes after the read, so no change
-    // slips in between.
-    if let Some(Extension(Repeated(feed))) = repeated
+    // The customer was notified once, about the values of that time, so a repetition must not
+    // return newer ones. Checking after the read leaves no gap for a change.
+    if let Some(Extension(RepeatedCall(feed))) = repeated
         && api.output(HasChanged(id, feed)).await?
     {
         return Err(NodeRefusal::CallOutdated {}.into());
     }
 
     Ok(PassedJson {
-        lent: loans.into_iter().flat_map(lent).collect(),
-        cut: is_cut,
+        lent: view
+            .grants
+            .into_iter()
+            .flat_map(lent_records_json)
+            .collect(),
+        cut: view.is_truncated,
     })
 }
 
+/// Sets a customer's number.
 pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
-    let peer = person(&api, request.person).await?.long();
+    let peer = find_customer(&api, request.person).await?.to_full_string();
     let id = allod_app::customer_numbers::renumber(&api, peer, Label::Customer(request.customer))
         .await?;
-    let again = command::ReadPeople {
-        people: vec![id],
-        purposes: Some(Vec::new()),
-        usage: Usage::NoValues,
-    };
+
+    let view = read_one_customer(&api, id, Vec::new(), Usage::NoValues).await?;
     Ok(ChangedPersonJson {
-        person: id.long(),
-        customer: read(&api, again).await?.customer,
+        person: id.to_full_string(),
+        customer: view.customer,
     })
 }
 
+/// Reports to a customer that lent fields were used (PROTOCOL.md §14).
 pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<GivenJson> {
     let purpose = require_purpose(&request.purpose)?;
-    let needed = Scope::Read(purpose.clone());
-    if !caller.key.scopes.contains(&needed) {
+    let required = Scope::Read(purpose.clone());
+    if !caller.key.scopes.contains(&required) {
         return Err(NodeRefusal::LacksScope {
-            scope: needed.to_string(),
+            scope: required.to_string(),
         }
         .into());
     }
@@ -202,10 +191,10 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
         .iter()
         .map(|path| parse_field_path(path))
         .collect::<Result<_, _>>()?;
-    let id = person(&api, request.person).await?;
-    let ((), told) = api
+    let id = find_customer(&api, request.person).await?;
+    let ((), deliveries) = api
         .run(command::ReportUse {
-            peer: id.long(),
+            peer: id.to_full_string(),
             paths,
             purpose,
             reason: request.reason,
@@ -213,31 +202,38 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
         .await?;
 
     Ok(GivenJson {
-        told: told_to(id, told),
+        told: deliveries_by_id(id, deliveries),
     })
 }
 
+/// Gives a record to one customer, or to everybody.
 pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJson> {
     let GatewayGiveRecord {
-        person: whom,
+        person: receiver,
         kind,
         id,
         fields,
     } = request;
-    let to = if whom == EVERYBODY {
+    let customer = if receiver == EVERYBODY {
         None
     } else {
-        Some(person(&api, whom.clone()).await?)
+        Some(find_customer(&api, receiver.clone()).await?)
     };
-    let told = give::give(&api, whom, &format!("{kind}/{id}"), fields, Lang::English).await?;
-    Ok(GivenJson {
-        told: to.map(|to| told_to(to, told)).unwrap_or_default(),
-    })
+
+    let record = format!("{kind}/{id}");
+    let deliveries = give::give_fields(&api, receiver, &record, fields, Lang::English).await?;
+    let told = match customer {
+        Some(customer) => deliveries_by_id(customer, deliveries),
+        None => Vec::new(),
+    };
+    Ok(GivenJson { told })
 }
 
+/// Gives an invoice to a customer.
 pub async fn send_invoice(api: Api, request: GatewaySendInvoice) -> Reply<GivenJson> {
-    let to = person(&api, request.person).await?;
+    let customer = find_customer(&api, request.person).await?;
+    let deliveries = give::give_invoice(&api, customer.to_full_string(), &request.body).await?;
     Ok(GivenJson {
-        told: told_to(to, give::invoice(&api, to.long(), &request.body).await?),
+        told: deliveries_by_id(customer, deliveries),
     })
 }

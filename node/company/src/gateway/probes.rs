@@ -1,8 +1,8 @@
 //! Answers `/health` and `/ready`, which need no key.
 //!
 //! The answer is a status without a body, so it does not say why a node is not ready. It comes from
-//! memory: a flood of probes reaches neither the engine nor the database, and has only the
-//! connections of strangers.
+//! memory: a flood of probes reaches neither the engine nor the database, and occupies only
+//! anonymous connections.
 
 use std::sync::atomic::Ordering;
 
@@ -16,15 +16,16 @@ use axum::{
 use crate::shards::HasShards;
 
 /// The response, if the request is a probe.
-pub fn answer<B>(api: &Api, request: &Request<B>) -> Option<Response> {
-    let is_well = match (request.method(), request.uri().path()) {
-        // A restart unlocks no vault and mends no database, so a node that answers at all is
-        // healthy.
+pub fn answer_if_probe<B>(api: &Api, request: &Request<B>) -> Option<Response> {
+    let is_ok = match (request.method(), request.uri().path()) {
+        // A restart neither unlocks a vault nor repairs a database, so a node that answers at all
+        // is healthy.
         (&Method::GET | &Method::HEAD, "/health") => true,
         (&Method::GET | &Method::HEAD, "/ready") => is_ready(api),
         _ => return None,
     };
-    let status = if is_well {
+
+    let status = if is_ok {
         StatusCode::OK
     } else {
         StatusCode::SERVICE_UNAVAILABLE
@@ -37,7 +38,9 @@ fn is_ready(api: &Api) -> bool {
     let node = api.node();
     if node.lease.is_standby() {
         node.lease.database_outage().is_none()
-            && api.shards().is_some_and(|shards| !shards.up().is_empty())
+            && api
+                .shards()
+                .is_some_and(|shards| !shards.reachable().is_empty())
     } else {
         node.lease.confirm().is_ok() && node.gate.is_unlocked.load(Ordering::Relaxed)
     }

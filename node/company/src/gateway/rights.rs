@@ -1,4 +1,5 @@
-//! The gateway's calls by which a system sees open requests, and gives its part of each answer.
+//! The gateway's calls by which a system lists open rights requests, and gives its part of each
+//! answer.
 
 use allod_api::{GatewayListRights, GatewayPutPart, Items, OpenRightJson, WaitingForJson};
 use allod_app::{
@@ -6,14 +7,23 @@ use allod_app::{
     server::{Api, Reply, parse_page},
 };
 
-use super::caller::{Caller, person};
+use super::caller::{Caller, find_customer};
 
+/// Lists the open rights requests.
 pub async fn list_rights(api: Api, request: GatewayListRights) -> Reply<Items<OpenRightJson>> {
     parts::list_open(&api, parse_page(request.limit, request.after)?).await
 }
 
+/// Stores the part that the caller's system contributes to the answer to a rights request.
 pub async fn put_part(api: Api, caller: Caller, part: GatewayPutPart) -> Reply<WaitingForJson> {
-    let system = caller.system()?;
-    let id = person(&api, part.person).await?;
-    parts::put_part(&api, system, Some(id.long()), part.request, part.body).await
+    let system = caller.require_system()?;
+    let id = find_customer(&api, part.person).await?;
+    parts::put_part(
+        &api,
+        system,
+        Some(id.to_full_string()),
+        part.request,
+        part.body,
+    )
+    .await
 }

@@ -7,16 +7,16 @@ use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
 
 use super::{
-    api_key_check::require_scope, connect, feed, idempotency, metrics, people, rights, schema,
+    api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, people, rights,
     selling, threads,
 };
 use crate::{
     codes,
-    shards::router::{Port, around},
+    shards::router::{Port, add_shard_routing},
 };
 
 /// The one path that needs no key.
-pub const DOCUMENT: &str = "/v1/openapi.json";
+pub const OPENAPI_PATH: &str = "/v1/openapi.json";
 
 /// A scope with its handlers. It is also their tag in the document.
 macro_rules! scope {
@@ -25,7 +25,8 @@ macro_rules! scope {
     };
 }
 
-fn scopes() -> [(&'static str, Routes); 11] {
+/// Each scope with the routes that need it.
+fn routes_by_scope() -> [(&'static str, Routes); 11] {
     [
         scope!(
             "connect",
@@ -60,47 +61,47 @@ fn scopes() -> [(&'static str, Routes); 11] {
     ]
 }
 
-/// The routes of its operations.
-pub fn routes() -> Vec<Route> {
-    scopes()
+/// The method and path of each of the gateway's operations.
+pub fn declared_routes() -> Vec<Route> {
+    routes_by_scope()
         .iter()
         .flat_map(|(_, routes)| &routes.entries)
         .map(|entry| entry.route)
         .collect()
 }
 
-/// All that the gateway answers.
-pub fn router(api: Api) -> Router {
-    let Routes { router, entries } = Routes::from(scopes().map(|(scope, routes)| {
-        // The layer that is added last comes first, so no shard is asked before the scope is
-        // checked.
-        let Routes { router, entries } =
-            around(idempotency::around(routes, &api), &api, Port::Gateway);
-        Routes {
-            router: router.route_layer(middleware::map_request_with_state(scope, require_scope)),
-            entries,
-        }
-    }));
-    let text = axum::body::Bytes::from(schema::of(&entries).to_string());
+/// Builds the router for all of the gateway's operations and their OpenAPI document.
+pub fn build_router(api: Api) -> Router {
+    let guarded = routes_by_scope().map(|(scope, routes)| add_layers(routes, scope, &api));
+    let Routes { router, entries } = Routes::from(guarded);
+    let document = axum::body::Bytes::from(openapi::build_gateway_document(&entries).to_string());
+    let serve_document = move || async move { ([("content-type", "application/json")], document) };
 
     reject_unknown_parameters(router, &entries)
-        .route(
-            DOCUMENT,
-            get(move || async move { ([("content-type", "application/json")], text) }),
-        )
-        .fallback(no_route)
-        .method_not_allowed_fallback(no_method)
+        .route(OPENAPI_PATH, get(serve_document))
+        .fallback(reject_unknown_path)
+        .method_not_allowed_fallback(reject_unknown_method)
         .with_state(api)
 }
 
-async fn no_route(uri: Uri) -> ApiError {
+/// Puts the check of the scope, the choice of a shard and idempotency in front of these routes.
+fn add_layers(routes: Routes, scope: &'static str, api: &Api) -> Routes {
+    // The layer that is added last runs first, so no shard is asked before the scope is checked.
+    let routes = idempotency::add_layer(routes, api);
+    let mut routes = add_shard_routing(routes, api, Port::Gateway);
+    let scope_check = middleware::map_request_with_state(scope, require_scope);
+    routes.router = routes.router.route_layer(scope_check);
+    routes
+}
+
+async fn reject_unknown_path(uri: Uri) -> ApiError {
     NodeRefusal::GatewayNoRoute {
         path: path_excerpt(&uri),
     }
     .into()
 }
 
-async fn no_method(uri: Uri) -> ApiError {
+async fn reject_unknown_method(uri: Uri) -> ApiError {
     NodeRefusal::NoMethod {
         path: path_excerpt(&uri),
     }
@@ -115,8 +116,12 @@ mod tests {
 
     #[test]
     fn the_document_lists_the_words_of_each_state_and_the_members_of_each_body() {
-        let entries = Vec::from_iter(scopes().into_iter().flat_map(|(_, routes)| routes.entries));
-        let document = schema::of(&entries);
+        let entries = Vec::from_iter(
+            routes_by_scope()
+                .into_iter()
+                .flat_map(|(_, routes)| routes.entries),
+        );
+        let document = openapi::build_gateway_document(&entries);
         let mut states = 0;
         let resolved = |schema: &'_ serde_json::Value| match schema["$ref"].as_str() {
             Some(path) => document.pointer(&path[1..]).unwrap().clone(),
@@ -161,7 +166,7 @@ mod tests {
 
     #[test]
     fn each_operation_about_a_customer_a_pairing_or_selling_names_its_shards() {
-        let routes = scopes()
+        let routes = routes_by_scope()
             .into_iter()
             .map(|(_, routes)| routes)
             .chain([crate::selling::routes::routes()]);

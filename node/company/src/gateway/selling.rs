@@ -15,14 +15,15 @@ use tokio::time::Instant;
 
 use super::caller::Caller;
 use crate::{
-    feed_query::waiting_time,
+    feed_query::parse_wait,
     gateway_errors::replace_peer,
     selling::{
-        intents::{self, IntentFilter, no_such_case},
-        offers::{self, Reader},
+        offers::{self, Audience},
+        wishes::{self, WishFilter, no_such_case},
     },
 };
 
+/// Lists the open wishes. If none matches, it waits for as long as the caller asks.
 pub async fn list_intents(
     api: Api,
     caller: Caller,
@@ -36,9 +37,9 @@ pub async fn list_intents(
         after,
         wait,
     } = request;
-    let until = Instant::now() + waiting_time(wait)?;
+    let deadline = Instant::now() + parse_wait(wait)?;
 
-    let wanted = IntentFilter::read(ListIntents {
+    let filter = WishFilter::parse(ListIntents {
         category,
         area,
         from,
@@ -46,63 +47,65 @@ pub async fn list_intents(
         after,
         ..ListIntents::new()
     })?;
-    let mut listing = intents::await_list(&api, &wanted, until).await?;
+    let mut listing = wishes::list_or_wait(&api, &filter, deadline).await?;
 
-    // The key may have ended while the call waited.
+    // The key may have expired or been removed while the call waited.
     api.run(UseKey(caller.hash)).await?;
-    listing
-        .items
-        .iter_mut()
-        .for_each(|wish| wish.peer = wish.who.take().map(|who| who.person));
+
+    for wish in &mut listing.items {
+        wish.peer = wish.who.take().map(|name| name.person);
+    }
     Ok(listing)
 }
 
+/// Answers the wish that has this whole id with a quote.
 pub async fn make_quote(
     api: Api,
     GatewayMakeQuote { id, body: request }: GatewayMakeQuote,
 ) -> Reply<OwnOfferJson> {
     WishId::parse(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
-    offers::quote(&api, &id, request, Reader::Program)
+    offers::make_quote(&api, &id, request, Audience::Program)
         .await
-        .map_err(nameless)
+        .map_err(hide_customer_name)
 }
 
+/// Lists the company's offers and quotes.
 pub async fn list_offers(api: Api, request: GatewayListOffers) -> Reply<Items<OwnOfferJson>> {
-    offers::list(
-        &api,
-        parse_page(request.limit, request.after)?,
-        Reader::Program,
-    )
-    .await
+    let page = parse_page(request.limit, request.after)?;
+    offers::list(&api, page, Audience::Program).await
 }
 
+/// Publishes a standing offer.
 pub async fn publish_offer(
     api: Api,
     GatewayPublishOffer { body: file }: GatewayPublishOffer,
 ) -> Reply<OwnOfferJson> {
-    offers::publish(&api, &file, Reader::Program).await
+    offers::publish(&api, &file, Audience::Program).await
 }
 
+/// Shows the offer or quote that has this whole id.
 pub async fn show_offer(
     api: Api,
     GatewayShowOffer { id }: GatewayShowOffer,
 ) -> Reply<OwnOfferJson> {
     OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
-    offers::show(&api, &id, Reader::Program).await
+    offers::show(&api, &id, Audience::Program).await
 }
 
+/// Withdraws the offer or quote that has this whole id.
 pub async fn withdraw_offer(
     api: Api,
     GatewayWithdrawOffer { id }: GatewayWithdrawOffer,
 ) -> Reply<OwnOfferJson> {
     OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
-    offers::withdraw(&api, id, Reader::Program)
+    offers::withdraw(&api, id, Audience::Program)
         .await
-        .map_err(nameless)
+        .map_err(hide_customer_name)
 }
 
-/// These paths name no customer, so the server can't put the id in the place of the name.
-fn nameless(mut failure: Failure) -> Failure {
+/// Removes a customer's name from a failure. These paths hold no customer's id that the server
+/// could put in its place.
+fn hide_customer_name(mut failure: Failure) -> Failure {
     replace_peer(&mut failure, "this customer");
     failure
 }

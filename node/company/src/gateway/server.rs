@@ -7,7 +7,9 @@ use std::sync::Arc;
 
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_app::server::{Api, FromShard};
-use allod_core::{limits::SHUTDOWN_TIMEOUT, log_limiter::LogLimiter, system::wait_for_flag};
+use allod_core::{
+    failure::Failure, limits::SHUTDOWN_TIMEOUT, log_limiter::LogLimiter, system::wait_for_flag,
+};
 use allod_daemon::{
     HasNode,
     server::{
@@ -33,61 +35,46 @@ use crate::{
     gateway::{
         access_log::{self, AccessLog},
         connection_limits::{ConnectionLimits, Pool, Slot},
-        idempotency::keep_sweeping,
-        listener::{Accepted, Listener},
+        idempotency::remove_expired_forever,
+        listener::{AcceptedConnection, Listener},
         probes, router, shard_control, webhook,
     },
-    gateway_errors::{refusal, rewritten},
-    shards::{CONTROL, CREDENTIAL, HasShards, RECOGNISED, balancing, remote_key_lookup},
+    gateway_errors::{error_response, rewrite_error},
+    shards::{
+        CONTROL_PREFIX, CREDENTIAL_HEADER, HasShards, RECOGNISED_HEADER, balancing,
+        remote_key_lookup,
+    },
 };
 
+/// What all connections of the gateway share.
 struct Server {
     api: Api,
     router: Router,
-    control: Router,
+    control_router: Router,
     keys: ApiKeyCheck,
     log: AccessLog,
-    pace: ClientLimits,
+    client_limits: ClientLimits,
 }
 
 /// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to
-/// finish.
+/// finish. `control` is the router of the control API, for the company's other nodes.
 pub async fn serve(listener: Listener, api: Api, control: Router) {
-    api.shards()
-        .inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
-    // The company's other nodes trust only the certificate that was announced.
-    let shards = api.shards().cloned();
-    let url = listener.announced();
-    let announce = move |hash| {
-        shards
-            .iter()
-            .for_each(|shards| shards.announce(url.clone(), Some(hash)))
-    };
-    listener.show_certificate(&api);
-    let reloading = tokio::spawn(listener.keep_reloading(&api, "gateway", announce));
-    let counting = api
-        .shards()
-        .map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
-    let webhooks = tokio::spawn(webhook::keep_delivering(
-        Arc::clone(api.node()),
-        api.state(),
-        api.state(),
-    ));
-    let router = router::router(api.clone());
+    let mut tasks = spawn_background_tasks(&listener, &api);
+    let router = router::build_router(api.clone());
     let pace = ClientLimits {
         file_max_bytes: 0,
         ..ClientLimits::default()
     };
-    let sweeping = tokio::spawn(keep_sweeping(api.clone()));
-    let log = AccessLog::new(router::routes(), api.state());
+    tasks.push(tokio::spawn(remove_expired_forever(api.clone())));
+    let log = AccessLog::new(router::declared_routes(), api.state());
 
     let server = Arc::new(Server {
         keys: ApiKeyCheck::new(api.clone()),
         log,
         api,
         router,
-        control,
-        pace,
+        control_router: control,
+        client_limits: pace,
     });
     let limits = ConnectionLimits::default();
     let mut connections = JoinSet::new();
@@ -100,42 +87,75 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
             Some(_) = connections.join_next() => {}
             accepted = listener.accept() => match accepted {
                 Ok(accepted) => {
-                    let slot = Arc::new(limits.take(accepted.from));
-                    connections.spawn(Arc::clone(&server).connection(accepted, slot));
+                    let slot = Arc::new(limits.take_slot(accepted.from));
+                    connections.spawn(Arc::clone(&server).serve_connection(accepted, slot));
                 }
                 Err(error) => {
-                    if let Some(times) = accept_errors.record_occurrence() {
-                        tracing::warn!(why = %error, times, "a caller of the gateway could not be let in");
-                    }
+                    log_accept_error(&error, &mut accept_errors);
                     tokio::time::sleep(ACCEPT_PAUSE).await;
                 }
             },
         }
     }
 
-    webhooks.abort();
-    sweeping.abort();
-    reloading.abort();
-    counting.inspect(JoinHandle::abort);
+    for task in &tasks {
+        task.abort();
+    }
     drop(listener);
-    let _ = timeout(SHUTDOWN_TIMEOUT, async {
-        while connections.join_next().await.is_some() {}
-    })
-    .await;
+
+    let open_calls_end = async { while connections.join_next().await.is_some() {} };
+    let _ = timeout(SHUTDOWN_TIMEOUT, open_calls_end).await;
+}
+
+/// Announces the gateway to the other shards, and starts the tasks that reload its certificate,
+/// count its customers and deliver webhooks.
+fn spawn_background_tasks(listener: &Listener, api: &Api) -> Vec<JoinHandle<()>> {
+    let url = listener.announced_url();
+    let shards = api.shards().cloned();
+    if let Some(shards) = &shards {
+        shards.announce(url.clone(), listener.certificate_hash());
+    }
+    listener.register_certificate(api);
+
+    // The company's other nodes trust only the certificate that was announced.
+    let announce_certificate = move |hash| {
+        if let Some(shards) = &shards {
+            shards.announce(url.clone(), Some(hash));
+        }
+    };
+    let reloading = listener.reload_on_signal(api, "gateway", announce_certificate);
+    let mut tasks = vec![tokio::spawn(reloading)];
+
+    if api.shards().is_some() {
+        tasks.push(tokio::spawn(balancing::publish_count_forever(api.clone())));
+    }
+
+    let delivering = webhook::deliver_forever(Arc::clone(api.node()), api.state(), api.state());
+    tasks.push(tokio::spawn(delivering));
+    tasks
+}
+
+fn log_accept_error(error: &std::io::Error, limiter: &mut LogLimiter) {
+    if let Some(times) = limiter.record_occurrence() {
+        tracing::warn!(why = %error, times, "a caller of the gateway could not be let in");
+    }
 }
 
 impl Server {
-    async fn connection(self: Arc<Self>, accepted: Accepted, slot: Arc<Slot>) {
-        let pace = self.pace;
+    /// Serves one connection, until it ends or loses its slot.
+    async fn serve_connection(self: Arc<Self>, accepted: AcceptedConnection, slot: Arc<Slot>) {
+        let limits = self.client_limits;
         let stopping = self.api.stopping();
         let own_slot = Arc::clone(&slot);
         let served = async move {
-            if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
-                let answer = move |request| match probes::answer(&self.api, &request) {
-                    Some(response) => Either::Left(std::future::ready(closing(response))),
+            if let Ok(Ok(stream)) = timeout(limits.deadline, accepted.handshake()).await {
+                let answer = move |request| match probes::answer_if_probe(&self.api, &request) {
+                    Some(response) => {
+                        Either::Left(std::future::ready(with_connection_close(response)))
+                    }
                     None => Either::Right(Arc::clone(&self).answer(request, Arc::clone(&own_slot))),
                 };
-                socket::serve_connection(stream, pace, stopping, answer).await;
+                socket::serve_connection(stream, limits, stopping, answer).await;
             }
         };
 
@@ -145,76 +165,90 @@ impl Server {
         }
     }
 
+    /// Answers a call of a program, or of another node of the company if it shows a credential.
     async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Response {
-        let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL))
+        let Some((shards, credential)) = self
+            .api
+            .shards()
+            .zip(request.headers().get(CREDENTIAL_HEADER))
         else {
-            let line = self.log.begin(&mut request);
-            return line.end(self.answer_program(request, Some(&slot)).await);
+            let logged_call = self.log.begin(&mut request);
+            return logged_call.finish(self.answer_program(request, Some(&slot)).await);
         };
 
-        // A call that was meant for another process must not be passed on, or it might come back.
-        if !shards.recognises(credential) {
-            return closing(refusal(Refusal::Unauthorized {}));
+        // A call that was meant for another process must not be forwarded, or it might come back.
+        if !shards.accepts_credential(credential) {
+            return with_connection_close(error_response(Refusal::Unauthorized {}));
         }
 
         request.extensions_mut().insert(FromShard);
         let mut response = if !slot.promote(Pool::Nodes) {
-            closing(refusal(Refusal::Busy {}))
-        } else if request.uri().path().starts_with(CONTROL) {
-            shard_control::answer(request, self.control.clone(), self.pace).await
+            with_connection_close(error_response(Refusal::Busy {}))
+        } else if request.uri().path().starts_with(CONTROL_PREFIX) {
+            shard_control::answer(request, self.control_router.clone(), self.client_limits).await
         } else if request.uri().path() == remote_key_lookup::PATH {
-            let caller = self.keys.authenticate(request.headers(), None).await;
-            caller.map_or_else(refusal, |caller| {
-                Json(KeyJson::from(caller.key)).into_response()
-            })
+            match self.keys.authenticate(request.headers(), None).await {
+                Ok(caller) => Json(KeyJson::from(caller.key)).into_response(),
+                Err(failure) => error_response(failure),
+            }
         } else {
             self.answer_program(request, None).await
         };
 
         response
             .headers_mut()
-            .insert(RECOGNISED, HeaderValue::from_static("true"));
+            .insert(RECOGNISED_HEADER, HeaderValue::from_static("true"));
         response
     }
 
-    /// `slot` is the program's own, or `None` if another node has passed its call on.
+    /// Authenticates a program's call, and routes it. `slot` is the program's own, or `None` if
+    /// another node has forwarded the call.
     async fn answer_program(
         &self,
         mut request: Request<Incoming>,
         slot: Option<&Slot>,
     ) -> Response {
         let uri = request.uri().clone();
-        let is_open = request.method() == Method::GET && uri.path() == router::DOCUMENT;
-        if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
-            match self.keys.authenticate(request.headers(), slot).await {
-                Ok(caller) => {
-                    access_log::note_key(&request, caller.key.id);
-                    request.extensions_mut().insert(caller.actor());
-                    request.extensions_mut().insert(caller)
-                }
+        let needs_no_key = request.method() == Method::GET
+            && uri.path() == router::OPENAPI_PATH
+            && hyper::body::Body::is_end_stream(request.body());
+        if !needs_no_key {
+            let caller = match self.keys.authenticate(request.headers(), slot).await {
+                Ok(caller) => caller,
                 Err(failure) => {
-                    let is_unchecked = failure.code == Code::Unreachable
-                        && uri.path() == GatewayMetrics::ROUTE.path;
-                    let metrics = is_unchecked
-                        .then(|| super::metrics::for_known_reader(&self.api, request.headers()));
-                    return closing(metrics.flatten().unwrap_or_else(|| refusal(failure)));
+                    return with_connection_close(self.answer_unauthenticated(&request, failure));
                 }
             };
+            access_log::record_key(&request, caller.key.id);
+            request.extensions_mut().insert(caller.actor());
+            request.extensions_mut().insert(caller);
         }
 
-        let mut response = rewritten(
-            socket::handle_request(request, self.router.clone(), self.pace).await,
-            &uri,
-        );
+        let response =
+            socket::handle_request(request, self.router.clone(), self.client_limits).await;
+        let mut response = rewrite_error(response, &uri);
         response
             .headers_mut()
             .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         response
     }
+
+    /// Refuses a call whose key was not accepted. If no engine could check the key, a recent reader
+    /// of the metrics still gets those of this node.
+    fn answer_unauthenticated(&self, request: &Request<Incoming>, failure: Failure) -> Response {
+        if failure.code == Code::Unreachable
+            && request.uri().path() == GatewayMetrics::ROUTE.path
+            && let Some(metrics) =
+                super::metrics::answer_recent_reader(&self.api, request.headers())
+        {
+            return metrics;
+        }
+        error_response(failure)
+    }
 }
 
 /// Ends the connection after a response, since the request's body was not read.
-fn closing(mut response: Response) -> Response {
+fn with_connection_close(mut response: Response) -> Response {
     response
         .headers_mut()
         .insert(header::CONNECTION, HeaderValue::from_static("close"));

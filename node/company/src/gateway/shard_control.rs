@@ -14,11 +14,11 @@ use axum::{
 };
 use hyper::body::Incoming;
 
-use crate::shards::CONTROL;
+use crate::shards::CONTROL_PREFIX;
 
-/// The segments after `/v1/` that are open. They concern customers, and never the home as a whole
-/// or its keys.
-const OPEN: &[&str] = &[
+/// The first segments after `/v1/` that another node may call. They concern customers, and never
+/// the home as a whole or its keys.
+const ALLOWED_SEGMENTS: &[&str] = &[
     "access",
     "agreements",
     "ask-everybody",
@@ -66,39 +66,42 @@ const OPEN: &[&str] = &[
 ];
 
 /// The listings that another node may read, to add up what each shard counts. They hold no secret.
-const COUNTED: [&str; 3] = [
+const READABLE_PATHS: [&str; 3] = [
     ListKeys::ROUTE.path,
     ShowMirror::ROUTE.path,
     ListSystems::ROUTE.path,
 ];
 
-/// Answers a call whose path begins with [`CONTROL`].
+/// Answers a call whose path begins with [`CONTROL_PREFIX`].
 pub async fn answer(
     mut request: Request<Incoming>,
     control: Router,
-    pace: ClientLimits,
+    limits: ClientLimits,
 ) -> Response {
-    let Some(uri) = opened(request.method(), request.uri()) else {
+    let Some(uri) = allowed_control_uri(request.method(), request.uri()) else {
         return ApiError::from(NodeRefusal::GatewayNoRoute {
             path: path_excerpt(request.uri()),
         })
         .into_response();
     };
+
     *request.uri_mut() = uri;
-    socket::handle_request(request, control, pace).await
+    socket::handle_request(request, control, limits).await
 }
 
-/// The address as the control socket has it, if it is open.
-fn opened(method: &Method, uri: &Uri) -> Option<Uri> {
-    let uri: Uri = uri
+/// The URI without the prefix [`CONTROL_PREFIX`], if another node may call it.
+fn allowed_control_uri(method: &Method, uri: &Uri) -> Option<Uri> {
+    let without_prefix = uri
         .path_and_query()?
         .as_str()
-        .strip_prefix(CONTROL)?
-        .parse()
-        .ok()?;
-    let is_counted = method == Method::GET && COUNTED.contains(&uri.path());
-    (is_counted || OPEN.contains(&uri.path().strip_prefix("/v1/")?.split('/').next()?))
-        .then_some(uri)
+        .strip_prefix(CONTROL_PREFIX)?;
+    let uri: Uri = without_prefix.parse().ok()?;
+    if method == Method::GET && READABLE_PATHS.contains(&uri.path()) {
+        return Some(uri);
+    }
+
+    let first_segment = uri.path().strip_prefix("/v1/")?.split('/').next()?;
+    ALLOWED_SEGMENTS.contains(&first_segment).then_some(uri)
 }
 
 #[cfg(test)]
@@ -107,8 +110,12 @@ mod tests {
 
     #[test]
     fn another_node_reaches_customers_and_never_the_home() {
-        let opened =
-            |method, path: &str| opened(&method, &format!("{CONTROL}/v1/{path}").parse().unwrap());
+        let opened = |method, path: &str| {
+            allowed_control_uri(
+                &method,
+                &format!("{CONTROL_PREFIX}/v1/{path}").parse().unwrap(),
+            )
+        };
         assert_eq!(
             opened(Method::GET, "peers/ana?limit=1").unwrap(),
             "/v1/peers/ana?limit=1"

@@ -8,29 +8,22 @@ use allod_app::{
     threads,
 };
 
-use super::caller::person;
+use super::caller::find_customer;
 
+/// Lists a page of the messages with one customer.
 pub async fn list_messages(api: Api, request: GatewayListMessages) -> Reply<MessagesJson> {
-    let name = person(&api, request.person).await?.long();
-    threads::show_thread(
-        api,
-        ShowThread {
-            name,
-            limit: request.limit,
-            after: request.after,
-        },
-    )
-    .await
+    let name = find_customer(&api, request.person).await?.to_full_string();
+    let thread = ShowThread {
+        name,
+        limit: request.limit,
+        after: request.after,
+    };
+    threads::show_thread(api, thread).await
 }
 
+/// Sends a message to one customer.
 pub async fn send_message(api: Api, request: GatewaySendMessage) -> Reply<MessageJson> {
-    let name = person(&api, request.person).await?.long();
-    threads::send_message(
-        api,
-        SendMessage {
-            name,
-            text: request.text,
-        },
-    )
-    .await
+    let name = find_customer(&api, request.person).await?.to_full_string();
+    let text = request.text;
+    threads::send_message(api, SendMessage { name, text }).await
 }

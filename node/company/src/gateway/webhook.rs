@@ -1,9 +1,9 @@
-//! Tells a company's systems that the feed moved or that a wish came, following Standard Webhooks
-//! 1.0.0.
+//! Notifies a company's systems that the feed moved or that a wish arrived, following Standard
+//! Webhooks 1.0.0.
 //!
-//! A notification names nobody and holds no value, since what lands in a log can't be taken back.
-//! So nothing is queued or stored: a system is notified when it is behind and has not been notified
-//! of the feed's present end. One notification covers all changes before it, and a start notifies
+//! A notification names nobody and holds no value, since what lands in a log can't be revoked. So
+//! nothing is queued or stored: a system is notified when it is behind and has not been notified of
+//! the feed's present end. One notification covers all changes before it, and a start notifies
 //! every system that is behind. Wishes have their own notification, which goes to the systems that
 //! have a key with the scope `offers`.
 
@@ -17,6 +17,7 @@ use std::{
 };
 
 use allod_core::{
+    computer::web::{SystemProxy, build_agent},
     failure::{Failure, NodeRefusal},
     http_client,
     http_client::Reach,
@@ -41,46 +42,47 @@ use ureq::http::Uri;
 
 const URL_MAX_BYTES: usize = 2_048;
 /// How long a system may take to answer. The standard advises 15 to 30 seconds.
-const ANSWER_WITHIN: Duration = Duration::from_secs(15);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 /// The pause after a notification that was answered. Changes within it share the next one.
-const DELIVERIES_APART: Duration = Duration::from_secs(1);
+const DELIVERY_PAUSE: Duration = Duration::from_secs(1);
 /// The pause after the first failure. It doubles with each further one.
 const RETRY_FIRST: Duration = Duration::from_secs(2);
 /// The longest pause. It is shorter than the standard's, since people wait for their purges
 /// meanwhile.
 const RETRY_MAX: Duration = Duration::from_secs(3_600);
 /// The systems are read at most this often, however fast the feed moves.
-const POLLS_APART: Duration = Duration::from_millis(100);
+const POLL_PAUSE: Duration = Duration::from_millis(100);
 /// How often a locked node is looked at again.
-const WHILE_LOCKED: Duration = Duration::from_secs(2);
+const LOCKED_PAUSE: Duration = Duration::from_secs(2);
+
+/// The addresses that this node's settings let a webhook have.
+pub fn allowed_reach(node: &Node) -> Reach {
+    if node.settings.gateway.private_webhooks {
+        Reach::Any
+    } else {
+        Reach::PublicOnly
+    }
+}
 
 /// Checks the URL of a webhook.
 ///
 /// # Errors
-/// If it is no HTTP URL. Unless `allows_private`, also if it is not HTTPS or leads into a private
-/// network now. Each delivery checks that again.
-pub async fn checked(url: String, allows_private: bool) -> Result<String, NodeRefusal> {
-    let is_usable = |uri: &Uri| {
-        matches!(uri.scheme_str(), Some("http" | "https")) && url.len() <= URL_MAX_BYTES
-    };
-    let uri = url
-        .parse::<Uri>()
-        .ok()
-        .filter(is_usable)
-        .ok_or(NodeRefusal::BadWebhook {})?;
-    let host = uri
-        .host()
-        .filter(|host| !host.is_empty())
-        .ok_or(NodeRefusal::BadWebhook {})?;
+/// If it is no HTTP URL. With [`Reach::PublicOnly`], also if it is not HTTPS or resolves to a
+/// private address now. Each delivery checks that again.
+pub async fn validate_url(url: String, reach: Reach) -> Result<String, NodeRefusal> {
+    let uri: Uri = url.parse().map_err(|_| NodeRefusal::BadWebhook {})?;
+    let is_http = matches!(uri.scheme_str(), Some("http" | "https"));
+    let host = uri.host().unwrap_or_default();
+    if !is_http || url.len() > URL_MAX_BYTES || host.is_empty() {
+        return Err(NodeRefusal::BadWebhook {});
+    }
 
-    if !allows_private {
-        let found = tokio::net::lookup_host((host.trim_matches(['[', ']']), 0)).await;
-        if uri.scheme_str() != Some("https")
-            || found
-                .into_iter()
-                .flatten()
-                .any(|at| !http_client::is_public(at.ip()))
-        {
+    if reach == Reach::PublicOnly {
+        let resolved = tokio::net::lookup_host((host.trim_matches(['[', ']']), 0)).await;
+        let is_private = resolved.is_ok_and(|mut addresses| {
+            addresses.any(|address| !http_client::is_public(address.ip()))
+        });
+        if uri.scheme_str() != Some("https") || is_private {
             return Err(NodeRefusal::PrivateWebhook {});
         }
     }
@@ -89,39 +91,52 @@ pub async fn checked(url: String, allows_private: bool) -> Result<String, NodeRe
 
 /// Draws a secret that signs notifications.
 pub fn new_secret() -> String {
-    format!("whsec_{}", BASE64.encode(&random::<32>()))
+    format!("whsec_{}", BASE64.encode(&random_bytes::<32>()))
 }
 
-/// Tells the deliveries that a webhook was changed here. One that was failing is then tried at
-/// once.
+/// Wakes the delivering task when a webhook was changed on this node. One that was failing is then
+/// tried at once.
 #[derive(Default)]
-pub struct Changed(pub Notify);
+pub struct WebhookChanged(pub Notify);
 
 /// How the attempts since the start ended.
 #[derive(Default)]
-pub struct Attempts {
+pub struct AttemptStats {
     counts: [AtomicU64; 4],
     /// The webhooks whose last attempt failed, each with the status that it got, or 0 if no answer
     /// came.
     failing: Mutex<BTreeMap<[u8; 32], u16>>,
 }
 
-impl Attempts {
+impl AttemptStats {
     /// The status with which a webhook's last attempt failed, or 0 if it got no answer.
     #[must_use]
-    pub fn failure(&self, webhook: &Webhook) -> Option<u16> {
+    pub fn last_failure(&self, webhook: &Webhook) -> Option<u16> {
         locked(&self.failing).get(&webhook.id()).copied()
     }
 
-    /// Each outcome's word with its count.
+    /// The label of each outcome, with its count.
     #[must_use]
     pub fn counts(&self) -> [(&'static str, u64); 4] {
-        let words = ["delivered", "failed", "refused", "gone"];
-        std::array::from_fn(|place| (words[place], self.counts[place].load(Ordering::Relaxed)))
+        let labels = ["delivered", "failed", "refused", "gone"];
+        std::array::from_fn(|index| (labels[index], self.counts[index].load(Ordering::Relaxed)))
+    }
+
+    /// Counts an attempt, and remembers whether its webhook is failing.
+    fn record(&self, webhook_id: [u8; 32], result: AttemptResult) {
+        self.counts[result.outcome as usize].fetch_add(1, Ordering::Relaxed);
+
+        let mut failing = locked(&self.failing);
+        match result.outcome {
+            AttemptOutcome::Delivered | AttemptOutcome::Gone => failing.remove(&webhook_id),
+            AttemptOutcome::Failed | AttemptOutcome::Refused => {
+                failing.insert(webhook_id, result.status)
+            }
+        };
     }
 }
 
-/// How an attempt ended, in the order of [`Attempts::counts`].
+/// How an attempt ended, in the order of [`AttemptStats::counts`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum AttemptOutcome {
     Delivered,
@@ -132,17 +147,63 @@ enum AttemptOutcome {
     Gone,
 }
 
+/// What came of sending a notification once.
+#[derive(Clone, Copy)]
+struct AttemptResult {
+    outcome: AttemptOutcome,
+    /// The status of the answer, or 0 if none came.
+    status: u16,
+    /// The pause that the system asked for.
+    retry_after: Duration,
+}
+
+impl AttemptResult {
+    const fn unanswered(outcome: AttemptOutcome) -> Self {
+        Self {
+            outcome,
+            status: 0,
+            retry_after: Duration::ZERO,
+        }
+    }
+}
+
+/// An attempt that has ended, with what it was for.
+struct FinishedAttempt {
+    webhook_id: [u8; 32],
+    system: String,
+    news: News,
+    result: AttemptResult,
+}
+
+/// The id and the body of a notification. They stay the same at each retry.
+#[derive(Clone)]
+struct Notification {
+    id: String,
+    body: String,
+}
+
+impl Notification {
+    fn new(news: News) -> Self {
+        let body =
+            json!({ "type": news.event_type(), "timestamp": format_sortable(now()), "data": {} });
+        Self {
+            id: format!("msg_{}", HEXLOWER.encode(&random_bytes::<16>())),
+            body: body.to_string(),
+        }
+    }
+}
+
 /// What a notification announces.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum News {
     /// The feed ends here.
     Feed(Cursor),
-    /// The number of the newest event that told of a wish.
+    /// The number of the newest event about a wish.
     Wishes(u64),
 }
 
 impl News {
-    const fn kind(self) -> &'static str {
+    const fn event_type(self) -> &'static str {
         match self {
             Self::Feed(_) => "lent.changed",
             Self::Wishes(_) => "intent",
@@ -154,8 +215,8 @@ impl News {
 struct Delivery {
     /// What the last delivered notification announced.
     delivered: Option<News>,
-    /// The id and body of the notification that is being tried. They stay the same at each retry.
-    notification: Option<(String, String)>,
+    /// The notification that is being tried.
+    notification: Option<Notification>,
     failures: u32,
     /// `None` while an attempt is under way.
     not_before: Option<Instant>,
@@ -171,223 +232,263 @@ impl Delivery {
         }
     }
 
-    fn ended(&mut self, news: News, outcome: AttemptOutcome, asked_pause: Duration) {
-        let pause = if outcome == AttemptOutcome::Delivered {
+    /// Records how an attempt ended, and sets the earliest time of the next.
+    fn record_result(&mut self, news: News, result: AttemptResult) {
+        let pause = if result.outcome == AttemptOutcome::Delivered {
             self.delivered = Some(news);
             self.notification = None;
             self.failures = 0;
-            DELIVERIES_APART
+            DELIVERY_PAUSE
         } else {
             let pause = RETRY_FIRST
                 .saturating_mul(2u32.saturating_pow(self.failures))
-                .max(asked_pause)
+                .max(result.retry_after)
                 .min(RETRY_MAX);
             self.failures = self.failures.saturating_add(1);
             // Up to a quarter more keeps the retries of many nodes apart.
-            pause + pause * u32::from(random::<1>()[0]) / 1_024
+            pause + pause * u32::from(random_bytes::<1>()[0]) / 1_024
         };
         self.not_before = Some(Instant::now() + pause);
     }
 }
 
-/// Notifies the systems of a node. It never returns.
-pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: Arc<Changed>) {
-    let mut feed = node.event_buffer.changes.subscribe_feed();
-    let mut under_way = JoinSet::new();
-    let reach = if node.settings.gateway.private_webhooks {
-        Reach::Any
-    } else {
-        Reach::PublicOnly
-    };
+/// The deliveries of all webhooks.
+struct Dispatcher {
+    reach: Reach,
+    /// By the webhook's id and the type of event. The id is a hash, since the names of systems are
+    /// secret while the node is locked.
+    deliveries: BTreeMap<([u8; 32], &'static str), Delivery>,
+    running: JoinSet<FinishedAttempt>,
+}
 
-    // The names of systems are secret while the node is locked, so each is known by a hash of its
-    // webhook.
-    let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
-    let mut last_wish = 0;
-    let mut shared = node.event_buffer.changes.subscribe_shared_items();
-    loop {
-        feed.mark_unchanged();
-        let mut wake = Instant::now() + RETRY_MAX;
-        match due(&node, last_wish).await {
-            Err(_) => wake = Instant::now() + WHILE_LOCKED,
-            Ok(due) => {
-                let due_ids = BTreeSet::from_iter(
-                    due.iter()
-                        .map(|(bell, news)| (bell.webhook.id(), news.kind())),
-                );
-                all.retain(|id, delivery| {
-                    due_ids.contains(id) || delivery.not_before.is_none_or(is_ahead)
-                });
-                for (bell, news) in due {
-                    let id = bell.webhook.id();
-                    let delivery = all.entry((id, news.kind())).or_insert_with(Delivery::new);
-                    if delivery.delivered == Some(news) {
-                        continue;
-                    }
+impl Dispatcher {
+    /// Starts an attempt for each webhook that has undelivered news and need not wait. Returns when
+    /// to look again.
+    fn start_attempts(&mut self, pending: Vec<(WebhookTarget, News)>) -> Instant {
+        let pending_keys: BTreeSet<_> = pending
+            .iter()
+            .map(|(target, news)| (target.webhook.id(), news.event_type()))
+            .collect();
+        self.deliveries.retain(|key, delivery| {
+            pending_keys.contains(key) || delivery.not_before.is_none_or(is_in_future)
+        });
 
-                    match delivery.not_before {
-                        Some(at) if is_ahead(at) => wake = wake.min(at),
-                        Some(_) => {
-                            delivery.not_before = None;
-                            let notification = delivery
-                                .notification
-                                .get_or_insert_with(|| new_notification(news))
-                                .clone();
-                            under_way.spawn(async move {
-                                (
-                                    id,
-                                    bell.system.clone(),
-                                    news,
-                                    attempt(bell, notification, reach).await,
-                                )
-                            });
-                        }
-                        None => {}
-                    }
+        let mut wake_at = Instant::now() + RETRY_MAX;
+        for (target, news) in pending {
+            let key = (target.webhook.id(), news.event_type());
+            let delivery = self.deliveries.entry(key).or_insert_with(Delivery::new);
+            if delivery.delivered == Some(news) {
+                continue;
+            }
+
+            match delivery.not_before {
+                Some(at) if is_in_future(at) => wake_at = wake_at.min(at),
+                Some(_) => {
+                    delivery.not_before = None;
+                    let notification = delivery
+                        .notification
+                        .get_or_insert_with(|| Notification::new(news))
+                        .clone();
+                    self.running
+                        .spawn(attempt_delivery(target, news, notification, self.reach));
                 }
+                None => {}
             }
         }
+        wake_at
+    }
 
-        tokio::select! {
-            Ok(()) = feed.changed() => sleep(POLLS_APART).await,
-            (number, _) = node.event_buffer.wait_for("intent", last_wish) => {
-                sleep(POLLS_APART).await;
-                last_wish = node.event_buffer.newest_number().max(number);
+    /// Schedules the next attempt, logs a failure, and ends a webhook that is gone.
+    async fn finish_attempt(&mut self, node: &Node, attempt: FinishedAttempt) {
+        let FinishedAttempt {
+            webhook_id,
+            system,
+            news,
+            result,
+        } = attempt;
+        self.deliveries
+            .entry((webhook_id, news.event_type()))
+            .or_insert_with(Delivery::new)
+            .record_result(news, result);
+
+        let status = result.status;
+        match result.outcome {
+            AttemptOutcome::Delivered => {}
+            AttemptOutcome::Failed => {
+                tracing::warn!(
+                    %system,
+                    status,
+                    "a webhook was not delivered, and will be tried again"
+                );
             }
-            () = sleep_until(wake) => {}
-            () = changed.0.notified() => {}
-            Ok(()) = shared.changed() => sleep(POLLS_APART).await,
-            Some(Ok((id, system, news, (outcome, status, asked_pause)))) = under_way.join_next() => {
-                attempts.counts[outcome as usize].fetch_add(1, Ordering::Relaxed);
-                match outcome {
-                    AttemptOutcome::Delivered | AttemptOutcome::Gone => locked(&attempts.failing).remove(&id),
-                    AttemptOutcome::Failed | AttemptOutcome::Refused => locked(&attempts.failing).insert(id, status),
-                };
-                all.entry((id, news.kind())).or_insert_with(Delivery::new).ended(news, outcome, asked_pause);
-                match outcome {
-                    AttemptOutcome::Delivered => {}
-                    AttemptOutcome::Failed => {
-                        tracing::warn!(%system, status, "a webhook was not delivered, and will be tried again");
-                    }
-                    AttemptOutcome::Refused => {
-                        tracing::warn!(%system, "a webhook's address needs private_webhooks in config.toml");
-                    }
-                    AttemptOutcome::Gone => {
-                        tracing::warn!(%system, status, "a webhook answered 410, which ends it");
-                        // If this is refused, the next attempt gets the same answer.
-                        let _ = node.engine.run(EndWebhook(id)).await;
-                    }
-                }
+            AttemptOutcome::Refused => {
+                tracing::warn!(
+                    %system,
+                    "a webhook's address needs private_webhooks in config.toml"
+                );
+            }
+            AttemptOutcome::Gone => {
+                tracing::warn!(%system, status, "a webhook answered 410, which ends it");
+                // If this is refused, the next attempt gets the same answer.
+                let _ = node.engine.run(EndWebhook(webhook_id)).await;
             }
         }
     }
 }
 
-/// The webhooks that have news, whether or not they were notified of it already.
-async fn due(node: &Node, last_wish: u64) -> Result<Vec<(WebhookTarget, News)>, Failure> {
-    let (end, behind) = node.engine.output(ListDueWebhooks).await?;
-    let selling = if last_wish == 0 {
-        Vec::new()
-    } else {
-        node.engine.output(ListWishWebhooks).await?
+/// Notifies the systems of a node. It never returns.
+pub async fn deliver_forever(
+    node: Arc<Node>,
+    attempts: Arc<AttemptStats>,
+    changed: Arc<WebhookChanged>,
+) {
+    let mut feed = node.event_buffer.changes.subscribe_feed();
+    let mut shared_items = node.event_buffer.changes.subscribe_shared_items();
+    let mut dispatcher = Dispatcher {
+        reach: allowed_reach(&node),
+        deliveries: BTreeMap::new(),
+        running: JoinSet::new(),
     };
-    let behind = behind.into_iter().map(|bell| (bell, News::Feed(end)));
-    Ok(behind
-        .chain(
-            selling
-                .into_iter()
-                .map(|bell| (bell, News::Wishes(last_wish))),
-        )
-        .collect())
+    let mut last_wish = 0;
+
+    loop {
+        feed.mark_unchanged();
+        let wake_at = match list_due(&node, last_wish).await {
+            Ok(pending) => dispatcher.start_attempts(pending),
+            Err(_) => Instant::now() + LOCKED_PAUSE,
+        };
+
+        tokio::select! {
+            Ok(()) = feed.changed() => sleep(POLL_PAUSE).await,
+            (number, _) = node.event_buffer.wait_for("intent", last_wish) => {
+                sleep(POLL_PAUSE).await;
+                last_wish = node.event_buffer.newest_number().max(number);
+            }
+            () = sleep_until(wake_at) => {}
+            () = changed.0.notified() => {}
+            Ok(()) = shared_items.changed() => sleep(POLL_PAUSE).await,
+            Some(Ok(attempt)) = dispatcher.running.join_next() => {
+                attempts.record(attempt.webhook_id, attempt.result);
+                dispatcher.finish_attempt(&node, attempt).await;
+            }
+        }
+    }
 }
 
-fn is_ahead(at: Instant) -> bool {
+/// Lists the webhooks that have news, whether or not they were notified of it already. `last_wish`
+/// is 0 until a wish has arrived.
+async fn list_due(node: &Node, last_wish: u64) -> Result<Vec<(WebhookTarget, News)>, Failure> {
+    let mut pending = Vec::new();
+    let (feed_end, behind) = node.engine.output(ListDueWebhooks).await?;
+    for target in behind {
+        pending.push((target, News::Feed(feed_end)));
+    }
+
+    if last_wish != 0 {
+        for target in node.engine.output(ListWishWebhooks).await? {
+            pending.push((target, News::Wishes(last_wish)));
+        }
+    }
+    Ok(pending)
+}
+
+fn is_in_future(at: Instant) -> bool {
     at > Instant::now()
 }
 
-fn new_notification(news: News) -> (String, String) {
-    let body = json!({ "type": news.kind(), "timestamp": format_sortable(now()), "data": {} });
-    (
-        format!("msg_{}", HEXLOWER.encode(&random::<16>())),
-        body.to_string(),
-    )
-}
-
-/// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system
-/// asked for.
-async fn attempt(
-    bell: WebhookTarget,
-    (id, body): (String, String),
+/// Sends a notification once, on a thread of its own.
+async fn attempt_delivery(
+    target: WebhookTarget,
+    news: News,
+    notification: Notification,
     reach: Reach,
-) -> (AttemptOutcome, u16, Duration) {
-    let (told, outcome) = tokio::sync::oneshot::channel();
+) -> FinishedAttempt {
+    let webhook_id = target.webhook.id();
+    let system = target.system.clone();
+
     // A stopping runtime waits for its blocking pool, and must not wait for a silent system.
+    let (sender, receiver) = tokio::sync::oneshot::channel();
     let _ = std::thread::Builder::new()
         .name("webhook".into())
-        .spawn(move || told.send(post(&bell, &id, &body, reach)));
-    outcome
-        .await
-        .ok()
-        .flatten()
-        .unwrap_or((AttemptOutcome::Failed, 0, Duration::ZERO))
+        .spawn(move || sender.send(post_notification(&target, &notification, reach)));
+    let result = match receiver.await {
+        Ok(Some(result)) => result,
+        Ok(None) | Err(_) => AttemptResult::unanswered(AttemptOutcome::Failed),
+    };
+
+    FinishedAttempt {
+        webhook_id,
+        system,
+        news,
+        result,
+    }
 }
 
-fn post(
-    bell: &WebhookTarget,
-    id: &str,
-    body: &str,
+/// Signs and posts a notification, and blocks until the answer comes. Returns `None` if it can't be
+/// signed, or if no answer comes.
+fn post_notification(
+    target: &WebhookTarget,
+    notification: &Notification,
     reach: Reach,
-) -> Option<(AttemptOutcome, u16, Duration)> {
-    let seconds = i64::try_from(now().as_millis() / 1_000).ok()?;
-    let sign = |secret| {
-        standardwebhooks::Webhook::new(secret)
-            .ok()?
-            .sign(id, seconds, body.as_bytes())
-            .ok()
-    };
-    let signature = bell
-        .secrets(now())
-        .map(sign)
-        .collect::<Option<Vec<_>>>()?
-        .join(" ");
-    let proxy = allod_core::computer::web::SystemProxy::Ignore;
-    let request = allod_core::computer::web::build_agent(ANSWER_WITHIN, reach, proxy)
-        .post(&bell.webhook.url)
-        .config();
+) -> Option<AttemptResult> {
+    let timestamp_s = i64::try_from(now().as_millis() / 1_000).ok()?;
+    let signatures = sign_notification(target, notification, timestamp_s)?;
 
-    let sent = (request
+    let agent = build_agent(ANSWER_TIMEOUT, reach, SystemProxy::Ignore);
+    let request = agent
+        .post(&target.webhook.url)
+        .config()
         .http_status_as_error(false)
         .https_only(reach == Reach::PublicOnly)
-        .build())
-    .header("content-type", "application/json")
-    .header(HEADER_WEBHOOK_ID, id)
-    .header(HEADER_WEBHOOK_TIMESTAMP, seconds.to_string())
-    .header(HEADER_WEBHOOK_SIGNATURE, signature)
-    .send(body);
-
+        .build();
+    let sent = request
+        .header("content-type", "application/json")
+        .header(HEADER_WEBHOOK_ID, notification.id.as_str())
+        .header(HEADER_WEBHOOK_TIMESTAMP, timestamp_s.to_string())
+        .header(HEADER_WEBHOOK_SIGNATURE, signatures)
+        .send(notification.body.as_str());
     let answer = match sent {
+        Ok(answer) => answer,
         Err(ureq::Error::BadUri(_) | ureq::Error::RequireHttpsOnly(_)) => {
-            return Some((AttemptOutcome::Refused, 0, Duration::ZERO));
+            return Some(AttemptResult::unanswered(AttemptOutcome::Refused));
         }
-        other => other.ok()?,
+        Err(_) => return None,
     };
-    let outcome = match answer.status().as_u16() {
+
+    let status = answer.status().as_u16();
+    let outcome = match status {
         200..300 => AttemptOutcome::Delivered,
         410 => AttemptOutcome::Gone,
         _ => AttemptOutcome::Failed,
     };
-    let asked = answer
+    let retry_after_s = answer
         .headers()
         .get("retry-after")
         .and_then(|seconds| seconds.to_str().ok()?.parse().ok());
-    Some((
+    Some(AttemptResult {
         outcome,
-        answer.status().as_u16(),
-        asked.map_or(Duration::ZERO, Duration::from_secs),
-    ))
+        status,
+        retry_after: retry_after_s.map_or(Duration::ZERO, Duration::from_secs),
+    })
 }
 
-fn random<const N: usize>() -> [u8; N] {
+/// Signs a notification with each secret of the webhook that is still valid, and joins the
+/// signatures by spaces.
+fn sign_notification(
+    target: &WebhookTarget,
+    notification: &Notification,
+    timestamp_s: i64,
+) -> Option<String> {
+    let mut signatures = Vec::new();
+    for secret in target.secrets(now()) {
+        let signer = standardwebhooks::Webhook::new(secret).ok()?;
+        let signature = signer.sign(&notification.id, timestamp_s, notification.body.as_bytes());
+        signatures.push(signature.ok()?);
+    }
+    Some(signatures.join(" "))
+}
+
+fn random_bytes<const N: usize>() -> [u8; N] {
     let mut bytes = [0; N];
     allod_platform::rng().fill_bytes(&mut bytes);
     bytes

@@ -1,40 +1,41 @@
-//! Words an error for a program, which can call the gateway and can't type a command.
+//! Rewords an error for a program, which can call the gateway and can't type a command.
 //!
-//! The catalogues speak to people. An error that a program is likely to meet has its own advice
-//! here, and any other line that names a command or an option gives way to a general one. Like all
-//! of the API, this is only in English.
+//! The catalogues are written for people. An error that a program is likely to meet has its own
+//! advice here, and any other line that names a command or an option is replaced by a general one.
+//! Like all of the API, this is only in English.
 
 use allod_api::ErrorBody;
 use allod_protocol::model::refusal::Code;
 
-const SCHEMA: &str = "compare the call with GET /v1/openapi.json";
-const OPERATOR: &str = "tell whoever runs this Allod, with the X-Request-Id of this response";
-const LATER: &str = "call again after the seconds in Retry-After";
+const CHECK_SCHEMA: &str = "compare the call with GET /v1/openapi.json";
+const ASK_OPERATOR: &str = "tell whoever runs this Allod, with the X-Request-Id of this response";
+const RETRY_LATER: &str = "call again after the seconds in Retry-After";
 
 /// Replaces the lines that are not for a program.
 pub fn reword(error: &mut ErrorBody) {
     let code = error.code.known().unwrap_or(Code::Failed);
-    if let Some(message) =
-        message(&error.id).or_else(|| names_a_command(&error.message).then(|| general(code).0))
-    {
-        error.message = message.to_owned();
+    let (general_message, general_advice) = general_wording(code);
+
+    if let Some(specific) = specific_message(&error.id) {
+        error.message = specific.to_owned();
+    } else if names_a_command(&error.message) {
+        error.message = general_message.to_owned();
     }
 
-    if let Some(advice) =
-        advice(&error.id).or_else(|| names_a_command(&error.r#try).then(|| general(code).1))
-    {
-        error.r#try = advice.to_owned();
+    if let Some(specific) = specific_advice(&error.id) {
+        error.r#try = specific.to_owned();
+    } else if names_a_command(&error.r#try) {
+        error.r#try = general_advice.to_owned();
     }
 }
 
 fn names_a_command(line: &str) -> bool {
-    let words = line.split([' ', '(', ')', ',', ';']);
-    words
-        .into_iter()
+    line.split([' ', '(', ')', ',', ';'])
         .any(|word| word == "allod" || word.starts_with("--") || word.starts_with("command"))
 }
 
-fn message(id: &str) -> Option<&'static str> {
+/// The message for programs that the error with this id has, if any.
+fn specific_message(id: &str) -> Option<&'static str> {
     Some(match id {
         "bad-account" => "An account can’t be called “everybody” or “nobody”.",
         "rights-owes-no-part" => "This key’s system doesn’t contribute to replies.",
@@ -42,16 +43,19 @@ fn message(id: &str) -> Option<&'static str> {
     })
 }
 
-fn advice(id: &str) -> Option<&'static str> {
+/// The advice for programs that the error with this id has, if any.
+fn specific_advice(id: &str) -> Option<&'static str> {
     Some(match id {
-        "node-bad-body" | "node-bad-parameter" => SCHEMA,
+        "node-bad-body" | "node-bad-parameter" => CHECK_SCHEMA,
         "node-no-method" => "one of the methods in the header Allow",
-        "node-gateway-away" | "node-gateway-shard-away" => LATER,
+        "node-gateway-away" | "node-gateway-shard-away" => RETRY_LATER,
         "node-outcome-unknown" | "node-company-unconfirmed" => {
-            "repeat the call if it had an Idempotency-Key; otherwise look first whether it was carried out"
+            "repeat the call if it had an Idempotency-Key; otherwise look first whether it was \
+             carried out"
         }
         "keys-unauthorized" => {
-            "send the header \"Authorization: Bearer SECRET\"; after a restore, the owner has to turn the key on again"
+            "send the header \"Authorization: Bearer SECRET\"; after a restore, the owner has to \
+             turn the key on again"
         }
         "node-gateway-lacks-scope" => "a key that has this scope",
         "node-gateway-needs-system" => "a key that was made for your system",
@@ -75,7 +79,8 @@ fn advice(id: &str) -> Option<&'static str> {
         | "peer-restored" => "call again when GET /v1/feed lists this person",
         "too-many-asks" => "ask again once the customer has answered",
         "too-many-open" => {
-            "cancel one by sending {\"same\":false} to POST /v1/pairings/{id}/confirm, or let it expire"
+            "cancel one by sending {\"same\":false} to POST /v1/pairings/{id}/confirm, or let it \
+             expire"
         }
         "peer-closed" | "no-such-pairing" => "make a new invitation with POST /v1/invitations",
         "peer-pending" | "pairing-unheard" => "follow the pairing with GET /v1/pairings/{id}",
@@ -91,16 +96,17 @@ fn advice(id: &str) -> Option<&'static str> {
     })
 }
 
-fn general(code: Code) -> (&'static str, &'static str) {
+/// The message and the advice that suit any error with this code.
+fn general_wording(code: Code) -> (&'static str, &'static str) {
     match code {
         Code::Usage | Code::Invalid | Code::TooLarge => {
-            ("The call isn’t one that Allod accepts.", SCHEMA)
+            ("The call isn’t one that Allod accepts.", CHECK_SCHEMA)
         }
         Code::NotFound => (
             "The call names something that doesn’t exist.",
             "check the ids and names in the call",
         ),
-        _ => ("Allod can’t carry out this call.", OPERATOR),
+        _ => ("Allod can’t carry out this call.", ASK_OPERATOR),
     }
 }
 

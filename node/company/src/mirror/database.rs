@@ -20,18 +20,19 @@ use tokio_postgres::{
     types::{FromSqlOwned, ToSql, Type},
 };
 
-use super::{rows::Person, schema};
+use super::{rows::PersonRows, schema};
 
 /// The time after which a database counts as hung. The server ends a slow statement sooner, and
 /// says so.
-const ANSWER_WITHIN: Duration = Duration::from_secs(30);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(30);
 /// People whom one statement removes when a database is emptied. That takes about a second.
-const EMPTIED_AT_ONCE: i64 = 10_000;
+const EMPTY_BATCH_SIZE: i64 = 10_000;
 
 /// The settings of each transaction. A commit must be durable, and a frozen node must not keep its
 /// locks. Before the tables have statistics, the planner would read them whole for each batch.
-const SETTINGS: &str = "
-    SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') <> 'remote_apply';
+const TRANSACTION_SETTINGS: &str = "
+    SELECT set_config('synchronous_commit', 'on', true) \
+    WHERE current_setting('synchronous_commit') <> 'remote_apply';
     SET LOCAL statement_timeout = '20s';
     SET LOCAL idle_in_transaction_session_timeout = '30s';
     SET LOCAL lock_timeout = '3s';
@@ -39,54 +40,86 @@ const SETTINGS: &str = "
     SET LOCAL jit = off";
 /// A locked table stops everybody, so it is waited for first. After that, a lock can only be on
 /// somebody's row.
-const BEFORE_ROWS: &str =
+const LOCK_TABLES: &str =
     "LOCK TABLE allod.held, allod.lent IN ROW EXCLUSIVE MODE; SET LOCAL lock_timeout = '100ms'";
 
-const FENCE: &str =
+const INCREMENT_FENCE: &str =
     "UPDATE allod.writer SET position = position + 1, at = now() WHERE node = $1 AND position = $2";
-/// It passes the position that the former writer may have tried last.
-const ADVANCE: &str = "UPDATE allod.writer SET position = position + 2, at = now() WHERE node = $1 RETURNING position";
-const TAKE_OVER: &str = "
+/// Skips the position that the former writer may have tried last.
+const ADVANCE_FENCE: &str = "UPDATE allod.writer SET position = position + 2, at = now() \
+    WHERE node = $1 RETURNING position";
+const SET_FENCE: &str = "
     INSERT INTO allod.writer AS w VALUES ($1, $2, now())
-    ON CONFLICT (node) DO UPDATE SET position = excluded.position, at = excluded.at WHERE w.position < $2";
+    ON CONFLICT (node) DO UPDATE SET position = excluded.position, at = excluded.at \
+    WHERE w.position < $2";
 const HAVE_ROWS: &str = "
     SELECT EXISTS (SELECT FROM allod.held WHERE person = ANY($1))
         OR EXISTS (SELECT FROM allod.lent WHERE person = ANY($1))";
 /// `NOT IN` would take quadratic time for somebody who lends more keys than fit into the server's
 /// working memory.
-const DROP_RECORDS: &str = "
+const DELETE_RECORDS: &str = "
     DELETE FROM allod.lent l USING (
         SELECT person, grant_id, kind, record FROM allod.lent WHERE person = ANY($1)
         EXCEPT SELECT * FROM unnest($2, $3, $4, $5)) x
     WHERE (l.person, l.grant_id, l.kind, l.record) = (x.person, x.grant_id, x.kind, x.record)";
-const DROP_LOANS: &str = "
+const DELETE_GRANTS: &str = "
     DELETE FROM allod.held h USING (
-        SELECT person, grant_id FROM allod.held WHERE person = ANY($1) EXCEPT SELECT * FROM unnest($2, $3)) x
+        SELECT person, grant_id FROM allod.held WHERE person = ANY($1) \
+        EXCEPT SELECT * FROM unnest($2, $3)) x
     WHERE (h.person, h.grant_id) = (x.person, x.grant_id)";
-const PUT_LOANS: &str = "
-    INSERT INTO allod.held AS h (node, person, grant_id, customer, purpose, ends, readable_until, is_cut)
+const INSERT_GRANTS: &str = "
+    INSERT INTO allod.held AS h \
+    (node, person, grant_id, customer, purpose, ends, readable_until, is_cut)
     SELECT $1, * FROM unnest($2, $3, $4, $5, $6, $7, $8)";
-const OR_CHANGE_LOANS: &str = "
+const ON_CONFLICT_UPDATE_GRANTS: &str = "
     ON CONFLICT (person, grant_id) DO UPDATE SET node = excluded.node, customer = excluded.customer,
         purpose = excluded.purpose, ends = excluded.ends, readable_until = excluded.readable_until,
         is_cut = excluded.is_cut
     WHERE (h.node, h.customer, h.purpose, h.ends, h.readable_until, h.is_cut) IS DISTINCT FROM
-        (excluded.node, excluded.customer, excluded.purpose, excluded.ends, excluded.readable_until, excluded.is_cut)";
-const PUT_RECORDS: &str = "
+        (excluded.node, excluded.customer, excluded.purpose, excluded.ends, \
+        excluded.readable_until, excluded.is_cut)";
+const INSERT_RECORDS: &str = "
     INSERT INTO allod.lent AS l (person, grant_id, kind, record, fields, changed_at)
-    SELECT p, g, k, r, f::jsonb, least(a, now()) FROM unnest($1, $2, $3, $4, $5, $6) x(p, g, k, r, f, a)";
-const OR_CHANGE_RECORDS: &str = "
+    SELECT p, g, k, r, f::jsonb, least(a, now()) \
+    FROM unnest($1, $2, $3, $4, $5, $6) x(p, g, k, r, f, a)";
+const ON_CONFLICT_UPDATE_RECORDS: &str = "
     ON CONFLICT (person, grant_id, kind, record) DO UPDATE
-    SET fields = excluded.fields, changed_at = excluded.changed_at WHERE l.fields <> excluded.fields";
-const PEOPLE: &str = "SELECT DISTINCT person FROM allod.held WHERE node = $1 AND person > $2 ORDER BY person LIMIT $3";
-const PARTS: &str = "
-    SELECT relname::text FROM pg_namespace n LEFT JOIN pg_class c ON c.relnamespace = n.oid WHERE nspname = 'allod'";
+    SET fields = excluded.fields, changed_at = excluded.changed_at \
+    WHERE l.fields <> excluded.fields";
+const SELECT_PEOPLE: &str = "SELECT DISTINCT person FROM allod.held \
+    WHERE node = $1 AND person > $2 ORDER BY person LIMIT $3";
+const SELECT_RELATIONS: &str = "
+    SELECT relname::text FROM pg_namespace n LEFT JOIN pg_class c ON c.relnamespace = n.oid \
+    WHERE nspname = 'allod'";
+
+/// The SQLSTATE of a statement that ran out of time.
+const QUERY_CANCELED: &str = "57014";
+
+/// What to do about the rows in a database that the mirror leaves, if they can't be removed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum OldCopies {
+    /// The mirror stays where it is.
+    MustBeRemoved,
+    /// The owner says that they no longer exist, so the mirror leaves anyway.
+    DeclaredGone,
+}
+
+impl OldCopies {
+    /// The choice that a request or a shared setting makes with its flag.
+    pub(super) fn from_are_gone(are_gone: bool) -> Self {
+        if are_gone {
+            Self::DeclaredGone
+        } else {
+            Self::MustBeRemoved
+        }
+    }
+}
 
 /// A value of a statement, with its type.
 type Parameter<'a> = (&'a (dyn ToSql + Sync), Type);
 
 /// What came of writing some people's rows.
-pub(super) enum Written {
+pub(super) enum WriteOutcome {
     Committed,
     /// Nothing was written because of some of these people, and the connection is still good.
     Refused(Fault),
@@ -95,7 +128,7 @@ pub(super) enum Written {
 /// An open connection, which is closed on drop.
 pub(super) struct Database {
     connection: Connection,
-    node: String,
+    node_name: String,
     shard: Option<Arc<Shard>>,
 }
 
@@ -108,36 +141,37 @@ impl Database {
     ) -> Result<Self, Fault> {
         Ok(Self {
             connection: Connection::open(target).await?,
-            node: name.to_owned(),
+            node_name: name.to_owned(),
             shard: node.shard.clone(),
         })
     }
 
     /// Returns when the connection has ended.
-    pub(super) async fn closed(&mut self) {
+    pub(super) async fn wait_until_closed(&mut self) {
         self.connection.closed().await;
     }
 
     /// Returns once the server hangs, if the URL names others.
-    pub(super) fn hung(&self) -> impl Future<Output = ()> + use<> {
+    pub(super) fn wait_until_hung(&self) -> impl Future<Output = ()> + use<> {
         self.connection.wait_until_hung()
     }
 
-    /// Creates the schema and runs every kind of statement, and then takes all of that back.
-    pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
+    /// Tests the user's rights: creates the schema and runs every kind of statement, and then rolls
+    /// all of that back.
+    pub(super) async fn dry_run(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
-        tx.create().await?;
-        tx.execute(TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)])
+        tx.create_missing_relations().await?;
+        tx.execute(SET_FENCE, &[(&"", Type::TEXT), (&0_i64, Type::INT8)])
             .await?;
-        tx.make_equal(&[]).await?;
+        tx.sync_rows(&[]).await?;
         tx.rollback().await
     }
 
     /// Creates what is missing of the schema. What is there stays as it is, with the rights that
     /// were granted on it.
-    pub(super) async fn create(&mut self) -> Result<(), Fault> {
+    pub(super) async fn create_schema(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
-        tx.create().await?;
+        tx.create_missing_relations().await?;
         tx.commit().await
     }
 
@@ -145,39 +179,32 @@ impl Database {
     /// since building one would hold up purges.
     pub(super) async fn add_views(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
-        let found = tx.parts().await?.unwrap_or_default();
-        let is_wanted = |(name, sql): &(String, String)| {
-            sql.starts_with("CREATE VIEW") && !found.contains(name)
-        };
-        let statements = schema::parts()
+        let existing = tx.list_relations().await?.unwrap_or_default();
+        let statements = schema::relations()
             .into_iter()
-            .filter(is_wanted)
+            .filter(|(name, sql)| sql.starts_with("CREATE VIEW") && !existing.contains(name))
             .map(|(_, sql)| sql)
             .join(";\n");
         if statements.is_empty() {
             return tx.rollback().await;
         }
 
-        answer(tx.inner.batch_execute(&statements)).await?;
+        with_timeout(tx.inner.batch_execute(&statements)).await?;
         tx.commit().await
     }
 
-    /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
-    pub(super) async fn position(&mut self) -> Result<Option<i64>, Fault> {
+    /// Reads the fence. It is `None` if this node has no row, or if one of the tables is gone.
+    pub(super) async fn read_fence(&mut self) -> Result<Option<i64>, Fault> {
         let tx = self.begin().await?;
-        let found = tx.parts().await?.unwrap_or_default();
-        let mut position = None;
-        if ["writer", "held", "lent"]
+        let existing = tx.list_relations().await?.unwrap_or_default();
+        let has_all_tables = ["writer", "held", "lent"]
             .iter()
-            .all(|table| found.iter().any(|name| name == table))
-        {
-            position = tx
-                .query(
-                    "SELECT position FROM allod.writer WHERE node = $1",
-                    &[tx.node()],
-                )
-                .await?
-                .pop();
+            .all(|table| existing.iter().any(|name| name == table));
+
+        let mut position = None;
+        if has_all_tables {
+            let select = "SELECT position FROM allod.writer WHERE node = $1";
+            position = tx.query_column(select, &[tx.node_parameter()]).await?.pop();
         }
 
         tx.rollback().await?;
@@ -188,21 +215,21 @@ impl Database {
     /// node's rows.
     pub(super) async fn take_over(&mut self, position: i64) -> Result<(), Fault> {
         let tx = self.begin().await?;
-        tx.create().await?;
-        tx.move_fence(TAKE_OVER, position).await?;
+        tx.create_missing_relations().await?;
+        tx.move_fence(SET_FENCE, position).await?;
         tx.commit().await
     }
 
     /// Shuts out a shard's former writer, wherever its last commit has left the fence. Returns the
     /// new position.
-    pub(super) async fn advance(&mut self) -> Result<i64, Fault> {
+    pub(super) async fn advance_fence(&mut self) -> Result<i64, Fault> {
         let tx = self.begin().await?;
-        let position = tx
-            .query(ADVANCE, &[tx.node()])
-            .await?
-            .pop()
-            .ok_or(Fault::Fenced)?;
-        tx.commit().await.map(|()| position)
+        let mut positions = tx
+            .query_column(ADVANCE_FENCE, &[tx.node_parameter()])
+            .await?;
+        let position = positions.pop().ok_or(Fault::Fenced)?;
+        tx.commit().await?;
+        Ok(position)
     }
 
     /// The people of this node who have rows, in the database's order.
@@ -222,15 +249,15 @@ impl Database {
     pub(super) async fn write(
         &mut self,
         position: i64,
-        people: &[Person],
-    ) -> Result<Written, Fault> {
+        people: &[PersonRows],
+    ) -> Result<WriteOutcome, Fault> {
         let tx = self.begin().await?;
-        tx.move_fence(FENCE, position).await?;
-        answer(tx.inner.batch_execute(BEFORE_ROWS)).await?;
+        tx.move_fence(INCREMENT_FENCE, position).await?;
+        with_timeout(tx.inner.batch_execute(LOCK_TABLES)).await?;
         let written = if people.is_empty() {
             Ok(())
         } else {
-            tx.make_equal(people).await
+            tx.sync_rows(people).await
         };
 
         // A company's own constraint may be deferred, and then fails the commit.
@@ -240,112 +267,101 @@ impl Database {
             Err(fault) => tx.rollback().await.and(Err(fault)),
         };
         match outcome {
-            Ok(()) => Ok(Written::Committed),
+            Ok(()) => Ok(WriteOutcome::Committed),
             Err(fault) if fault.is_contention() || fault.is_about_rows() => {
-                Ok(Written::Refused(fault))
+                Ok(WriteOutcome::Refused(fault))
             }
             // Somebody who lends thousands of records must not make every batch run out of time.
-            Err(fault) if fault.sqlstate() == "57014" && is_large(people) => {
-                Ok(Written::Refused(fault))
+            Err(fault) if fault.sqlstate() == QUERY_CANCELED && has_large_lender(people) => {
+                Ok(WriteOutcome::Refused(fault))
             }
             Err(fault) => Err(fault),
         }
     }
 
     /// Removes all rows of this node, or none. The schema stays, since other nodes may share it.
-    pub(super) async fn empty(&mut self) -> Result<(), Fault> {
+    pub(super) async fn delete_own_rows(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
-        let found = tx.parts().await?.unwrap_or_default();
-        let has = |table: &str| found.iter().any(|name| name == table);
-        if has("writer") {
+        let existing = tx.list_relations().await?.unwrap_or_default();
+        let has_table = |table: &str| existing.iter().any(|name| name == table);
+        if has_table("writer") {
             // This waits for a write that is still on its way, and shuts out later ones.
-            tx.execute("DELETE FROM allod.writer WHERE node = $1", &[tx.node()])
-                .await?;
+            tx.execute(
+                "DELETE FROM allod.writer WHERE node = $1",
+                &[tx.node_parameter()],
+            )
+            .await?;
         }
 
-        if has("held") || has("lent") {
-            let mut after = String::new();
-            loop {
-                let people = tx.people_after(&after, EMPTIED_AT_ONCE).await?;
-                let Some(last) = people.last() else { break };
-                for table in ["lent", "held"] {
-                    tx.execute(
-                        &format!("DELETE FROM allod.{table} WHERE person = ANY($1)"),
-                        &[texts(&people)],
-                    )
-                    .await?;
-                }
-                after.clone_from(last);
-            }
+        if has_table("held") || has_table("lent") {
+            tx.delete_all_people().await?;
         }
         tx.commit().await
     }
 
-    async fn begin(&mut self) -> Result<Tx<'_>, Fault> {
+    async fn begin(&mut self) -> Result<MirrorTransaction<'_>, Fault> {
         let Connection {
             client, warnings, ..
         } = &mut self.connection;
-        let inner = answer(
-            client
-                .build_transaction()
-                .isolation_level(IsolationLevel::ReadCommitted)
-                .start(),
-        )
-        .await?;
-        answer(inner.batch_execute(SETTINGS)).await?;
+        let builder = client
+            .build_transaction()
+            .isolation_level(IsolationLevel::ReadCommitted);
+        let inner = with_timeout(builder.start()).await?;
+        with_timeout(inner.batch_execute(TRANSACTION_SETTINGS)).await?;
 
-        Ok(Tx {
+        Ok(MirrorTransaction {
             inner,
             warnings,
-            node: &self.node,
+            node: &self.node_name,
             shard: self.shard.as_deref(),
         })
     }
 }
 
 /// A transaction on behalf of one node.
-struct Tx<'a> {
+struct MirrorTransaction<'a> {
     inner: Transaction<'a>,
     warnings: &'a Warnings,
     node: &'a str,
     shard: Option<&'a Shard>,
 }
 
-impl Tx<'_> {
+impl MirrorTransaction<'_> {
+    /// Commits, unless this node's shard has lost its lease.
     async fn commit(self) -> Result<(), Fault> {
         if self.shard.is_some_and(|shard| !shard.holds_lease()) {
             return self.rollback().await.and(Err(Fault::Fenced));
         }
-        answer(self.inner.commit()).await?;
+        with_timeout(self.inner.commit()).await?;
         self.warnings.require_none()
     }
 
     async fn rollback(self) -> Result<(), Fault> {
-        answer(self.inner.rollback()).await
+        with_timeout(self.inner.rollback()).await
     }
 
-    fn node(&self) -> Parameter<'_> {
+    fn node_parameter(&self) -> Parameter<'_> {
         (&self.node, Type::TEXT)
     }
 
     async fn execute(&self, statement: &str, values: &[Parameter<'_>]) -> Result<u64, Fault> {
-        answer(self.inner.execute_typed(statement, values)).await
+        with_timeout(self.inner.execute_typed(statement, values)).await
     }
 
     /// The first column of each row.
-    async fn query<T: FromSqlOwned>(
+    async fn query_column<T: FromSqlOwned>(
         &self,
         statement: &str,
         values: &[Parameter<'_>],
     ) -> Result<Vec<T>, Fault> {
-        let rows = answer(self.inner.query_typed(statement, values)).await?;
+        let rows = with_timeout(self.inner.query_typed(statement, values)).await?;
         Ok(rows.iter().map(|row| row.try_get(0)).try_collect()?)
     }
 
     /// Runs a statement that changes this node's position, unless another writer has moved that.
     async fn move_fence(&self, statement: &str, position: i64) -> Result<(), Fault> {
         let moved = self
-            .execute(statement, &[self.node(), (&position, Type::INT8)])
+            .execute(statement, &[self.node_parameter(), (&position, Type::INT8)])
             .await?;
         if moved == 0 {
             Err(Fault::Fenced)
@@ -355,146 +371,203 @@ impl Tx<'_> {
     }
 
     /// The names of the tables, indexes and views in the schema, or `None` if there is no schema.
-    async fn parts(&self) -> Result<Option<Vec<String>>, Fault> {
-        let names = self.query::<Option<String>>(PARTS, &[]).await?;
+    async fn list_relations(&self) -> Result<Option<Vec<String>>, Fault> {
+        let names = self
+            .query_column::<Option<String>>(SELECT_RELATIONS, &[])
+            .await?;
         Ok((!names.is_empty()).then(|| names.into_iter().flatten().collect()))
     }
 
-    async fn create(&self) -> Result<(), Fault> {
-        let found = self.parts().await?;
-        let mut statements =
-            Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
-        let found = found.unwrap_or_default();
-        statements.extend(
-            schema::parts()
-                .into_iter()
-                .filter(|(name, _)| !found.contains(name))
-                .map(|(_, sql)| sql),
-        );
+    async fn create_missing_relations(&self) -> Result<(), Fault> {
+        let existing = self.list_relations().await?;
+        let mut statements = Vec::new();
+        if existing.is_none() {
+            statements.push("CREATE SCHEMA allod".to_owned());
+        }
+
+        let existing = existing.unwrap_or_default();
+        for (name, sql) in schema::relations() {
+            if !existing.contains(&name) {
+                statements.push(sql);
+            }
+        }
+
         if statements.is_empty() {
             Ok(())
         } else {
-            answer(self.inner.batch_execute(&statements.join(";\n"))).await
+            with_timeout(self.inner.batch_execute(&statements.join(";\n"))).await
         }
     }
 
     async fn people_after(&self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
-        self.query(
-            PEOPLE,
-            &[self.node(), (&after, Type::TEXT), (&limit, Type::INT8)],
+        self.query_column(
+            SELECT_PEOPLE,
+            &[
+                self.node_parameter(),
+                (&after, Type::TEXT),
+                (&limit, Type::INT8),
+            ],
         )
         .await
     }
 
+    /// Deletes the grants and records of all people of this node, in batches.
+    async fn delete_all_people(&self) -> Result<(), Fault> {
+        let mut after = String::new();
+        loop {
+            let people = self.people_after(&after, EMPTY_BATCH_SIZE).await?;
+            let Some(last) = people.last() else {
+                return Ok(());
+            };
+
+            for table in ["lent", "held"] {
+                let delete = format!("DELETE FROM allod.{table} WHERE person = ANY($1)");
+                self.execute(&delete, &[text_array(&people)]).await?;
+            }
+            after.clone_from(last);
+        }
+    }
+
     /// Removes the rows that these people no longer lend, and writes those that are new or have
     /// changed.
-    async fn make_equal(&self, people: &[Person]) -> Result<(), Fault> {
-        let ids = column(people, |person| person.id.long());
-        let mut loans = Vec::new();
+    async fn sync_rows(&self, people: &[PersonRows]) -> Result<(), Fault> {
+        let ids = column(people, |person| person.id.to_full_string());
+        let mut grants = Vec::new();
         let mut records = Vec::new();
         for (id, person) in ids.iter().zip(people) {
-            for loan in &person.loans {
-                loans.push((id, person, loan));
-                records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
+            for grant in &person.grants {
+                grants.push((id, person, grant));
+                records.extend(
+                    grant
+                        .records
+                        .iter()
+                        .map(|record| (id, &grant.grant, record)),
+                );
             }
         }
 
-        let lenders = column(&loans, |row| row.0);
-        let grants = column(&loans, |row| &row.2.grant);
-        let owners = column(&records, |row| row.0);
-        let under = column(&records, |row| row.1);
-        let kinds = column(&records, |row| &row.2.kind);
-        let names = column(&records, |row| &row.2.id);
-        let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
-
-        // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
-        let are_new =
-            people.len() > 1 && self.query::<bool>(HAVE_ROWS, &[texts(&ids)]).await? == [false];
-        if !are_new {
-            self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat())
-                .await?;
-            self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)])
-                .await?;
-        }
-
-        let put =
-            |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
-        let customers = column(&loans, |row| &row.1.customer);
-        let purposes = column(&loans, |row| &row.2.purpose);
-        let ends = column(&loans, |row| row.2.ends);
-        let untils = column(&loans, |row| row.2.readable_until);
-        let are_cut = column(&loans, |row| row.1.is_cut);
-        let held = [
-            self.node(),
-            texts(&lenders),
-            texts(&grants),
-            texts(&customers),
-            texts(&purposes),
-            (&ends, Type::TIMESTAMPTZ_ARRAY),
-            (&untils, Type::TIMESTAMPTZ_ARRAY),
-            (&are_cut, Type::BOOL_ARRAY),
+        // Each statement takes one array for each column.
+        let lenders = column(&grants, |(id, ..)| *id);
+        let grant_ids = column(&grants, |(.., grant)| &grant.grant);
+        let record_lenders = column(&records, |(id, ..)| *id);
+        let record_grants = column(&records, |(_, grant_id, _)| *grant_id);
+        let kinds = column(&records, |(.., record)| &record.kind);
+        let record_ids = column(&records, |(.., record)| &record.id);
+        let record_keys = [
+            text_array(&record_lenders),
+            text_array(&record_grants),
+            text_array(&kinds),
+            text_array(&record_ids),
         ];
 
-        self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held)
+        // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
+        let are_new = people.len() > 1
+            && self
+                .query_column::<bool>(HAVE_ROWS, &[text_array(&ids)])
+                .await?
+                == [false];
+        if !are_new {
+            let record_parameters = [&[text_array(&ids)], &record_keys[..]].concat();
+            self.execute(DELETE_RECORDS, &record_parameters).await?;
+            let grant_parameters = [
+                text_array(&ids),
+                text_array(&lenders),
+                text_array(&grant_ids),
+            ];
+            self.execute(DELETE_GRANTS, &grant_parameters).await?;
+        }
+        let upsert = |insert: &str, on_conflict: &str| {
+            if are_new {
+                insert.to_owned()
+            } else {
+                [insert, on_conflict].concat()
+            }
+        };
+
+        let customers = column(&grants, |(_, person, _)| &person.customer);
+        let purposes = column(&grants, |(.., grant)| &grant.purpose);
+        let ends = column(&grants, |(.., grant)| grant.ends);
+        let readable_until = column(&grants, |(.., grant)| grant.readable_until);
+        let are_truncated = column(&grants, |(_, person, _)| person.is_truncated);
+        let held = [
+            self.node_parameter(),
+            text_array(&lenders),
+            text_array(&grant_ids),
+            text_array(&customers),
+            text_array(&purposes),
+            (&ends, Type::TIMESTAMPTZ_ARRAY),
+            (&readable_until, Type::TIMESTAMPTZ_ARRAY),
+            (&are_truncated, Type::BOOL_ARRAY),
+        ];
+        self.execute(&upsert(INSERT_GRANTS, ON_CONFLICT_UPDATE_GRANTS), &held)
             .await?;
-        let fields = column(&records, |row| &row.2.fields);
-        let dates = column(&records, |row| row.2.as_of);
-        let record_values = [texts(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
+
+        let fields = column(&records, |(.., record)| &record.fields);
+        let dates = column(&records, |(.., record)| record.as_of);
+        let record_values = [text_array(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
         let lent = [&record_keys[..], &record_values].concat();
-        self.execute(&put(PUT_RECORDS, OR_CHANGE_RECORDS), &lent)
-            .await
-            .map(drop)
+        self.execute(&upsert(INSERT_RECORDS, ON_CONFLICT_UPDATE_RECORDS), &lent)
+            .await?;
+        Ok(())
     }
 }
 
 /// Whether two URLs name one database.
-pub(super) fn is_same(one: &DatabaseUrl, other: &DatabaseUrl) -> bool {
-    matches!((DatabaseTarget::parse(one), DatabaseTarget::parse(other)), (Ok(one), Ok(other)) if one.is_same(&other))
+pub(super) fn is_same_database(first: &DatabaseUrl, second: &DatabaseUrl) -> bool {
+    match (DatabaseTarget::parse(first), DatabaseTarget::parse(second)) {
+        (Ok(first), Ok(second)) => first.is_same(&second),
+        _ => false,
+    }
 }
 
 /// Empties a database that the mirror leaves. Returns whether copies may be left in it.
-pub(super) async fn leave(
+pub(super) async fn leave_database(
     url: &DatabaseUrl,
     name: &str,
     node: &Node,
-    are_gone: bool,
+    old_copies: OldCopies,
 ) -> Result<bool, Fault> {
     let emptying = async {
         let target = DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?;
-        Database::connect(&target, name, node).await?.empty().await
+        Database::connect(&target, name, node)
+            .await?
+            .delete_own_rows()
+            .await
     };
+
     match emptying.await {
         Ok(()) => Ok(false),
         // A lease that lapsed says nothing about this database.
-        Err(fault) if are_gone && fault != Fault::Fenced => Ok(true),
+        Err(fault) if old_copies == OldCopies::DeclaredGone && fault != Fault::Fenced => Ok(true),
         Err(fault) => Err(fault),
     }
 }
 
-fn is_large(people: &[Person]) -> bool {
+/// Whether one of these people lends far more records than is usual.
+fn has_large_lender(people: &[PersonRows]) -> bool {
     const RECORDS_USUAL: usize = 1_000;
+
     people.iter().any(|person| {
-        person
-            .loans
-            .iter()
-            .map(|loan| loan.records.len())
-            .sum::<usize>()
-            > RECORDS_USUAL
+        let records: usize = person.grants.iter().map(|grant| grant.records.len()).sum();
+        records > RECORDS_USUAL
     })
 }
 
-async fn answer<T>(
+/// Waits for the database's answer, for at most [`ANSWER_TIMEOUT`].
+async fn with_timeout<T>(
     call: impl Future<Output = Result<T, tokio_postgres::Error>>,
 ) -> Result<T, Fault> {
-    Ok(timeout(ANSWER_WITHIN, call)
-        .await
-        .map_err(|_| Fault::Silent)??)
+    match timeout(ANSWER_TIMEOUT, call).await {
+        Ok(result) => Ok(result?),
+        Err(_) => Err(Fault::Silent),
+    }
 }
 
+/// Collects one cell of each row.
 fn column<'a, Row, T>(rows: &'a [Row], cell: impl Fn(&'a Row) -> T) -> Vec<T> {
     rows.iter().map(cell).collect()
 }
 
-fn texts(column: &(dyn ToSql + Sync)) -> Parameter<'_> {
+fn text_array(column: &(dyn ToSql + Sync)) -> Parameter<'_> {
     (column, Type::TEXT_ARRAY)
 }

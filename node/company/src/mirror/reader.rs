@@ -17,24 +17,25 @@ use allod_protocol::{
 /// A batch ends with the step that takes it to one of these sizes.
 const BATCH_BYTES: usize = 2 << 20;
 const BATCH_PEOPLE: usize = 1_000;
-/// The places of the feed that one step lists, and the most of one stretch, which then takes 2 MB.
-/// Nothing of a stretch is confirmed before its end.
-const LISTED_AT_ONCE: usize = 5_000;
+/// The entries of the feed that one step lists.
+const LISTED_PER_STEP: usize = 5_000;
+/// The most people in one stretch, which then takes 2 MB. Nothing of a stretch is confirmed before
+/// its end.
 const STRETCH_MAX: usize = 125_000;
 
 /// People who are written together.
 #[derive(Default)]
 pub(super) struct Batch {
     pub(super) people: Vec<PersonView>,
-    /// The place in the feed that is reached with them. A batch that ends within a stretch has
+    /// The position in the feed that is reached with them. A batch that ends within a stretch has
     /// none.
     pub(super) cursor: Option<Cursor>,
-    /// Whether that place was the end of the feed.
+    /// Whether that position was the end of the feed.
     pub(super) is_last: bool,
 }
 
-/// A place in the feed, which may be ahead of what is written.
-pub(super) struct Reader<'a> {
+/// Reads the feed from a position, which may be ahead of what is written.
+pub(super) struct FeedReader<'a> {
     node: &'a Node,
     cursor: Cursor,
     /// The people before the cursor who were not read yet.
@@ -42,8 +43,9 @@ pub(super) struct Reader<'a> {
     is_last: bool,
 }
 
-impl<'a> Reader<'a> {
-    pub(super) const fn after(node: &'a Node, cursor: Cursor) -> Self {
+impl<'a> FeedReader<'a> {
+    /// A reader that begins after this cursor.
+    pub(super) const fn new(node: &'a Node, cursor: Cursor) -> Self {
         Self {
             node,
             cursor,
@@ -54,7 +56,7 @@ impl<'a> Reader<'a> {
 
     /// The next people who changed, each with what they lend now. At the end of the feed the batch
     /// is empty.
-    pub(super) async fn next(&mut self) -> Result<Batch, Failure> {
+    pub(super) async fn next_batch(&mut self) -> Result<Batch, Failure> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
@@ -62,47 +64,44 @@ impl<'a> Reader<'a> {
         let mut people = Vec::new();
         let mut spent_bytes = 0;
         while !self.unread.is_empty() && spent_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
-            // The engine is told of more people than it reads in a step, so that it can fetch their
-            // rows ahead.
-            let some = read(
-                self.node,
-                self.unread.iter().take(BATCH_PEOPLE).copied().collect(),
-            )
-            .await?;
-            self.unread.drain(..some.len());
-            spent_bytes += some.iter().map(size_bytes).sum::<usize>();
-            people.extend(some);
+            // The engine is given more people than it reads in a step, so that it can prefetch
+            // their rows.
+            let next_ids = self.unread.iter().take(BATCH_PEOPLE).copied().collect();
+            let views = read_first_people(self.node, next_ids).await?;
+            self.unread.drain(..views.len());
+            spent_bytes += views.iter().map(estimated_bytes).sum::<usize>();
+            people.extend(views);
         }
 
-        let is_whole = self.unread.is_empty();
+        let is_stretch_done = self.unread.is_empty();
         Ok(Batch {
             people,
-            cursor: is_whole.then_some(self.cursor),
-            is_last: is_whole && self.is_last,
+            cursor: is_stretch_done.then_some(self.cursor),
+            is_last: is_stretch_done && self.is_last,
         })
     }
 
+    /// Lists the next stretch of the feed, and sorts its people by id.
     async fn list_stretch(&mut self) -> Result<(), Failure> {
         let mut people = Vec::new();
         let mut after = self.cursor;
         let mut is_last = false;
         while !is_last && people.len() < STRETCH_MAX {
+            let limit = LISTED_PER_STEP;
             let (more, cursor) = self
                 .node
                 .engine
-                .output(ListChanged {
-                    after,
-                    limit: LISTED_AT_ONCE,
-                })
+                .output(ListChanged { after, limit })
                 .await?;
             after = cursor;
-            is_last = more.len() < LISTED_AT_ONCE;
+            is_last = more.len() < LISTED_PER_STEP;
             people.extend(more);
         }
 
         people.sort_unstable();
-        // Somebody may have moved on between two steps.
+        // Somebody who changed between two steps is listed twice.
         people.dedup();
+
         self.unread = people.into();
         self.cursor = after;
         self.is_last = is_last;
@@ -112,7 +111,7 @@ impl<'a> Reader<'a> {
 
 /// What the first of these people lend now: at least one of them, and as many as one short step of
 /// the engine reads.
-pub(super) async fn read(
+pub(super) async fn read_first_people(
     node: &Node,
     people: Vec<RelationshipId>,
 ) -> Result<Vec<PersonView>, Failure> {
@@ -125,14 +124,15 @@ pub(super) async fn read(
         .await
 }
 
-/// Roughly what a person's rows weigh.
-fn size_bytes(person: &PersonView) -> usize {
+/// Estimates the size of a person's rows.
+fn estimated_bytes(person: &PersonView) -> usize {
     const ROW_BYTES: usize = 128;
-    let loans = || person.grants.iter().chain(&person.withheld);
-    let records = || loans().flat_map(|loan| &loan.records);
+
+    let grants = || person.grants.iter().chain(&person.withheld);
+    let records = || grants().flat_map(|grant| &grant.records);
     let fields = records().flat_map(|(_, fields)| fields);
     let fields_bytes: usize = fields
         .map(|(name, value)| name.as_str().len() + value.encoded_len())
         .sum();
-    (loans().count() + records().count()) * ROW_BYTES + fields_bytes
+    (grants().count() + records().count()) * ROW_BYTES + fields_bytes
 }

@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use allod_api::{
-    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror,
-    ShowMirror, SystemJson,
+    ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror,
 };
 use allod_app::{
     server::{Api, Reply, Routes},
@@ -17,22 +16,25 @@ use allod_protocol::{
 };
 use itertools::Itertools;
 
+use super::database::OldCopies;
+
 /// How often, and with which pause, a removal asks the other shards whether they have emptied their
 /// rows.
-const LEAVING_LOOKS: u32 = 10;
+const LEAVING_POLLS: u32 = 10;
 const LEAVING_PAUSE: Duration = Duration::from_millis(500);
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("mirror", [show_mirror, set_mirror, remove_mirror])
 }
 
 /// The mirror's line in `doctor`, if there is a mirror.
-pub async fn examine(api: &Api) -> Option<Check> {
+pub async fn check_mirror(api: &Api) -> Option<Check> {
     if !api.is_company() {
         return None;
     }
 
-    let status = super::check(api).await.ok()??;
+    let status = super::probe_status(api).await.ok()??;
     Some(match status.fault {
         Some(fault) => Check::problem("mirror", "mirror-down")
             .with_text("fault", fault)
@@ -47,28 +49,30 @@ pub async fn examine(api: &Api) -> Option<Check> {
     })
 }
 
-async fn checked(api: &Api, others: &OtherShards) -> Reply<MirrorJson> {
-    let ours = super::check(api).await?.ok_or(Refusal::NoMirror {})?;
-    let theirs = others.call_each(|_| Some(ShowMirror::new())).await;
-    Ok(theirs
+/// Probes the mirror's database, and merges that status with those of the other shards.
+async fn company_status(api: &Api, others: &OtherShards) -> Reply<MirrorJson> {
+    let local = super::probe_status(api)
+        .await?
+        .ok_or(Refusal::NoMirror {})?;
+    let remote = others.call_each(|_| Some(ShowMirror::new())).await;
+    Ok(remote
         .into_iter()
         .map(|(_, part)| part)
-        .fold(ours, MirrorJson::merge))
+        .fold(local, MirrorJson::merge))
 }
 
 /// Gives the other shards some seconds to leave the mirror, and returns those that are not known to
 /// have.
-async fn still_leaving(others: &OtherShards) -> Vec<u8> {
+async fn wait_for_shards_to_leave(others: &OtherShards) -> Vec<u8> {
     let mut leaving = Vec::new();
-    for _ in 0..LEAVING_LOOKS {
-        let listed = others.call_each(|_| Some(ListSystems::new())).await;
-        let has_it =
-            |systems: &Items<SystemJson>| systems.items.iter().any(|one| one.system == MIRROR);
-        leaving = listed
-            .iter()
-            .filter(|(_, systems)| has_it(systems))
-            .map(|(shard, _)| *shard)
-            .collect();
+    for _ in 0..LEAVING_POLLS {
+        leaving.clear();
+        for (shard, systems) in others.call_each(|_| Some(ListSystems::new())).await {
+            if systems.items.iter().any(|entry| entry.system == MIRROR) {
+                leaving.push(shard);
+            }
+        }
+
         if leaving.is_empty() {
             break;
         }
@@ -84,18 +88,19 @@ async fn still_leaving(others: &OtherShards) -> Vec<u8> {
 }
 
 async fn show_mirror(api: Api, others: OtherShards, _: ShowMirror) -> Reply<MirrorJson> {
-    checked(&api, &others).await
+    company_status(&api, &others).await
 }
 
 async fn set_mirror(api: Api, others: OtherShards, request: SetMirror) -> Reply<MirrorJson> {
     let url = DatabaseUrl(request.url);
-    let are_gone = request.copies_are_gone;
-    let left = api
-        .run_to_completion(|api| async move { super::set(&api, url, are_gone).await })
+    let old_copies = OldCopies::from_are_gone(request.copies_are_gone);
+    let left_copies = api
+        .run_to_completion(|api| async move { super::set_database(&api, url, old_copies).await })
         .await?;
+
     Ok(MirrorJson {
-        left_copies: left.then_some(true),
-        ..checked(&api, &others).await?
+        left_copies: left_copies.then_some(true),
+        ..company_status(&api, &others).await?
     })
 }
 
@@ -104,12 +109,14 @@ async fn remove_mirror(
     others: OtherShards,
     request: RemoveMirror,
 ) -> Reply<MirrorRemovedJson> {
+    let old_copies = OldCopies::from_are_gone(request.copies_are_gone);
     let left_copies = api
-        .run_to_completion(|api| async move { super::remove(&api, request.copies_are_gone).await })
+        .run_to_completion(|api| async move { super::remove_database(&api, old_copies).await })
         .await?;
+
     Ok(MirrorRemovedJson {
         removed: true,
         left_copies,
-        waiting: still_leaving(&others).await,
+        waiting: wait_for_shards_to_leave(&others).await,
     })
 }

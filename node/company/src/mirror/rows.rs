@@ -1,11 +1,12 @@
-//! What one person lends, as rows that PostgreSQL accepts whatever the person chose.
+//! Converts what one person lends into rows that PostgreSQL accepts, whatever values the person
+//! chose.
 
 use std::time::{Duration, SystemTime};
 
 use allod_formats::json::to_json;
 use allod_protocol::{
     model::{id::RelationshipId, path::FieldName, time::Timestamp, value::Value},
-    step::command::PersonView,
+    step::command::{HeldGrantView, PersonView},
 };
 use serde::Serializer as _;
 use serde_json::Value as Json;
@@ -14,29 +15,29 @@ use serde_json::Value as Json;
 /// know no later time.
 const LATEST: Duration = Duration::from_secs(253_402_300_799);
 
-/// All rows of one person. Without loans, the person has none.
+/// All rows of one person. Without grants, the person has none.
 #[derive(Clone)]
-pub(super) struct Person {
+pub(super) struct PersonRows {
     pub id: RelationshipId,
     pub customer: Option<String>,
     /// Whether values are left out.
-    pub is_cut: bool,
-    pub loans: Vec<Loan>,
+    pub is_truncated: bool,
+    pub grants: Vec<GrantRow>,
 }
 
 /// A row of `held`, with its rows of `lent`.
 #[derive(Clone)]
-pub(super) struct Loan {
+pub(super) struct GrantRow {
     pub grant: String,
     pub purpose: String,
     pub ends: Option<SystemTime>,
     pub readable_until: SystemTime,
-    pub records: Vec<Record>,
+    pub records: Vec<RecordRow>,
 }
 
 /// A row of `lent`.
 #[derive(Clone)]
-pub(super) struct Record {
+pub(super) struct RecordRow {
     pub kind: String,
     pub id: String,
     /// A JSON object.
@@ -45,75 +46,84 @@ pub(super) struct Record {
     pub as_of: Option<SystemTime>,
 }
 
-impl Person {
-    /// Somebody of whom nothing may be kept.
+impl PersonRows {
+    /// A person of whom nothing may be stored. Writing this removes their rows.
     pub const fn absent(id: RelationshipId) -> Self {
         Self {
             id,
             customer: None,
-            is_cut: false,
-            loans: Vec::new(),
+            is_truncated: false,
+            grants: Vec::new(),
         }
     }
 
-    /// The same loans, without any value.
+    /// The same grants, without any value.
     pub fn without_values(&self) -> Self {
-        let mut bare = Self {
-            is_cut: true,
-            ..self.clone()
-        };
-        bare.loans.iter_mut().for_each(|loan| loan.records.clear());
+        let mut bare = self.clone();
+        bare.is_truncated = true;
+        for grant in &mut bare.grants {
+            grant.records.clear();
+        }
         bare
     }
 }
 
-impl From<PersonView> for Person {
+impl From<PersonView> for PersonRows {
     fn from(view: PersonView) -> Self {
-        // The view `paused` knows a paused loan by this time, and the other views hide it.
-        let paused_at = view.is_paused.then_some(Timestamp::from_millis(0));
-        let loans = if view.is_paused {
-            view.withheld
+        let grant_rows = if view.is_paused {
+            view.withheld.into_iter().map(GrantRow::paused).collect()
         } else {
-            view.grants
+            view.grants.into_iter().map(GrantRow::from).collect()
         };
-        let loans = loans.into_iter().map(|loan| {
-            let records = loan.records.into_iter().map(|(path, fields)| {
-                let fields = object(&fields);
-                Record {
-                    kind: path.kind.into(),
-                    id: text(path.id.to_string()),
-                    fields,
-                    as_of: loan.as_of.map(time),
-                }
-            });
-            Loan {
-                grant: loan.grant,
-                purpose: text(loan.purpose.to_string()),
-                ends: loan.ends.map(time),
-                readable_until: time(
-                    paused_at
-                        .or(loan.readable_until)
-                        .unwrap_or(Timestamp::NEVER),
-                ),
-                records: records.collect(),
-            }
-        });
 
         Self {
             id: view.id,
-            customer: view.customer.map(text),
-            is_cut: view.is_truncated,
-            loans: loans.collect(),
+            customer: view.customer.map(replace_nul),
+            is_truncated: view.is_truncated,
+            grants: grant_rows,
         }
     }
 }
 
-pub(super) fn rows_of(people: Vec<PersonView>) -> Vec<Person> {
-    people.into_iter().map(Person::from).collect()
+impl GrantRow {
+    /// The row of a grant that a restore has paused. The view `paused` recognises it by its time,
+    /// and the other views hide it.
+    fn paused(view: HeldGrantView) -> Self {
+        Self {
+            readable_until: SystemTime::UNIX_EPOCH,
+            ..Self::from(view)
+        }
+    }
 }
 
-/// Writes the members one by one, since a map would hash and copy each name.
-fn object(fields: &[(FieldName, Value)]) -> String {
+impl From<HeldGrantView> for GrantRow {
+    fn from(view: HeldGrantView) -> Self {
+        let as_of = view.as_of.map(to_system_time);
+        let records = view.records.into_iter().map(|(path, fields)| RecordRow {
+            kind: path.kind.into(),
+            id: replace_nul(path.id.to_string()),
+            fields: encode_fields(&fields),
+            as_of,
+        });
+
+        Self {
+            grant: view.grant,
+            purpose: replace_nul(view.purpose.to_string()),
+            ends: view.ends.map(to_system_time),
+            readable_until: to_system_time(view.readable_until.unwrap_or(Timestamp::NEVER)),
+            records: records.collect(),
+        }
+    }
+}
+
+/// Converts what the engine has read of these people into their rows.
+pub(super) fn to_rows(people: Vec<PersonView>) -> Vec<PersonRows> {
+    people.into_iter().map(PersonRows::from).collect()
+}
+
+/// Encodes fields as a JSON object. It writes the members one by one, since a map would hash and
+/// copy each name.
+fn encode_fields(fields: &[(FieldName, Value)]) -> String {
     let members = fields
         .iter()
         .map(|(name, value)| (name.as_str(), without_nul(to_json(value))));
@@ -124,12 +134,13 @@ fn object(fields: &[(FieldName, Value)]) -> String {
     String::from_utf8(writer.into_inner()).expect("JSON is text")
 }
 
-fn time(time: Timestamp) -> SystemTime {
+/// Converts a time, which is capped at [`LATEST`].
+fn to_system_time(time: Timestamp) -> SystemTime {
     SystemTime::UNIX_EPOCH + Duration::from_millis(time.as_millis()).min(LATEST)
 }
 
 /// PostgreSQL can't hold the character NUL, so the replacement character stands for it.
-fn text(text: String) -> String {
+fn replace_nul(text: String) -> String {
     if text.contains('\0') {
         text.replace('\0', "\u{fffd}")
     } else {
@@ -137,13 +148,14 @@ fn text(text: String) -> String {
     }
 }
 
+/// Replaces NUL in all strings and member names of a JSON value.
 fn without_nul(json: Json) -> Json {
     match json {
-        Json::String(string) => Json::String(text(string)),
+        Json::String(string) => Json::String(replace_nul(string)),
         Json::Array(items) => items.into_iter().map(without_nul).collect(),
         Json::Object(pairs) => pairs
             .into_iter()
-            .map(|(name, member)| (text(name), without_nul(member)))
+            .map(|(name, member)| (replace_nul(name), without_nul(member)))
             .collect(),
         other => other,
     }

@@ -4,73 +4,80 @@
 //! value, since one customer's value of another type would then break the view for everybody.
 
 use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
-use itertools::Itertools;
 
-const WARNING: &str = "Lent, not owned: each row for its purpose only, until it ends or is \
+const VIEW_COMMENT: &str = "Lent, not owned: each row for its purpose only, until it ends or is \
     taken back. Read it, do not copy it.";
 
+/// The tables and indexes, each with the statement that creates it.
 const TABLES: [(&str, &str); 5] = [
-    ("writer", "CREATE TABLE allod.writer (node text PRIMARY KEY, position bigint NOT NULL, at timestamptz NOT NULL)"),
+    (
+        "writer",
+        "CREATE TABLE allod.writer \
+         (node text PRIMARY KEY, position bigint NOT NULL, at timestamptz NOT NULL)",
+    ),
     (
         "held",
         "CREATE TABLE allod.held (
-            person text, grant_id text, node text NOT NULL, customer text, purpose text NOT NULL, ends timestamptz,
-            readable_until timestamptz NOT NULL, is_cut boolean NOT NULL, PRIMARY KEY (person, grant_id))",
+            person text, grant_id text, node text NOT NULL, customer text, \
+            purpose text NOT NULL, ends timestamptz,
+            readable_until timestamptz NOT NULL, is_cut boolean NOT NULL, \
+            PRIMARY KEY (person, grant_id))",
     ),
-    ("held_customer", "CREATE INDEX held_customer ON allod.held (customer)"),
+    (
+        "held_customer",
+        "CREATE INDEX held_customer ON allod.held (customer)",
+    ),
     (
         "lent",
         "CREATE TABLE allod.lent (
-            person text, grant_id text, kind text, record text, fields jsonb NOT NULL, changed_at timestamptz NOT NULL,
+            person text, grant_id text, kind text, record text, \
+            fields jsonb NOT NULL, changed_at timestamptz NOT NULL,
             PRIMARY KEY (person, grant_id, kind, record),
-            FOREIGN KEY (person, grant_id) REFERENCES allod.held (person, grant_id) ON DELETE CASCADE)",
+            FOREIGN KEY (person, grant_id) REFERENCES allod.held (person, grant_id) \
+            ON DELETE CASCADE)",
     ),
     // A B-tree refuses values of more than about 2,700 bytes.
-    ("lent_email", "CREATE INDEX lent_email ON allod.lent USING hash ((fields->>'email'))"),
+    (
+        "lent_email",
+        "CREATE INDEX lent_email ON allod.lent USING hash ((fields->>'email'))",
+    ),
 ];
 
-/// Rows hide by themselves when their time is over, also if the node is what has failed.
-const READABLE: &str = "
-    SELECT h.customer, h.purpose, h.ends, l.kind, l.fields, l.changed_at, l.person, l.grant_id, l.record
+/// The view hides rows whose time is over, so that they disappear even if the node has failed.
+const READABLE_QUERY: &str = "
+    SELECT h.customer, h.purpose, h.ends, l.kind, l.fields, l.changed_at, \
+    l.person, l.grant_id, l.record
     FROM allod.lent l JOIN allod.held h ON h.person = l.person AND h.grant_id = l.grant_id
     WHERE h.readable_until > now() AND (h.ends IS NULL OR h.ends > now())";
 
-/// The loans whose values a restore keeps away for now. They have no rows in `lent`.
-const PAUSED: &str = "SELECT customer, purpose, ends, person, grant_id FROM allod.held WHERE readable_until = 'epoch'";
+/// The grants whose values a restore has paused. They have no rows in `lent`.
+const PAUSED_QUERY: &str = "SELECT customer, purpose, ends, person, grant_id FROM allod.held \
+    WHERE readable_until = 'epoch'";
 
 /// Each table, index and view with the statements that create it, in the order in which they depend
 /// on each other.
-pub(super) fn parts() -> Vec<(String, String)> {
+pub(super) fn relations() -> Vec<(String, String)> {
     let mut parts =
         Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
-    parts.extend([view("readable", "", READABLE), view("paused", "", PAUSED)]);
-    let is_newest = |schema: &&Schema| {
-        Schema::for_kind(&schema.kind).is_some_and(|one| one.version == schema.version)
-    };
-    for schema in Schema::all().iter().filter(is_newest) {
-        let mut columns = schema.fields.iter().map(|field| {
-            let arrow = if matches!(field.value_type, Type::List | Type::Map) {
-                "->"
-            } else {
-                "->>"
-            };
-            format!("fields{arrow}'{0}' AS \"{0}\"", field.name)
-        });
-        let columns = columns.join(", ");
-        let kind = schema.kind.as_str();
-        let query = format!(
-            "SELECT customer, purpose, ends, {columns}, changed_at, person, grant_id, record
-            FROM allod.readable WHERE kind = '{kind}'"
-        );
-        parts.push(view(kind, "", &query));
+    parts.extend([
+        define_view("readable", "", READABLE_QUERY),
+        define_view("paused", "", PAUSED_QUERY),
+    ]);
+
+    for schema in Schema::all().iter() {
+        let is_newest =
+            Schema::for_kind(&schema.kind).is_some_and(|newest| newest.version == schema.version);
+        if is_newest {
+            parts.push(define_view(schema.kind.as_str(), "", &kind_query(schema)));
+        }
     }
 
     // These are for roles that may see one purpose. Without the barrier, their own conditions could
     // see other rows.
-    for (term, word) in Purpose::terms_with_short_words() {
+    for (term, short_name) in Purpose::terms_with_short_words() {
         let query = format!("SELECT * FROM allod.contact WHERE purpose = '{term}'");
-        parts.push(view(
-            &format!("contact_{word}"),
+        parts.push(define_view(
+            &format!("contact_{short_name}"),
             "WITH (security_barrier)",
             &query,
         ));
@@ -78,9 +85,32 @@ pub(super) fn parts() -> Vec<(String, String)> {
     parts
 }
 
-fn view(name: &str, options: &str, query: &str) -> (String, String) {
+/// The query of the view for one kind of record, which has a column for each field.
+fn kind_query(schema: &Schema) -> String {
+    let mut columns = Vec::new();
+    for field in schema.fields.iter() {
+        // Lists and maps stay JSON, and all other values become text.
+        let arrow = if matches!(field.value_type, Type::List | Type::Map) {
+            "->"
+        } else {
+            "->>"
+        };
+        columns.push(format!("fields{arrow}'{0}' AS \"{0}\"", field.name));
+    }
+
+    let columns = columns.join(", ");
+    let kind = schema.kind.as_str();
+    format!(
+        "SELECT customer, purpose, ends, {columns}, changed_at, person, grant_id, record
+            FROM allod.readable WHERE kind = '{kind}'"
+    )
+}
+
+/// The name of a view, with the statements that create it.
+fn define_view(name: &str, options: &str, query: &str) -> (String, String) {
     let statements = format!(
-        "CREATE VIEW allod.\"{name}\" {options} AS {query}; COMMENT ON VIEW allod.\"{name}\" IS '{WARNING}'"
+        "CREATE VIEW allod.\"{name}\" {options} AS {query}; \
+         COMMENT ON VIEW allod.\"{name}\" IS '{VIEW_COMMENT}'"
     );
     (name.to_owned(), statements)
 }

@@ -3,12 +3,12 @@
 //!
 //! Each connection begins by comparing the database's fence with the one that was last confirmed.
 //! Any difference that this run of the worker can't explain is treated as a restore: all
-//! confirmations are taken back, people whom the feed does not list are removed, and everybody else
-//! is written again. That includes a crash between a commit and its confirmation, which looks the
-//! same as a home that was replaced by an older copy.
+//! confirmations are reset, people whom the feed does not list are removed, and everybody else is
+//! written again. That includes a crash between a commit and its confirmation, which looks the same
+//! as a home that was replaced by an older copy.
 //!
-//! A shard has no older copy, since its store says when it went back. So its new writer only
-//! advances the fence, which shuts the former one out, and goes on from what was last confirmed.
+//! A shard has no older copy, since its store reports when it was restored. So its new writer only
+//! advances the fence, which shuts the former one out, and resumes from what was last confirmed.
 
 use std::{
     collections::{HashSet, VecDeque},
@@ -40,21 +40,21 @@ use tokio::{
 };
 
 use super::{
-    database::{Database, Written, is_same, leave},
-    reader::{self, Batch, Reader},
-    rows::{Person, rows_of},
+    database::{Database, OldCopies, WriteOutcome, is_same_database, leave_database},
+    reader::{self, Batch, FeedReader},
+    rows::{PersonRows, to_rows},
 };
 
 /// The fence moves this often when nothing changes, so that a restored database is noticed soon.
-const HEARTBEAT: Duration = Duration::from_secs(60);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause before locked rows are tried again, and the first pause after a fault.
-const RETRY: Duration = Duration::from_secs(1);
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
 /// The pause after a fault doubles up to this.
 const RETRY_MAX: Duration = Duration::from_secs(15);
 /// The time that one round of retries may keep the others waiting.
-const ROUND: Duration = Duration::from_millis(250);
-/// People whom one step of a sweep looks at.
-const SWEPT_AT_ONCE: i64 = 1_000;
+const RETRY_ROUND_MAX: Duration = Duration::from_millis(250);
+/// The people whom one step checks against the feed, when a database is filled again.
+const CHECKED_PER_STEP: i64 = 1_000;
 
 /// More commits than a shard's writer makes between two confirmations. Whoever fills a database
 /// again moves its fence further, since that jumps to the clock in microseconds.
@@ -66,41 +66,55 @@ pub(super) struct Health {
     /// The outcome of the last attempt. It is sent after each one.
     pub(super) fault: watch::Sender<Option<Fault>>,
     /// Asks for an attempt now.
-    pub(super) asked: Notify,
+    pub(super) probe_requested: Notify,
     /// The highest fence that this process may have committed, or 0 before its first connection.
-    sent: AtomicI64,
+    highest_fence: AtomicI64,
 }
 
 impl Health {
-    /// Notes an attempt that succeeded.
-    fn works(&self) {
+    /// Records an attempt that succeeded.
+    fn mark_up(&self) {
         if self.fault.send_replace(None).is_some() {
             tracing::info!("the mirror is up again");
         }
     }
 
+    /// Records an attempt that failed, and logs a fault that is new. Returns whether the attempt
+    /// before it failed too.
+    fn mark_down(&self, fault: Fault) -> bool {
+        let previous = self.fault.send_replace(Some(fault.clone()));
+        if previous.as_ref() != Some(&fault) {
+            tracing::warn!(
+                fault = fault.kind(),
+                sqlstate = fault.sqlstate(),
+                "the mirror is down"
+            );
+        }
+        previous.is_some()
+    }
+
     /// Forgets all that was known of a database, because the settings have changed.
-    pub(super) fn forget(&self) {
+    pub(super) fn reset(&self) {
         self.fault.send_replace(None);
-        self.sent.store(0, Ordering::Relaxed);
+        self.highest_fence.store(0, Ordering::Relaxed);
     }
 }
 
 /// Why a connection was given up.
-enum Stop {
+enum StopReason {
     Engine(Failure),
     Database(Fault),
     /// The home was restored, and its owner has not said yet that it takes the database over.
     Unreviewed,
 }
 
-impl From<Failure> for Stop {
+impl From<Failure> for StopReason {
     fn from(failure: Failure) -> Self {
         Self::Engine(failure)
     }
 }
 
-impl From<Fault> for Stop {
+impl From<Fault> for StopReason {
     fn from(fault: Fault) -> Self {
         Self::Database(fault)
     }
@@ -109,83 +123,77 @@ impl From<Fault> for Stop {
 /// Runs until the node stops, or until it finds that no mirror is set and none can come from
 /// another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
-    let following = async {
-        let mut feed = node.event_buffer.changes.subscribe_feed();
-        let mut pause = RETRY;
-        loop {
-            feed.mark_unchanged();
-            let outcome = match node.shard {
-                Some(_) => follow_company(&node, &health, feed.clone()).await,
-                None => follow(&node, &health, feed.clone()).await,
-            };
-            match outcome {
-                Ok(()) if node.shard.is_none() => return,
-                Ok(()) => {}
-                Err(_)
-                    if node
-                        .shard
-                        .as_ref()
-                        .is_some_and(|shard| !shard.holds_lease()) =>
-                {
-                    sleep(RETRY).await
-                }
-                Err(Stop::Unreviewed) => sleep(RETRY).await,
+    run_until_flag(node.stopping(), follow_with_retries(&node, &health)).await;
+}
+
+/// Follows the feed, and connects again after each failure.
+async fn follow_with_retries(node: &Node, health: &Health) {
+    let mut feed = node.event_buffer.changes.subscribe_feed();
+    let mut pause = RETRY_PAUSE;
+    loop {
+        feed.mark_unchanged();
+        let outcome = match node.shard {
+            Some(_) => follow_as_shard(node, health, feed.clone()).await,
+            None => follow_feed(node, health, feed.clone()).await,
+        };
+
+        match outcome {
+            Ok(()) if node.shard.is_none() => return,
+            Ok(()) => {}
+            Err(_) if lacks_lease(node) => sleep(RETRY_PAUSE).await,
+            Err(StopReason::Unreviewed) => sleep(RETRY_PAUSE).await,
+            Err(StopReason::Engine(failure)) if failure.code == Code::Locked => {
                 // Unlocking wakes the feed. Until then the worker holds neither a connection nor
                 // the URL.
-                Err(Stop::Engine(failure)) if failure.code == Code::Locked => {
-                    drop(feed.changed().await)
-                }
-                Err(Stop::Engine(failure)) => {
-                    tracing::debug!(id = failure.id, "the engine did not answer the mirror");
-                    sleep(RETRY).await;
-                }
-                Err(Stop::Database(fault)) => {
-                    let before = health.fault.send_replace(Some(fault.clone()));
-                    if before.as_ref() != Some(&fault) {
-                        tracing::warn!(
-                            fault = fault.kind(),
-                            sqlstate = fault.sqlstate(),
-                            "the mirror is down"
-                        );
-                    }
-
-                    pause = if before.is_none() {
-                        RETRY
-                    } else {
-                        (pause * 2).min(RETRY_MAX)
-                    };
-                    tokio::select! {
-                        () = sleep(pause) => {}
-                        () = health.asked.notified() => {}
-                    }
+                let _ = feed.changed().await;
+            }
+            Err(StopReason::Engine(failure)) => {
+                tracing::debug!(id = failure.id, "the engine did not answer the mirror");
+                sleep(RETRY_PAUSE).await;
+            }
+            Err(StopReason::Database(fault)) => {
+                let was_down = health.mark_down(fault);
+                pause = if was_down {
+                    (pause * 2).min(RETRY_MAX)
+                } else {
+                    RETRY_PAUSE
+                };
+                tokio::select! {
+                    () = sleep(pause) => {}
+                    () = health.probe_requested.notified() => {}
                 }
             }
         }
-    };
-    run_until_flag(node.stopping(), following).await;
+    }
+}
+
+fn lacks_lease(node: &Node) -> bool {
+    node.shard
+        .as_ref()
+        .is_some_and(|shard| !shard.holds_lease())
 }
 
 /// Follows the feed of a shard, until another shard changes the setting.
-async fn follow_company(
+async fn follow_as_shard(
     node: &Node,
     health: &Health,
     feed: watch::Receiver<()>,
-) -> Result<(), Stop> {
-    let mut shared = node.event_buffer.changes.subscribe_shared_items();
-    // Until then neither the URL nor this shard's name in the database is certain.
+) -> Result<(), StopReason> {
+    let mut shared_items = node.event_buffer.changes.subscribe_shared_items();
+    // Until the shard is current, neither the URL nor its name in the database is certain.
     while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
-        sleep(ROUND).await;
+        sleep(RETRY_ROUND_MAX).await;
     }
 
-    let before = settle(node, health).await?;
+    let before = apply_shared_setting(node, health).await?;
     let following = async {
-        follow(node, health, feed).await?;
+        follow_feed(node, health, feed).await?;
         std::future::pending().await
     };
-    let changed = async {
-        while shared.changed().await.is_ok() {
-            let now = node.engine.output(ReadMirror).await?;
-            if now.next.is_some() || now.url.is_some() != before.url.is_some() {
+    let setting_changed = async {
+        while shared_items.changed().await.is_ok() {
+            let current = node.engine.output(ReadMirror).await?;
+            if current.next.is_some() || current.url.is_some() != before.url.is_some() {
                 break;
             }
         }
@@ -194,13 +202,13 @@ async fn follow_company(
 
     tokio::select! {
         outcome = following => outcome,
-        outcome = changed => outcome,
+        outcome = setting_changed => outcome,
     }
 }
 
-/// Follows what another shard has set, and returns the settings afterwards. Purges wait until this
+/// Applies what another shard has set, and returns the settings afterwards. Purges wait until this
 /// shard's rows have left a former database.
-async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
+async fn apply_shared_setting(node: &Node, health: &Health) -> Result<MirrorView, StopReason> {
     loop {
         let mirror = node.engine.output(ReadMirror).await?;
         let Some(old) = &mirror.url else {
@@ -209,226 +217,250 @@ async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
         let Some(next) = &mirror.next else {
             return Ok(mirror);
         };
-        if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
-            leave(old, &mirror.node, node, next.old_copies_are_gone).await?;
+
+        let is_unchanged = next
+            .url
+            .as_ref()
+            .is_some_and(|new| is_same_database(old, new));
+        if !is_unchanged {
+            let old_copies = OldCopies::from_are_gone(next.old_copies_are_gone);
+            leave_database(old, &mirror.node, node, old_copies).await?;
         }
 
         node.engine.run(FollowSetting(next.at)).await?;
-        health.forget();
+        health.reset();
     }
 }
 
 /// Follows the feed over one connection. It succeeds only if there is no mirror.
-async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> Result<(), Stop> {
-    let Some(mut writer) = Writer::connect(node, health).await? else {
+async fn follow_feed(
+    node: &Node,
+    health: &Health,
+    mut feed: watch::Receiver<()>,
+) -> Result<(), StopReason> {
+    let Some(mut writer) = MirrorWriter::connect(node, health).await? else {
         return Ok(());
     };
 
-    let mut reader = Reader::after(node, writer.progress.cursor);
+    let mut reader = FeedReader::new(node, writer.progress.cursor);
     let mut batch = Batch::default();
-    let mut beat_at = Instant::now();
+    let mut heartbeat_at = Instant::now();
     let mut retry_at = Instant::now();
     loop {
         // Retries come first, so that a full list of exceptions can empty again.
-        if !writer.except.is_empty() && retry_at <= Instant::now() {
-            writer.retry().await?;
-            retry_at = Instant::now() + RETRY;
+        if !writer.skipped.is_empty() && retry_at <= Instant::now() {
+            writer.retry_skipped().await?;
+            retry_at = Instant::now() + RETRY_PAUSE;
         }
 
-        let is_asked = health.asked.notified().now_or_never().is_some();
-        let is_news = !batch.people.is_empty() || batch.is_last && !writer.progress.is_filled;
-        let is_due = is_news || is_asked || beat_at <= Instant::now();
+        let is_probe_requested = health.probe_requested.notified().now_or_never().is_some();
+        let has_news = !batch.people.is_empty() || batch.is_last && !writer.progress.is_filled;
+        let is_due = has_news || is_probe_requested || heartbeat_at <= Instant::now();
         feed.mark_unchanged();
 
-        // The next batch is read while this one is written. Its people have moved on in the feed if
-        // it gets stale.
+        // The next batch is read while this one is written. If it goes stale meanwhile, the feed
+        // lists its people again.
         let writing = async {
             if is_due {
-                writer.write(batch).await
+                writer.write_batch(batch).await
             } else {
                 Ok(())
             }
         };
-        let (next, written) = tokio::join!(reader.next(), writing);
+        let (next, written) = tokio::join!(reader.next_batch(), writing);
         written?;
         batch = next?;
         if is_due {
-            beat_at = Instant::now() + HEARTBEAT;
+            heartbeat_at = Instant::now() + HEARTBEAT_INTERVAL;
         }
 
         if batch.people.is_empty() && writer.progress.is_filled {
+            let wake_at = if writer.skipped.is_empty() {
+                heartbeat_at
+            } else {
+                heartbeat_at.min(retry_at)
+            };
             tokio::select! {
                 _ = feed.changed() => {}
-                () = sleep_until(if writer.except.is_empty() { beat_at } else { beat_at.min(retry_at) }) => {}
-                () = health.asked.notified() => beat_at = Instant::now(),
-                () = writer.database.closed() => return Err(Fault::Lost.into()),
+                () = sleep_until(wake_at) => {}
+                () = health.probe_requested.notified() => heartbeat_at = Instant::now(),
+                () = writer.database.wait_until_closed() => return Err(Fault::Lost.into()),
             }
         }
     }
 }
 
 /// Writes over one connection, and knows what has been committed.
-struct Writer<'a> {
+struct MirrorWriter<'a> {
     node: &'a Node,
     health: &'a Health,
     database: Database,
     progress: Progress,
     /// The people whose rows could not be changed, in the order in which they are tried again.
-    except: VecDeque<RelationshipId>,
-    cuts: LogLimiter,
+    skipped: VecDeque<RelationshipId>,
+    truncation_log: LogLimiter,
 }
 
-impl<'a> Writer<'a> {
-    /// Connects, and finds out where to go on. Returns `None` if there is no mirror.
-    async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
+impl<'a> MirrorWriter<'a> {
+    /// Connects, and either resumes or begins to fill the database again. Returns `None` if there
+    /// is no mirror.
+    async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, StopReason> {
         let mirror = node.engine.output(ReadMirror).await?;
         let Some(url) = &mirror.url else {
             return Ok(None);
         };
         if mirror.is_unreviewed {
-            return Err(Stop::Unreviewed);
+            return Err(StopReason::Unreviewed);
         }
 
-        let mut database = Database::connect(
-            &DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?,
-            &mirror.node,
-            node,
-        )
-        .await?;
-        let mut found = database.position().await?.unwrap_or(0);
-        let mut sent = health.sent.load(Ordering::Relaxed);
+        let target = DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?;
+        let mut database = Database::connect(&target, &mirror.node, node).await?;
+        let mut fence = database.read_fence().await?.unwrap_or(0);
+        let mut highest_sent = health.highest_fence.load(Ordering::Relaxed);
 
         // All that a former writer committed beyond the confirmed cursor is written again from
         // there.
-        let is_former =
-            |known: Progress| (0..UNCONFIRMED_MAX).contains(&found.saturating_sub(known.fence));
-        if node.shard.is_some() && sent == 0 && mirror.progress.is_some_and(is_former) {
-            found = database.advance().await?;
-            sent = found;
+        let is_left_by_former_writer = mirror.progress.is_some_and(|confirmed| {
+            (0..UNCONFIRMED_MAX).contains(&fence.saturating_sub(confirmed.fence))
+        });
+        if node.shard.is_some() && highest_sent == 0 && is_left_by_former_writer {
+            fence = database.advance_fence().await?;
+            highest_sent = fence;
         }
 
         // Two writers that took over from each other in turn would bring back what the other has
         // removed.
-        if sent != 0 && found > sent {
+        if highest_sent != 0 && fence > highest_sent {
             return Err(Fault::Replaced.into());
         }
 
-        let cuts = LogLimiter::default();
-        if let Some(known) = mirror
-            .progress
-            .filter(|known| (known.fence..=known.fence.max(sent)).contains(&found))
-        {
-            health.sent.fetch_max(found, Ordering::Relaxed);
-            // Revocations must reach the mirror even if its user may no longer create anything.
-            if let Err(fault) = database.add_views().await {
-                tracing::warn!(
-                    sqlstate = fault.sqlstate(),
-                    "the mirror lacks a view, which could not be created"
-                );
+        if let Some(confirmed) = mirror.progress {
+            let expected_fences = confirmed.fence..=confirmed.fence.max(highest_sent);
+            if expected_fences.contains(&fence) {
+                let progress = Progress { fence, ..confirmed };
+                let mut writer = Self::new(node, health, database, progress);
+                writer.resume(mirror.except.into()).await;
+                return Ok(Some(writer));
             }
 
-            let progress = Progress {
-                fence: found,
-                ..known
-            };
-            return Ok(Some(Self {
-                node,
-                health,
-                database,
-                progress,
-                except: mirror.except.into(),
-                cuts,
-            }));
-        }
-
-        if mirror.progress.is_some() {
             tracing::warn!(
                 "the mirror's database is not as it was last confirmed, and is filled again"
             );
         }
 
+        let writer = Self::refill(node, health, database, fence.max(highest_sent)).await?;
+        Ok(Some(writer))
+    }
+
+    fn new(node: &'a Node, health: &'a Health, database: Database, progress: Progress) -> Self {
+        Self {
+            node,
+            health,
+            database,
+            progress,
+            skipped: VecDeque::new(),
+            truncation_log: LogLimiter::default(),
+        }
+    }
+
+    /// Goes on with a database that is as expected. `still_skipped` are the people whose rows are
+    /// yet to be changed.
+    async fn resume(&mut self, still_skipped: VecDeque<RelationshipId>) {
+        self.skipped = still_skipped;
+        self.health
+            .highest_fence
+            .fetch_max(self.progress.fence, Ordering::Relaxed);
+
+        // Revocations must reach the mirror even if its user may no longer create anything.
+        if let Err(fault) = self.database.add_views().await {
+            tracing::warn!(
+                sqlstate = fault.sqlstate(),
+                "the mirror lacks a view, which could not be created"
+            );
+        }
+    }
+
+    /// Resets all confirmations, takes the database over with a fence beyond `former_fence`, and
+    /// removes the people whom the feed does not list.
+    async fn refill(
+        node: &'a Node,
+        health: &'a Health,
+        mut database: Database,
+        former_fence: i64,
+    ) -> Result<Self, StopReason> {
         let cursor = node.engine.output(RefillMirror).await?;
+
         // The fence jumps to the clock in microseconds, so that no backup from before can hold a
         // later one.
-        let clock =
-            i64::try_from(node.clock.now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
-        let fence = found.max(sent).max(clock).saturating_add(1);
-        health.sent.store(fence, Ordering::Relaxed);
+        let micros = node.clock.now().wall.as_millis().saturating_mul(1_000);
+        let clock = i64::try_from(micros).unwrap_or(0);
+        let fence = former_fence.max(clock).saturating_add(1);
+        health.highest_fence.store(fence, Ordering::Relaxed);
         database.take_over(fence).await?;
-        health.works();
+        health.mark_up();
+
         let progress = Progress {
             fence,
             cursor,
             is_filled: false,
         };
-
-        let mut writer = Self {
-            node,
-            health,
-            database,
-            progress,
-            except: VecDeque::new(),
-            cuts,
-        };
-        writer.sweep().await?;
-        Ok(Some(writer))
+        let mut writer = Self::new(node, health, database, progress);
+        writer.remove_unlisted().await?;
+        Ok(writer)
     }
 
     /// Removes the people whom the feed does not list. Nothing is confirmed before its end, so it
     /// is never half done.
-    async fn sweep(&mut self) -> Result<(), Stop> {
+    async fn remove_unlisted(&mut self) -> Result<(), StopReason> {
         let mut after = String::new();
         loop {
-            let mut found = self.database.people_after(&after, SWEPT_AT_ONCE).await?;
-            let ids = found
-                .iter()
-                .filter_map(|text| <[u8; 16]>::try_from(RelationshipId::parse_prefix(text)?).ok());
-            let ids = Vec::from_iter(ids.map(RelationshipId::from_bytes));
-            let Some(last) = found.pop() else {
+            let mut page = self.database.people_after(&after, CHECKED_PER_STEP).await?;
+            let ids = page.iter().filter_map(|text| parse_person(text)).collect();
+            let Some(last) = page.pop() else {
                 return Ok(());
             };
 
             let unlisted = self.node.engine.output(FilterUnlisted(ids)).await?;
             if !unlisted.is_empty() {
-                self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent)))
-                    .await?;
+                let absent: Vec<_> = unlisted.into_iter().map(PersonRows::absent).collect();
+                self.write_people(&absent).await?;
             }
             after = last;
         }
     }
 
     /// Writes a batch and confirms it. An empty one only moves the fence.
-    async fn write(&mut self, batch: Batch) -> Result<(), Stop> {
-        self.put(&rows_of(batch.people)).await?;
+    async fn write_batch(&mut self, batch: Batch) -> Result<(), StopReason> {
+        self.write_people(&to_rows(batch.people)).await?;
         self.progress.cursor = batch.cursor.unwrap_or(self.progress.cursor);
         self.progress.is_filled |= batch.is_last;
         self.confirm().await?;
-        self.health.works();
+        self.health.mark_up();
         Ok(())
     }
 
-    /// Tries the people again who were passed over, each with what they lend now, for as long as
-    /// one round lasts.
-    async fn retry(&mut self) -> Result<(), Stop> {
-        let end = Instant::now() + ROUND;
-        let fence = self.progress.fence;
-        for person in self.except.clone() {
-            self.put(&rows_of(reader::read(self.node, vec![person]).await?))
-                .await?;
-            if end <= Instant::now() {
+    /// Tries the skipped people again, each with what they lend now, for at most [`RETRY_ROUND_MAX`].
+    async fn retry_skipped(&mut self) -> Result<(), StopReason> {
+        let deadline = Instant::now() + RETRY_ROUND_MAX;
+        let fence_before = self.progress.fence;
+        for person in self.skipped.clone() {
+            let views = reader::read_first_people(self.node, vec![person]).await?;
+            self.write_people(&to_rows(views)).await?;
+            if deadline <= Instant::now() {
                 break;
             }
         }
 
-        if self.progress.fence == fence {
+        if self.progress.fence == fence_before {
             Ok(())
         } else {
             self.confirm().await
         }
     }
 
-    async fn confirm(&mut self) -> Result<(), Stop> {
-        let except = self.except.iter().copied().collect();
+    /// Reports the progress and the skipped people to the engine, which can then confirm purges.
+    async fn confirm(&mut self) -> Result<(), StopReason> {
+        let except = self.skipped.iter().copied().collect();
         self.node
             .engine
             .run(ConfirmMirrored {
@@ -439,16 +471,18 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Writes these people. What the database refuses is halved until only those are left who are
-    /// the cause.
-    async fn put(&mut self, people: &[Person]) -> Result<(), Fault> {
+    /// Writes these people. A batch that the database refuses is bisected, until only those who
+    /// cause that are left.
+    async fn write_people(&mut self, people: &[PersonRows]) -> Result<(), Fault> {
         let mut parts = vec![people];
         while let Some(part) = parts.pop() {
             match (self.commit(part).await?, part) {
-                (Written::Committed, _) => {}
-                (Written::Refused(fault), []) => return Err(fault),
-                (Written::Refused(fault), [person]) => self.put_less(person, fault).await?,
-                (Written::Refused(_), _) => {
+                (WriteOutcome::Committed, _) => {}
+                (WriteOutcome::Refused(fault), []) => return Err(fault),
+                (WriteOutcome::Refused(fault), [person]) => {
+                    self.write_reduced(person, fault).await?
+                }
+                (WriteOutcome::Refused(_), _) => {
                     let (first, second) = part.split_at(part.len() / 2);
                     parts.extend([second, first]);
                 }
@@ -457,17 +491,17 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Keeps less of somebody whose rows the database refuses, since that must not keep old values
-    /// there. Somebody whose rows are locked or can't be removed is passed over.
-    async fn put_less(&mut self, person: &Person, mut fault: Fault) -> Result<(), Fault> {
-        for less in [person.without_values(), Person::absent(person.id)] {
+    /// Writes less of somebody whose rows the database refuses, since old values must not stay
+    /// there. Somebody whose rows are locked or can't be removed is skipped.
+    async fn write_reduced(&mut self, person: &PersonRows, mut fault: Fault) -> Result<(), Fault> {
+        for reduced in [person.without_values(), PersonRows::absent(person.id)] {
             if fault.is_contention() {
                 break;
             }
-            match self.commit(slice::from_ref(&less)).await? {
-                Written::Refused(again) => fault = again,
-                Written::Committed => {
-                    if let Some(times) = self.cuts.record_occurrence() {
+            match self.commit(slice::from_ref(&reduced)).await? {
+                WriteOutcome::Refused(new_fault) => fault = new_fault,
+                WriteOutcome::Committed => {
+                    if let Some(times) = self.truncation_log.record_occurrence() {
                         tracing::warn!(
                             times,
                             sqlstate = fault.sqlstate(),
@@ -479,30 +513,40 @@ impl<'a> Writer<'a> {
             }
         }
 
-        self.except.retain(|other| *other != person.id);
-        self.except.push_back(person.id);
-        if self.except.len() > EXCEPTIONS_MAX {
+        self.skipped.retain(|other| *other != person.id);
+        self.skipped.push_back(person.id);
+        if self.skipped.len() > EXCEPTIONS_MAX {
             Err(Fault::Locks)
         } else {
             Ok(())
         }
     }
 
-    async fn commit(&mut self, people: &[Person]) -> Result<Written, Fault> {
-        let next = self.progress.fence.saturating_add(1);
-        self.health.sent.fetch_max(next, Ordering::Relaxed);
-        let hung = self.database.hung();
+    /// Writes these people in one transaction, which moves the fence on by one.
+    async fn commit(&mut self, people: &[PersonRows]) -> Result<WriteOutcome, Fault> {
+        let next_fence = self.progress.fence.saturating_add(1);
+        self.health
+            .highest_fence
+            .fetch_max(next_fence, Ordering::Relaxed);
+        let hung = self.database.wait_until_hung();
         let written = tokio::select! {
             written = self.database.write(self.progress.fence, people) => written?,
             () = hung => return Err(Fault::Silent),
         };
-        if matches!(written, Written::Committed) {
-            self.progress.fence = next;
-            if !self.except.is_empty() {
+
+        if matches!(written, WriteOutcome::Committed) {
+            self.progress.fence = next_fence;
+            if !self.skipped.is_empty() {
                 let done: HashSet<_> = people.iter().map(|person| person.id).collect();
-                self.except.retain(|person| !done.contains(person));
+                self.skipped.retain(|person| !done.contains(person));
             }
         }
         Ok(written)
     }
+}
+
+/// Parses an id in the column `person`.
+fn parse_person(text: &str) -> Option<RelationshipId> {
+    let bytes = RelationshipId::parse_prefix(text)?;
+    Some(RelationshipId::from_bytes(bytes.try_into().ok()?))
 }

@@ -4,12 +4,12 @@ use allod_app::{markets, server::Api};
 use allod_core::system::wait_for_flag;
 use futures::future::join_all;
 
-use super::{choices, intents};
+use super::{choices, wishes};
 use crate::selling::{board_sync, outbox};
 
-/// Works at a company's markets until the node stops. All begins anew when they change, and rests
-/// while it is locked.
-pub async fn keep_selling(api: Api) {
+/// Works at a company's markets until the node stops. It restarts when they change, and pauses
+/// while the node is locked.
+pub async fn sell_forever(api: Api) {
     if !api.is_company() || !board_sync::works_at_markets(&api) {
         return;
     }
@@ -18,29 +18,31 @@ pub async fn keep_selling(api: Api) {
     loop {
         changes.mark_unchanged();
         tokio::select! {
-            () = work(&api) => {}
+            () = work_at_markets(&api) => {}
             _ = changes.changed() => {}
             () = wait_for_flag(api.stopping()) => return,
         }
     }
 }
 
-async fn work(api: &Api) {
-    api.state::<outbox::Outbox>().forget();
-    let Ok(mut ours) = markets::own_markets::clients(api).await else {
-        intents::forget(api).await;
+/// Reads boards, takes choices and posts offers at the markets where the company sells.
+async fn work_at_markets(api: &Api) {
+    api.state::<outbox::Outbox>().clear();
+    let Ok(mut clients) = markets::own_markets::clients(api).await else {
+        wishes::clear_cache(api).await;
         api.state::<board_sync::BoardSync>().follow(&[]);
-        // An unlock ends this pause. It passes by itself only if the engine was busy.
-        return tokio::time::sleep(outbox::LOOK_EVERY).await;
+        // An unlock cancels this pause. It runs to its end only if the engine was busy.
+        tokio::time::sleep(outbox::POLL_INTERVAL).await;
+        return;
     };
 
-    ours.retain(|(market, _)| !market.sells.is_empty());
-    api.state::<board_sync::BoardSync>().follow(&ours);
-    let at_markets = ours.iter().map(|(_, client)| async {
+    clients.retain(|(market, _)| !market.sells.is_empty());
+    api.state::<board_sync::BoardSync>().follow(&clients);
+    let at_markets = clients.iter().map(|(_, client)| async {
         tokio::join!(
-            board_sync::keep_following(api, client),
-            choices::keep_taking(api, client)
+            board_sync::sync_forever(api, client),
+            choices::take_choices_forever(api, client)
         )
     });
-    tokio::join!(join_all(at_markets), outbox::keep_posting(api));
+    tokio::join!(join_all(at_markets), outbox::post_forever(api));
 }

@@ -1,4 +1,4 @@
-//! Reads the boards of wishes at our markets, in the background and whenever somebody asks.
+//! Reads the boards of wishes at the company's markets, in the background and on request.
 
 use std::{
     collections::BTreeMap,
@@ -22,239 +22,250 @@ use allod_protocol::{
 use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
 
-use super::boards::{Boards, Whole, wishes_of};
+use super::boards::{Boards, WishLocation, decode_wishes};
 use crate::shards::HasShards;
 
-/// The event that tells of a new wish.
-pub const EVENT: &str = "intent";
+/// The event that announces a new wish.
+pub const WISH_EVENT: &str = "intent";
 /// A board is read once a round, but within these bounds, since the market names its own round.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 /// The pause after a market gave no usable answer.
-const RETRY: Duration = Duration::from_secs(10);
+const RETRY_PAUSE: Duration = Duration::from_secs(10);
 /// How many pages of one market are read at full speed. They fill the cache twice over.
-const PAGES_AT_ONCE: u32 = 2_500;
+const PAGE_BURST: u32 = 2_500;
 /// Beyond those, one more page is read in this time. That is eight times the design's million
 /// wishes a day.
-const PAGE_EVERY: Duration = Duration::from_secs(1);
+const PAGE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The cache, and how its reading goes.
+/// The cached boards, and how far each market has been read.
 #[derive(Default)]
 pub struct BoardSync {
     boards: Mutex<Boards>,
-    readings: Mutex<BTreeMap<MarketUrl, Arc<MarketSync>>>,
+    markets: Mutex<BTreeMap<MarketUrl, Arc<MarketSync>>>,
 }
 
-/// The reading of one market.
+/// The state of reading one market.
 #[derive(Default)]
 struct MarketSync {
-    /// Whoever holds this reads.
-    turn: tokio::sync::Mutex<PageRateLimit>,
-    /// Whether the last look reached the end of every board.
+    /// Only the task that holds this lock reads the market.
+    rate_limit: tokio::sync::Mutex<PageRateLimit>,
+    /// Whether the last sync reached the end of every board.
     is_current: Mutex<bool>,
 }
 
 /// Slows down the reading of a board that never ends.
 #[derive(Default)]
 struct PageRateLimit {
-    /// When all pages so far are paid for.
-    paid: Option<Instant>,
+    /// When the pages so far would have been read, at one for each [`PAGE_INTERVAL`].
+    busy_until: Option<Instant>,
 }
 
 impl PageRateLimit {
-    fn is_left(&self, now: Instant) -> bool {
-        self.paid
-            .is_none_or(|paid| paid < now + PAGE_EVERY * PAGES_AT_ONCE)
+    fn allows_page(&self, now: Instant) -> bool {
+        self.busy_until
+            .is_none_or(|until| until < now + PAGE_INTERVAL * PAGE_BURST)
     }
 
-    fn spend(&mut self, now: Instant) {
-        self.paid = Some(self.paid.unwrap_or(now).max(now) + PAGE_EVERY);
+    fn record_page(&mut self, now: Instant) {
+        self.busy_until = Some(self.busy_until.unwrap_or(now).max(now) + PAGE_INTERVAL);
     }
 }
 
 impl BoardSync {
+    /// Locks the cached boards.
     pub fn boards(&self) -> MutexGuard<'_, Boards> {
         locked(&self.boards)
     }
 
     /// Follows these markets from now on, and forgets what all others listed.
-    pub fn follow(&self, ours: &[(Market, MarketClient)]) {
-        let selling = Vec::from_iter(
-            ours.iter()
-                .map(|(market, _)| market.clone())
-                .filter(|one| !one.sells.is_empty()),
-        );
+    pub fn follow(&self, clients: &[(Market, MarketClient)]) {
+        let selling: Vec<_> = clients
+            .iter()
+            .map(|(market, _)| market.clone())
+            .filter(|market| !market.sells.is_empty())
+            .collect();
         self.boards().follow(&selling);
-        let mut readings = locked(&self.readings);
-        let reading = |market: Market| {
-            (
-                market.url.clone(),
-                readings.get(&market.url).cloned().unwrap_or_default(),
-            )
-        };
-        *readings = selling.into_iter().map(reading).collect();
+
+        let mut states = locked(&self.markets);
+        let mut followed = BTreeMap::new();
+        for market in selling {
+            let state = states.get(&market.url).cloned().unwrap_or_default();
+            followed.insert(market.url, state);
+        }
+        *states = followed;
     }
 
     /// The markets whose boards are not read to their end.
-    pub fn behind(&self) -> Vec<MarketUrl> {
-        let readings = locked(&self.readings);
-        readings
+    pub fn lagging_markets(&self) -> Vec<MarketUrl> {
+        let states = locked(&self.markets);
+        states
             .iter()
-            .filter(|(_, reading)| !*locked(&reading.is_current))
+            .filter(|(_, state)| !*locked(&state.is_current))
             .map(|(url, _)| url.clone())
             .collect()
     }
 
     /// Whether a wish has left the boards of its category. That is known only while all of them are
     /// read to their end.
-    pub fn has_lost(&self, wish: WishId, category: Category) -> bool {
-        let markets = Vec::from_iter(locked(&self.readings).keys().cloned());
-        let is_current = self.behind().is_empty();
+    pub fn is_wish_gone(&self, wish: WishId, category: Category) -> bool {
+        let urls: Vec<_> = locked(&self.markets).keys().cloned().collect();
+        let is_current = self.lagging_markets().is_empty();
         let boards = self.boards();
-        let is_followed = markets
+        let is_followed = urls
             .iter()
             .flat_map(|url| boards.boards_at(url))
             .any(|board| board.category == category);
-        is_current && is_followed && !boards.is_cut() && boards.whole(wish).is_none()
+        is_current && is_followed && !boards.is_truncated() && boards.locate(wish).is_none()
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
-    async fn look(&self, api: &Api, client: &MarketClient) -> bool {
-        let Some(reading) = locked(&self.readings).get(client.url()).cloned() else {
+    async fn sync_market(&self, api: &Api, client: &MarketClient) -> bool {
+        let Some(state) = locked(&self.markets).get(client.url()).cloned() else {
             return true;
         };
 
-        let mut allowance = reading.turn.lock().await;
+        let mut rate_limit = state.rate_limit.lock().await;
         let mut unread = self.boards().boards_at(client.url());
         let mut is_current = true;
 
         // Each board gets one page in turn, so that a long one holds up no other.
-        while !unread.is_empty() && allowance.is_left(Instant::now()) {
+        while !unread.is_empty() && rate_limit.allows_page(Instant::now()) {
             for board in std::mem::take(&mut unread) {
-                match self.read_page(api, client, &board, &mut allowance).await {
+                let has_more = self.read_page(api, client, &board, &mut rate_limit).await;
+                match has_more {
                     Some(true) => unread.push(board),
                     Some(false) => {}
-                    None if client.answered_within(RETRY) == Some(true) => is_current = false,
-                    None => return reading.ended(false),
+                    // The market answers, so its other boards may still be readable.
+                    None if client.answered_within(RETRY_PAUSE) == Some(true) => is_current = false,
+                    None => {
+                        state.set_current(false);
+                        return false;
+                    }
                 }
             }
         }
-        reading.ended(is_current && unread.is_empty())
+
+        let is_current = is_current && unread.is_empty();
+        state.set_current(is_current);
+        is_current
     }
 
-    /// Returns whether another page follows, or `None` if there was no usable answer.
+    /// Reads the next page of a board into the cache, and announces its new wishes. Returns whether
+    /// another page follows, or `None` if there was no usable answer.
     async fn read_page(
         &self,
         api: &Api,
         client: &MarketClient,
         board: &Board,
-        allowance: &mut PageRateLimit,
+        rate_limit: &mut PageRateLimit,
     ) -> Option<bool> {
         let after = self.boards().cursor(client.url(), board)?;
         let page = client.read_board(board, Some(&after)).await.ok()?;
         if page.more {
-            allowance.spend(Instant::now());
+            rate_limit.record_page(Instant::now());
         }
 
-        let new = self
+        let new_wishes = self
             .boards()
-            .take((client.url(), board), &after, &page, now())
+            .apply_page((client.url(), board), &after, &page, now())
             .ok()?;
-        if !new.is_empty() {
+        if !new_wishes.is_empty() {
             let event = |id: WishId| WatchEvent {
-                id: Some(id.long()),
-                ..WatchEvent::new(EVENT, now())
+                id: Some(id.to_full_string()),
+                ..WatchEvent::new(WISH_EVENT, now())
             };
-            api.event_buffer().push(new.into_iter().map(event));
+            api.event_buffer().push(new_wishes.into_iter().map(event));
         }
         Some(page.more)
     }
 }
 
 impl MarketSync {
-    fn ended(&self, is_current: bool) -> bool {
+    fn set_current(&self, is_current: bool) {
         *locked(&self.is_current) = is_current;
-        is_current
     }
 }
 
 /// Follows the boards of one market. It never returns.
-pub async fn keep_following(api: &Api, client: &MarketClient) {
-    let following = api.state::<BoardSync>();
+pub async fn sync_forever(api: &Api, client: &MarketClient) {
+    let sync = api.state::<BoardSync>();
     let mut round = None;
     loop {
-        following.boards().expire(now());
-        let is_current = following.look(api, client).await;
+        sync.boards().expire(now());
+        let is_current = sync.sync_market(api, client).await;
         if round.is_none() || !is_current {
             round = client
                 .fetch_info()
                 .await
                 .ok()
-                .map(|about| Duration::from_secs(about.round_s));
+                .map(|info| Duration::from_secs(info.round_s));
         }
 
         let pause = match round {
             Some(round) if is_current => round.clamp(PAUSE_MIN, PAUSE_MAX),
-            _ => RETRY,
+            _ => RETRY_PAUSE,
         };
         sleep(pause).await;
     }
 }
 
 /// Reads what is new at all our markets, for at most [`WAIT_MAX`].
-pub async fn ask(api: &Api) -> Result<(), Failure> {
+pub async fn sync_now(api: &Api) -> Result<(), Failure> {
     if !works_at_markets(api) {
         return Ok(());
     }
 
-    let following = api.state::<BoardSync>();
-    let ours = markets::own_markets::clients(api).await?;
-    following.follow(&ours);
-    following.boards().expire(now());
-    let looks = ours.iter().map(|(_, client)| async {
-        if timeout(WAIT_MAX, following.look(api, client))
+    let sync = api.state::<BoardSync>();
+    let clients = markets::own_markets::clients(api).await?;
+    sync.follow(&clients);
+    sync.boards().expire(now());
+
+    let looks = clients.iter().map(|(_, client)| async {
+        let timed_out = timeout(WAIT_MAX, sync.sync_market(api, client))
             .await
-            .is_err()
-            && let Some(reading) = locked(&following.readings).get(client.url())
-        {
-            reading.ended(false);
+            .is_err();
+        if timed_out && let Some(state) = locked(&sync.markets).get(client.url()) {
+            state.set_current(false);
         }
     });
     join_all(looks).await;
     Ok(())
 }
 
-/// A wish with its key, which is read again if the cache no longer has that. `None` if no market
-/// lists it now.
-pub async fn whole(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> {
-    let known = api.state::<BoardSync>().boards().whole(id);
-    let (board, pages) = match known {
+/// Returns a wish with its key, and reads its page again if the cache no longer has the key. It is
+/// `None` if no market lists the wish now.
+pub async fn fetch_wish(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> {
+    let location = api.state::<BoardSync>().boards().locate(id);
+    let (board, pages) = match location {
         None => return Ok(None),
-        Some(Whole::Here(wish)) => return Ok(Some(wish)),
-        Some(Whole::OnPage(board, pages)) => (board, pages),
+        Some(WishLocation::Cached(wish)) => return Ok(Some(wish)),
+        Some(WishLocation::OnPage(board, pages)) => (board, pages),
     };
+
     let mut failure = None;
     for (market, after) in pages {
-        match markets::own_markets::client(api, &market)
-            .await?
-            .read_board(&board, Some(&after))
-            .await
-        {
+        let client = markets::own_markets::client(api, &market).await?;
+        match client.read_board(&board, Some(&after)).await {
             Ok(page) => {
-                if let Some((_, wish)) = wishes_of(&page).find(|(listed, _)| *listed == id) {
+                if let Some((_, wish)) = decode_wishes(&page).find(|(listed, _)| *listed == id) {
                     return Ok(Some(wish));
                 }
             }
             Err(error) => failure = Some(error.to_failure(&market)),
         }
     }
-    failure.map_or(Ok(None), Err)
+
+    match failure {
+        Some(failure) => Err(failure),
+        None => Ok(None),
+    }
 }
 
 /// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
 pub fn works_at_markets(api: &Api) -> bool {
     api.shards()
-        .is_none_or(|shards| shards.own() == SELLING_SHARD)
+        .is_none_or(|shards| shards.own_shard() == SELLING_SHARD)
 }
 
 #[cfg(test)]
@@ -263,7 +274,7 @@ mod tests {
 
     #[test]
     fn a_wish_is_not_called_closed_before_its_boards_are_read() {
-        assert!(!BoardSync::default().has_lost(WishId::from_bytes([1; 16]), Category::Energy));
+        assert!(!BoardSync::default().is_wish_gone(WishId::from_bytes([1; 16]), Category::Energy));
     }
 
     #[test]
@@ -271,15 +282,19 @@ mod tests {
         let mut allowance = PageRateLimit::default();
         let start = Instant::now();
         let mut pages_at = |now| {
-            std::iter::from_fn(|| allowance.is_left(now).then(|| allowance.spend(now)))
-                .take(10_000)
-                .count()
+            std::iter::from_fn(|| {
+                allowance
+                    .allows_page(now)
+                    .then(|| allowance.record_page(now))
+            })
+            .take(10_000)
+            .count()
         };
-        assert_eq!(pages_at(start), PAGES_AT_ONCE as usize);
-        assert_eq!(pages_at(start + PAGE_EVERY * 60), 60);
+        assert_eq!(pages_at(start), PAGE_BURST as usize);
+        assert_eq!(pages_at(start + PAGE_INTERVAL * 60), 60);
         assert_eq!(
-            pages_at(start + PAGE_EVERY * 1_000_000),
-            PAGES_AT_ONCE as usize
+            pages_at(start + PAGE_INTERVAL * 1_000_000),
+            PAGE_BURST as usize
         );
     }
 }

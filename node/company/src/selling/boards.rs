@@ -1,12 +1,12 @@
 //! The wishes that a company has read on the boards of its markets, merged and in the order in
-//! which they came.
+//! which they arrived.
 //!
-//! This is a cache in memory, which a start or an unlock fills again. No market is believed. An id
-//! is computed from the wish's own bytes, and a market takes away only what no other lists. When
+//! This is a cache in memory, which a start or an unlock fills again. No market is trusted. An id
+//! is computed from the wish's own bytes, and a market can remove only what no other lists. When
 //! the cache is full, the market that fills most of it loses its oldest wishes.
 //!
-//! A wish's key is three quarters of its size and serves only a quote. So only the newest keys are
-//! kept, and for any other wish the cursor of its page, by which it can be read again.
+//! A wish's key is three quarters of its size and is needed only for a quote. So only the newest
+//! keys are cached, and for any other wish the cursor of its page, by which it can be read again.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -24,7 +24,7 @@ use data_encoding::HEXLOWER;
 
 /// The most memory for wishes, which holds over 100,000 with a short sentence.
 const BYTES_MAX: usize = 48 << 20;
-/// What a wish takes beside its sentence: its row, three answers and its places in three maps.
+/// What a wish takes beside its sentence: its row, three answers and its entries in three maps.
 const WISH_BYTES: usize = 400;
 /// How many wishes keep their key. That is 3 MiB.
 const KEYS_MAX: usize = 2_000;
@@ -33,36 +33,37 @@ const LIFETIME_SLACK: Duration = Duration::from_secs(2 * 86_400);
 
 /// The open wishes on the boards that we follow.
 pub struct Boards {
-    markets: BTreeMap<MarketUrl, Followed>,
-    heard: Merged,
+    markets: BTreeMap<MarketUrl, FollowedMarket>,
+    merged: MergedWishes,
     bytes_max: usize,
 }
 
 /// What we follow at one market.
 #[derive(Default)]
-struct Followed {
+struct FollowedMarket {
     areas: Vec<Area>,
-    boards: BTreeMap<Board, Listed>,
+    boards: BTreeMap<Board, BoardListing>,
 }
 
 /// What one market lists on one board.
 #[derive(Default)]
-struct Listed {
-    after: Arc<str>,
+struct BoardListing {
+    /// The cursor from which the next page is read.
+    cursor: Arc<str>,
     /// The number of each wish, with the cursor that led to its page.
     wishes: BTreeMap<u64, Arc<str>>,
     bytes: usize,
-    /// The last end of a wish that was dropped for lack of room.
-    cut_until: Option<Timestamp>,
+    /// The latest end of a wish that was evicted because the cache was full.
+    truncated_until: Option<Timestamp>,
 }
 
 /// Each wish once, under a number that grows.
 #[derive(Default)]
-struct Merged {
+struct MergedWishes {
     wishes: BTreeMap<u64, BoardWish>,
     numbers: BTreeMap<WishId, u64>,
     keys: BTreeMap<u64, Inbox>,
-    last: u64,
+    last_number: u64,
 }
 
 /// One wish on a board.
@@ -73,15 +74,15 @@ pub struct BoardWish {
     listed_by: u8,
 }
 
-/// Where the whole of a wish is.
+/// Where a wish can be had with its key.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Whole {
-    Here(Wish),
+pub enum WishLocation {
+    Cached(Wish),
     /// On the page after this cursor, at each of these markets.
     OnPage(Board, Vec<(MarketUrl, Arc<str>)>),
 }
 
-/// A page that no honest market sends. Nothing of it was taken.
+/// A page that no honest market sends. Nothing of it was applied.
 #[derive(Debug, PartialEq, Eq)]
 pub struct BadPage;
 
@@ -89,136 +90,115 @@ impl Default for Boards {
     fn default() -> Self {
         Self {
             markets: BTreeMap::new(),
-            heard: Merged::default(),
+            merged: MergedWishes::default(),
             bytes_max: BYTES_MAX,
         }
     }
 }
 
 impl Boards {
-    /// Follows the boards of what these markets are told that we sell, and drops all others.
-    pub fn follow(&mut self, ours: &[Market]) {
-        let mut before = std::mem::take(&mut self.markets);
-        for market in ours {
-            let mut followed = Followed {
-                areas: market.areas.clone(),
-                boards: BTreeMap::new(),
-            };
-
-            // Wishes outside our areas were passed over, so other areas need the boards from their
+    /// Follows the boards of the categories and areas that we sell in at these markets, and drops
+    /// all others.
+    pub fn follow(&mut self, markets: &[Market]) {
+        let mut previous = std::mem::take(&mut self.markets);
+        for market in markets {
+            // Wishes outside our areas were skipped, so other areas need the boards from their
             // start.
-            let mut same = before
+            let reusable = previous
                 .get_mut(&market.url)
                 .filter(|known| known.areas == market.areas);
-            for category in &market.sells {
-                for board in market
-                    .areas
-                    .iter()
-                    .map(|area| Board::new(BoardKind::Wishes, *category, area))
-                {
-                    let known = same.as_mut().and_then(|known| known.boards.remove(&board));
-                    followed
-                        .boards
-                        .entry(board)
-                        .or_insert_with(|| known.unwrap_or_default());
-                }
-            }
-            self.markets.insert(market.url.clone(), followed);
+            self.markets
+                .insert(market.url.clone(), FollowedMarket::new(market, reusable));
         }
 
-        for mut listed in before
-            .into_values()
-            .flat_map(|followed| followed.boards.into_values())
-        {
-            listed.clear(&mut self.heard);
+        for followed in previous.into_values() {
+            for mut listing in followed.boards.into_values() {
+                listing.clear(&mut self.merged);
+            }
         }
     }
 
-    /// Takes the page that followed the cursor `after`, and returns the wishes that are new. A page
-    /// for a cursor or a board that is no longer ours changes nothing.
-    pub fn take(
+    /// Applies the page that followed the cursor `after`, and returns the wishes that are new. A
+    /// page for a cursor or a board that is no longer followed changes nothing.
+    pub fn apply_page(
         &mut self,
         (market, board): (&MarketUrl, &Board),
         after: &str,
         page: &BoardPage,
         now: Timestamp,
     ) -> Result<Vec<WishId>, BadPage> {
-        if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || page.more && page.next == after
-        {
+        let is_stuck = page.more && page.next == after;
+        if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || is_stuck {
             return Err(BadPage);
         }
-        let Some(Followed { areas, boards }) = self.markets.get_mut(market) else {
+
+        let Some(FollowedMarket { areas, boards }) = self.markets.get_mut(market) else {
             return Ok(Vec::new());
         };
-
-        let Some(listed) = boards
-            .get_mut(board)
-            .filter(|listed| *listed.after == *after)
-        else {
-            return Ok(Vec::new());
+        let listing = match boards.get_mut(board) {
+            Some(listing) if *listing.cursor == *after => listing,
+            _ => return Ok(Vec::new()),
         };
         if page.restarted {
-            listed.clear(&mut self.heard);
+            listing.clear(&mut self.merged);
         }
 
-        let mut new = Vec::new();
-        let latest = now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK);
-        for (id, wish) in wishes_of(page) {
+        let mut new_wishes = Vec::new();
+        let latest_end = now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK);
+        for (id, wish) in decode_wishes(page) {
             let need = &wish.need;
-            let belongs = need.category == board.category && need.area.country() == board.country;
-            let is_open = now < need.until() && need.until() <= latest;
+            let is_on_its_board =
+                need.category == board.category && need.area.country() == board.country;
+            let is_open = now < need.until() && need.until() <= latest_end;
             let is_in_area = areas.iter().any(|area| area.overlaps(&need.area));
-            if belongs && is_open && is_in_area && listed.add(&mut self.heard, id, wish) {
-                new.push(id);
+            if is_on_its_board && is_open && is_in_area {
+                let is_new = listing.add(&mut self.merged, id, wish);
+                if is_new {
+                    new_wishes.push(id);
+                }
             }
         }
 
-        for gone in &page.gone {
-            let id = HEXLOWER
-                .decode(gone.as_bytes())
-                .ok()
-                .and_then(|bytes| bytes.try_into().ok());
-            if let Some(&number) = id.and_then(|id| self.heard.numbers.get(&WishId::from_bytes(id)))
-            {
-                listed.remove(&mut self.heard, number);
+        for id in page.gone.iter().filter_map(|hex| parse_hex_id(hex)) {
+            if let Some(&number) = self.merged.numbers.get(&id) {
+                listing.remove(&mut self.merged, number);
             }
         }
 
-        listed.after = page.next.as_str().into();
-        self.make_room();
-        new.retain(|id| self.heard.numbers.contains_key(id));
-        Ok(new)
+        listing.cursor = page.next.as_str().into();
+        self.evict_to_limit();
+        new_wishes.retain(|id| self.merged.numbers.contains_key(id));
+        Ok(new_wishes)
     }
 
     /// Drops the wishes whose last day is over. Markets do not announce that.
     pub fn expire(&mut self, now: Timestamp) {
-        let over = self
-            .heard
-            .wishes
-            .iter()
-            .filter(|(_, heard)| heard.need.until() <= now);
-        let over = Vec::from_iter(over.map(|(number, _)| *number));
-        for listed in self
-            .markets
-            .values_mut()
-            .flat_map(|followed| followed.boards.values_mut())
-        {
-            for number in &over {
-                listed.remove(&mut self.heard, *number);
+        let mut expired = Vec::new();
+        for (number, wish) in &self.merged.wishes {
+            if wish.need.until() <= now {
+                expired.push(*number);
             }
-            listed.cut_until.take_if(|until| *until <= now);
+        }
+
+        for followed in self.markets.values_mut() {
+            for listing in followed.boards.values_mut() {
+                for number in &expired {
+                    listing.remove(&mut self.merged, *number);
+                }
+                listing.truncated_until.take_if(|until| *until <= now);
+            }
         }
     }
 
-    /// Draws the next number, for a wish that came another way and is listed among these.
-    pub fn next_number(&mut self) -> u64 {
-        self.heard.last += 1;
-        self.heard.last
+    /// Allocates the next number, for a customer's wish that is listed among these.
+    pub fn allocate_number(&mut self) -> u64 {
+        self.merged.last_number += 1;
+        self.merged.last_number
     }
 
     /// The highest number so far.
     pub fn last_number(&self) -> u64 {
-        self.heard.last
+        self.merged.last_number
     }
 
     /// The boards that we follow at a market.
@@ -230,106 +210,143 @@ impl Boards {
             .collect()
     }
 
-    /// The cursor from which a board is read on.
+    /// The cursor from which a board's next page is read.
     pub fn cursor(&self, market: &MarketUrl, board: &Board) -> Option<Arc<str>> {
-        Some(Arc::clone(
-            &self.markets.get(market)?.boards.get(board)?.after,
-        ))
+        let listing = self.markets.get(market)?.boards.get(board)?;
+        Some(Arc::clone(&listing.cursor))
     }
 
     /// All wishes by their numbers.
     pub fn wishes(&self) -> &BTreeMap<u64, BoardWish> {
-        &self.heard.wishes
+        &self.merged.wishes
     }
 
-    /// The wishes whose id begins like this.
-    pub fn named(&self, beginning: &str) -> impl Iterator<Item = &BoardWish> {
-        let bytes = WishId::parse_prefix(beginning);
-        let first =
-            std::array::from_fn(|index| bytes.iter().flatten().nth(index).copied().unwrap_or(0));
-        let near = self.heard.numbers.range(WishId::from_bytes(first)..);
-        near.take_while(move |(id, _)| {
-            bytes
+    /// The wishes whose id begins with this text.
+    pub fn find_by_prefix(&self, prefix: &str) -> impl Iterator<Item = &BoardWish> {
+        // The text fixes the id's leading bytes, and may fix some bits of the next one.
+        let leading = WishId::parse_prefix(prefix);
+        let mut lowest = [0; 16];
+        for (byte, given) in lowest.iter_mut().zip(leading.iter().flatten()) {
+            *byte = *given;
+        }
+        let has_leading_bytes = move |id: &WishId| {
+            leading
                 .as_ref()
                 .is_some_and(|bytes| id.as_bytes().starts_with(bytes))
-        })
-        .filter(move |(id, _)| id.long().starts_with(beginning))
-        .filter_map(|(_, number)| self.heard.wishes.get(number))
+        };
+
+        self.merged
+            .numbers
+            .range(WishId::from_bytes(lowest)..)
+            .take_while(move |(id, _)| has_leading_bytes(id))
+            .filter(move |(id, _)| id.to_full_string().starts_with(prefix))
+            .filter_map(|(_, number)| self.merged.wishes.get(number))
     }
 
-    /// The whole wish, or where to read it again.
-    pub fn whole(&self, id: WishId) -> Option<Whole> {
-        let number = self.heard.numbers.get(&id)?;
-        let need = self.heard.wishes.get(number)?.need.clone();
-        if let Some(inbox) = self.heard.keys.get(number) {
-            return Some(Whole::Here(Wish {
+    /// The wish with its key, or where to read it again. It is `None` if no market lists it.
+    pub fn locate(&self, id: WishId) -> Option<WishLocation> {
+        let number = self.merged.numbers.get(&id)?;
+        let need = self.merged.wishes.get(number)?.need.clone();
+        if let Some(inbox) = self.merged.keys.get(number) {
+            return Some(WishLocation::Cached(Wish {
                 need,
                 inbox: inbox.clone(),
             }));
         }
 
         let board = Board::new(BoardKind::Wishes, need.category, &need.area);
-        let pages = self.markets.iter().filter_map(|(url, followed)| {
-            Some((
-                url.clone(),
-                Arc::clone(followed.boards.get(&board)?.wishes.get(number)?),
-            ))
-        });
-        let pages = pages.collect();
-        Some(Whole::OnPage(board, pages))
+        let mut pages = Vec::new();
+        for (url, followed) in &self.markets {
+            if let Some(listing) = followed.boards.get(&board)
+                && let Some(cursor) = listing.wishes.get(number)
+            {
+                pages.push((url.clone(), Arc::clone(cursor)));
+            }
+        }
+        Some(WishLocation::OnPage(board, pages))
     }
 
-    /// Whether wishes that may still be open were dropped for lack of room.
-    pub fn is_cut(&self) -> bool {
+    /// Whether wishes that may still be open were evicted because the cache was full.
+    pub fn is_truncated(&self) -> bool {
         self.markets
             .values()
             .flat_map(|followed| followed.boards.values())
-            .any(|listed| listed.cut_until.is_some())
+            .any(|listing| listing.truncated_until.is_some())
     }
 
-    fn make_room(&mut self) {
-        while self.markets.values().map(Followed::bytes).sum::<usize>() > self.bytes_max
-            && let Some(fullest) = self
-                .markets
-                .values_mut()
-                .max_by_key(|followed| followed.bytes())
-            && let Some(listed) = fullest
-                .boards
-                .values_mut()
-                .max_by_key(|listed| listed.bytes)
-            && let Some(&oldest) = listed.wishes.keys().next()
+    /// Evicts the oldest wishes of the fullest board at the fullest market, until the cache is
+    /// within its limit.
+    fn evict_to_limit(&mut self) {
+        while self
+            .markets
+            .values()
+            .map(FollowedMarket::bytes)
+            .sum::<usize>()
+            > self.bytes_max
         {
-            listed.cut_until = listed.remove(&mut self.heard, oldest).max(listed.cut_until);
+            let markets = self.markets.values_mut();
+            let Some(market) = markets.max_by_key(|market| market.bytes()) else {
+                return;
+            };
+            let listings = market.boards.values_mut();
+            let Some(listing) = listings.max_by_key(|listing| listing.bytes) else {
+                return;
+            };
+            let Some(&oldest) = listing.wishes.keys().next() else {
+                return;
+            };
+
+            let evicted_until = listing.remove(&mut self.merged, oldest);
+            listing.truncated_until = evicted_until.max(listing.truncated_until);
         }
     }
 }
 
-impl Followed {
+impl FollowedMarket {
+    /// The boards to follow at a market. Those that `previous` has are moved out of it, with their
+    /// wishes.
+    fn new(market: &Market, mut previous: Option<&mut Self>) -> Self {
+        let mut boards = BTreeMap::new();
+        for category in &market.sells {
+            for area in &market.areas {
+                let board = Board::new(BoardKind::Wishes, *category, area);
+                let known = previous
+                    .as_mut()
+                    .and_then(|previous| previous.boards.remove(&board));
+                boards.entry(board).or_insert(known.unwrap_or_default());
+            }
+        }
+
+        Self {
+            areas: market.areas.clone(),
+            boards,
+        }
+    }
+
     fn bytes(&self) -> usize {
-        self.boards.values().map(|listed| listed.bytes).sum()
+        self.boards.values().map(|listing| listing.bytes).sum()
     }
 }
 
-impl Listed {
-    /// Returns whether no market has listed this wish so far.
-    fn add(&mut self, merged: &mut Merged, id: WishId, wish: Wish) -> bool {
+impl BoardListing {
+    /// Lists a wish on this board. Returns whether no market has listed it so far.
+    fn add(&mut self, merged: &mut MergedWishes, id: WishId, wish: Wish) -> bool {
         let Wish { need, inbox } = wish;
         let is_new = !merged.numbers.contains_key(&id);
-        merged.last += u64::from(is_new);
-        let number = *merged.numbers.entry(id).or_insert(merged.last);
-        let heard = merged.wishes.entry(number).or_insert(BoardWish {
+        if is_new {
+            merged.last_number += 1;
+        }
+        let number = *merged.numbers.entry(id).or_insert(merged.last_number);
+        let entry = merged.wishes.entry(number).or_insert(BoardWish {
             id,
             need,
             listed_by: 0,
         });
 
-        if self
-            .wishes
-            .insert(number, Arc::clone(&self.after))
-            .is_none()
-        {
-            heard.listed_by += 1;
-            self.bytes += heard.bytes();
+        let former_cursor = self.wishes.insert(number, Arc::clone(&self.cursor));
+        if former_cursor.is_none() {
+            entry.listed_by += 1;
+            self.bytes += entry.bytes();
         }
 
         merged.keys.insert(number, inbox);
@@ -339,22 +356,24 @@ impl Listed {
         is_new
     }
 
-    /// Returns the wish's end, if it was listed here.
-    fn remove(&mut self, merged: &mut Merged, number: u64) -> Option<Timestamp> {
+    /// Removes a wish from this board, and from the cache if no other market lists it. Returns the
+    /// wish's end, if it was listed here.
+    fn remove(&mut self, merged: &mut MergedWishes, number: u64) -> Option<Timestamp> {
         self.wishes.remove(&number)?;
-        let heard = merged.wishes.get_mut(&number)?;
-        let until = heard.need.until();
-        self.bytes -= heard.bytes();
-        heard.listed_by -= 1;
-        if heard.listed_by == 0 {
-            merged.numbers.remove(&heard.id);
+        let entry = merged.wishes.get_mut(&number)?;
+        let until = entry.need.until();
+
+        self.bytes -= entry.bytes();
+        entry.listed_by -= 1;
+        if entry.listed_by == 0 {
+            merged.numbers.remove(&entry.id);
             merged.keys.remove(&number);
             merged.wishes.remove(&number);
         }
         Some(until)
     }
 
-    fn clear(&mut self, merged: &mut Merged) {
+    fn clear(&mut self, merged: &mut MergedWishes) {
         while let Some(&number) = self.wishes.keys().next() {
             self.remove(merged, number);
         }
@@ -368,8 +387,14 @@ impl BoardWish {
     }
 }
 
+/// Parses a wish's id as a market writes it.
+fn parse_hex_id(hex: &str) -> Option<WishId> {
+    let bytes = HEXLOWER.decode(hex.as_bytes()).ok()?;
+    Some(WishId::from_bytes(bytes.try_into().ok()?))
+}
+
 /// The valid wishes of a page, each under the id of its own bytes.
-pub fn wishes_of(page: &BoardPage) -> impl Iterator<Item = (WishId, Wish)> {
+pub fn decode_wishes(page: &BoardPage) -> impl Iterator<Item = (WishId, Wish)> {
     page.items.iter().filter_map(|item| {
         let bytes = item.decode_body()?;
         let Ok(Post::Wish(wish)) = Post::decode(&bytes) else {

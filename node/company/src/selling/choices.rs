@@ -1,4 +1,5 @@
-//! Reads the box in which strangers' choices arrive, and has the engine connect with each.
+//! Reads the box in which strangers' choices arrive, and has the engine pair with each (PROTOCOL.md
+//! §24.7).
 //!
 //! Reading deletes nothing, and people post their choices again while those stand. So nothing is
 //! stored here.
@@ -20,88 +21,107 @@ use tokio::{
     time::{Instant, sleep, sleep_until, timeout},
 };
 
-use crate::selling::outbox::{LOOK_EVERY, Outbox};
+use crate::selling::outbox::{BoxCheck, Outbox, POLL_INTERVAL};
 
-/// The pause after a first failure, of the market or of a connection. It doubles up to the second.
+/// The pause after a first failure, of the market or of a connection. For the market it doubles up
+/// to [`RETRY_MAX`].
 const RETRY_FIRST: Duration = Duration::from_secs(1);
 const RETRY_MAX: Duration = Duration::from_secs(20);
 /// A choice is tried for as long as a market keeps it.
-const TRIED_FOR: Duration = Duration::from_secs(3_600);
+const CHOICE_LIFETIME: Duration = Duration::from_secs(3_600);
 /// The most choices of one market that wait for a connection. A further one displaces the oldest.
 const WAITING_MAX: usize = 256;
 /// Reads begin at least this far apart, and so do the openings of two choices, whatever a market
 /// sends.
-const READS_APART: Duration = Duration::from_millis(250);
-const CHOICES_APART: Duration = Duration::from_millis(10);
+const READ_INTERVAL_MIN: Duration = Duration::from_millis(250);
+const CHOICE_PAUSE: Duration = Duration::from_millis(10);
 /// The box is renewed this often.
-const RENEW_EVERY: Duration = Duration::from_secs(3_600);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// A choice whose owner has not answered yet.
-struct Waiting {
+struct PendingChoice {
     post: Vec<u8>,
-    came: Instant,
-    due: Instant,
+    arrived_at: Instant,
+    retry_at: Instant,
 }
 
-/// Takes the choices at one market. It never returns.
-pub async fn keep_taking(api: &Api, client: &MarketClient) {
-    let secret = own_box(api, client).await;
-    let (found, arrivals) = mpsc::channel(1);
-    let reading = async {
-        let outbox = api.state::<Outbox>();
-        let mut pause = RETRY_FIRST;
-        let mut renews = false;
-        let mut after = None;
-        loop {
-            let began = Instant::now();
-            if outbox.open(api, client, &secret, renews).await.is_ok() {
-                read(client, &secret, &mut after, &found).await;
-            }
-
-            pause = if began.elapsed() > LOOK_EVERY {
-                RETRY_FIRST
-            } else {
-                (pause * 2).min(RETRY_MAX)
-            };
-            renews = true;
-            sleep(pause / 2).await;
+impl PendingChoice {
+    fn new(post: Vec<u8>) -> Self {
+        let now = Instant::now();
+        Self {
+            post,
+            arrived_at: now,
+            retry_at: now,
         }
-    };
-    tokio::join!(reading, connect(api, arrivals));
-}
-
-/// Waits until we have a box at this market, which is from our first signed offer on.
-async fn own_box(api: &Api, client: &MarketClient) -> BoxSecret {
-    let mut signed = api.state::<Outbox>().signed.subscribe();
-    loop {
-        let boxes = api.output(ListChoiceBoxes).await.unwrap_or_default();
-        if let Some((_, secret)) = boxes
-            .into_iter()
-            .find(|(market, _)| market.url == *client.url())
-        {
-            return secret;
-        }
-        let _ = timeout(LOOK_EVERY, signed.changed()).await;
     }
 }
 
-/// Passes on what arrives, until the market fails, has lost the box, or it is time to renew that.
-async fn read(
+/// Takes the choices at one market. It never returns.
+pub async fn take_choices_forever(api: &Api, client: &MarketClient) {
+    let secret = wait_for_own_box(api, client).await;
+    let (sender, arrivals) = mpsc::channel(1);
+    tokio::join!(
+        read_box_forever(api, client, &secret, sender),
+        connect_choosers(api, arrivals)
+    );
+}
+
+/// Opens and reads the box, and does so again after each failure and at each renewal.
+async fn read_box_forever(
+    api: &Api,
+    client: &MarketClient,
+    secret: &BoxSecret,
+    arrivals: mpsc::Sender<Vec<u8>>,
+) {
+    let outbox = api.state::<Outbox>();
+    let mut pause = RETRY_FIRST;
+    let mut check = BoxCheck::UnlessOpen;
+    let mut after = None;
+    loop {
+        let started_at = Instant::now();
+        if outbox.open_box(api, client, secret, check).await.is_ok() {
+            read_until_renewal(client, secret, &mut after, &arrivals).await;
+        }
+
+        let worked_for_a_while = started_at.elapsed() > POLL_INTERVAL;
+        pause = if worked_for_a_while {
+            RETRY_FIRST
+        } else {
+            (pause * 2).min(RETRY_MAX)
+        };
+        check = BoxCheck::Always;
+        sleep(pause / 2).await;
+    }
+}
+
+/// Waits until we have a box at this market, which is from our first signed offer on.
+async fn wait_for_own_box(api: &Api, client: &MarketClient) -> BoxSecret {
+    let mut signed = api.state::<Outbox>().offer_signed.subscribe();
+    loop {
+        let boxes = api.output(ListChoiceBoxes).await.unwrap_or_default();
+        for (market, secret) in boxes {
+            if market.url == *client.url() {
+                return secret;
+            }
+        }
+        let _ = timeout(POLL_INTERVAL, signed.changed()).await;
+    }
+}
+
+/// Sends the choices in the box to `arrivals`, until the market fails or has lost the box, or it is
+/// time to renew the box.
+async fn read_until_renewal(
     client: &MarketClient,
     secret: &BoxSecret,
     after: &mut Option<String>,
-    found: &mpsc::Sender<Vec<u8>>,
+    arrivals: &mpsc::Sender<Vec<u8>>,
 ) {
-    let renewal = Instant::now() + RENEW_EVERY;
-    while Instant::now() < renewal {
-        let next = Instant::now() + READS_APART;
-        let Ok(mail) = client
-            .read_boxes(
-                &[(secret.clone(), after.clone())],
-                Duration::from_secs(WAIT_MAX_S),
-            )
-            .await
-        else {
+    let renew_at = Instant::now() + RENEWAL_INTERVAL;
+    while Instant::now() < renew_at {
+        let next_read_at = Instant::now() + READ_INTERVAL_MIN;
+        let boxes = [(secret.clone(), after.clone())];
+        let wait = Duration::from_secs(WAIT_MAX_S);
+        let Ok(mail) = client.read_boxes(&boxes, wait).await else {
             return;
         };
 
@@ -111,57 +131,63 @@ async fn read(
         }
 
         if let Some(page) = mail.boxes.into_iter().next() {
-            for post in page
-                .items
-                .iter()
-                .filter_map(|item| item.decode_body())
-                .filter(|post| post.len() == CHOICE_BYTES)
-            {
-                // The receiver lives as long as this future.
-                let _ = found.send(post).await;
+            for item in &page.items {
+                if let Some(post) = item.decode_body()
+                    && post.len() == CHOICE_BYTES
+                {
+                    // The receiver lives as long as this future.
+                    let _ = arrivals.send(post).await;
+                }
             }
             *after = Some(page.next).filter(|next| is_cursor(next));
         }
-        sleep_until(next).await;
+        sleep_until(next_read_at).await;
     }
 }
 
-/// Hands each choice to the engine, and again until it is connected or refused.
-async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
-    let mut waiting = VecDeque::<Waiting>::new();
+/// Passes each choice to the engine, and again until it is connected or refused.
+async fn connect_choosers(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
+    // In the order of their arrival.
+    let mut pending = VecDeque::<PendingChoice>::new();
     loop {
-        let next = waiting
-            .iter()
-            .enumerate()
-            .min_by_key(|(_, one)| one.due)
-            .map(|(place, one)| (place, one.due));
+        let earliest = (0..pending.len()).min_by_key(|index| pending[*index].retry_at);
+        let wake_at = earliest.map_or_else(Instant::now, |index| pending[index].retry_at);
         let choice = tokio::select! {
             Some(post) = arrivals.recv() => {
-                waiting.retain(|one| one.post != post);
-                Some(Waiting { post, came: Instant::now(), due: Instant::now() })
+                pending.retain(|choice| choice.post != post);
+                Some(PendingChoice::new(post))
             }
-            () = sleep_until(next.map_or_else(Instant::now, |(_, due)| due)), if next.is_some() => {
-                next.and_then(|(place, _)| waiting.remove(place))
+            () = sleep_until(wake_at), if earliest.is_some() => {
+                earliest.and_then(|index| pending.remove(index))
             }
             else => return,
         };
-        let Some(mut choice) = choice else { continue };
+        let Some(choice) = choice else { continue };
 
-        // An engine that is busy, or a disk that is full, is no verdict.
-        let verdict = api
-            .output(TakeChoice {
-                post: choice.post.clone(),
-            })
+        // A busy engine or a full disk does not refuse the choice.
+        let post = choice.post.clone();
+        let status = api
+            .output(TakeChoice { post })
             .await
             .unwrap_or(ChoiceStatus::Waiting);
-        if verdict == ChoiceStatus::Waiting && choice.came.elapsed() < TRIED_FOR {
-            choice.due = Instant::now() + choice.came.elapsed().clamp(RETRY_FIRST, LOOK_EVERY);
-            let place = waiting.partition_point(|one| one.came < choice.came);
-            waiting.insert(place, choice);
-            if waiting.len() > WAITING_MAX {
-                waiting.pop_front();
-            }
+        if status == ChoiceStatus::Waiting && choice.arrived_at.elapsed() < CHOICE_LIFETIME {
+            schedule_retry(&mut pending, choice);
         }
-        sleep(CHOICES_APART).await;
+        sleep(CHOICE_PAUSE).await;
+    }
+}
+
+/// Queues a choice again, with a pause that grows with its age. A full queue drops its oldest.
+fn schedule_retry(pending: &mut VecDeque<PendingChoice>, mut choice: PendingChoice) {
+    let pause = choice
+        .arrived_at
+        .elapsed()
+        .clamp(RETRY_FIRST, POLL_INTERVAL);
+    choice.retry_at = Instant::now() + pause;
+
+    let index = pending.partition_point(|other| other.arrived_at < choice.arrived_at);
+    pending.insert(index, choice);
+    if pending.len() > WAITING_MAX {
+        pending.pop_front();
     }
 }

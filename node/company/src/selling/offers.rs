@@ -17,6 +17,7 @@ use allod_protocol::{
         CountFollowers, Ending, FollowerCounts, ListOffers, ListStandingOffers, OwnOfferView,
         PublishOffer, QuoteBoard, QuotePeer, ShowOffer, WithdrawOffer,
     },
+    model::{id::RelationshipId, market::MarketUrl},
     peer::{domain::ManageDomain, markets::ManageMarkets},
     step::command::Page,
 };
@@ -24,8 +25,8 @@ use serde_json::Value;
 use tokio::time::sleep;
 
 use super::{
-    intents,
-    intents::{OpenWish, only_companies},
+    wishes,
+    wishes::{OpenWish, require_company},
 };
 use crate::{
     customers::roster::{self, Roster},
@@ -34,67 +35,63 @@ use crate::{
 };
 
 /// The name of a quote that is only a price.
-const PLAIN_NAME: &str = "Offer";
-/// Followers are told by a job. Publishing looks this often whether one has the offer, with this
-/// pause.
-const FOLLOWER_LOOKS: usize = 10;
+const DEFAULT_QUOTE_NAME: &str = "Offer";
+/// A background job sends an offer to its followers. Publishing polls this many times, with this
+/// pause, until one has it.
+const FOLLOWER_POLLS: usize = 10;
 const FOLLOWER_PAUSE: Duration = Duration::from_millis(100);
 
 /// Who reads an answer.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Reader {
+pub enum Audience {
     Owner,
     /// A key of the gateway, which may have no right to a customer's name.
     Program,
 }
 
-/// Publishes the offer of this file.
-pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOfferJson, Failure> {
-    only_companies(api)?;
-    let view = api
-        .output(PublishOffer(offer::from_value(
-            file,
-            now(),
-            &Defaults::default(),
-        )?))
-        .await?;
+/// Publishes the offer of this file, and waits briefly until somebody has it.
+pub async fn publish(api: &Api, file: &Value, audience: Audience) -> Result<OwnOfferJson, Failure> {
+    require_company(api)?;
+    let offer = offer::from_value(file, now(), &Defaults::default())?;
+    let view = api.output(PublishOffer(offer)).await?;
     outbox::post_now(api, view.id).await;
-    let mut shown = show(api, &view.id.long(), reader).await?;
 
-    for _ in 0..FOLLOWER_LOOKS {
-        if shown.state == OfferDelivery::Sent || shown.followers == Some(0) {
+    let mut json = show(api, &view.id.to_full_string(), audience).await?;
+    for _ in 0..FOLLOWER_POLLS {
+        if json.state == OfferDelivery::Sent || json.followers == Some(0) {
             break;
         }
         sleep(FOLLOWER_PAUSE).await;
-        shown = show(api, &shown.offer, reader).await?;
+        json = show(api, &json.offer, audience).await?;
     }
-    Ok(shown)
+    Ok(json)
 }
 
-/// Withdraws the offer or quote whose id begins like this.
+/// Withdraws the offer or quote whose id begins with `prefix`.
 pub async fn withdraw(
     api: &Api,
-    beginning: String,
-    reader: Reader,
+    prefix: String,
+    audience: Audience,
 ) -> Result<OwnOfferJson, Failure> {
-    only_companies(api)?;
-    let view = api.output(WithdrawOffer(beginning)).await?;
+    require_company(api)?;
+    let view = api.output(WithdrawOffer(prefix)).await?;
     outbox::post_now(api, view.id).await;
-    show(api, &view.id.long(), reader).await
+    show(api, &view.id.to_full_string(), audience).await
 }
 
-/// Answers the wish whose id begins like this.
-pub async fn quote(
+/// Answers the wish whose id begins with `prefix` with a quote.
+pub async fn make_quote(
     api: &Api,
-    wish: &str,
+    prefix: &str,
     request: QuoteRequest,
-    reader: Reader,
+    audience: Audience,
 ) -> Result<OwnOfferJson, Failure> {
     let OpenWish {
         id: wish_id,
         need,
-        of_customer,
-    } = intents::named(api, wish).await?;
+        from_customer: of_customer,
+    } = wishes::resolve(api, prefix).await?;
+
     let category = need.category;
     let takes_terms = request.takes_terms;
     let defaults = Defaults {
@@ -102,44 +99,53 @@ pub async fn quote(
         areas: vec![need.area],
         ..Defaults::default()
     };
-    let offer = offer::from_value(&file_of(request)?, now(), &defaults)?;
+    let offer = offer::from_value(&to_offer_file(request)?, now(), &defaults)?;
     if offer.category != category {
-        let [offer, wish] = [offer.category, category].map(|category| category.as_str().to_owned());
-        return Err(NodeRefusal::OtherCategory { offer, wish }.into());
+        return Err(NodeRefusal::OtherCategory {
+            offer: offer.category.as_str().to_owned(),
+            wish: category.as_str().to_owned(),
+        }
+        .into());
     }
 
     if of_customer.is_some() {
-        let id = api
+        let wish = wish_id.to_full_string();
+        let view = api
             .output(QuotePeer {
-                wish: wish_id.long(),
+                wish,
                 offer,
                 takes_terms,
             })
-            .await?
-            .id;
-        return show(api, &id.long(), reader).await;
+            .await?;
+        return show(api, &view.id.to_full_string(), audience).await;
     }
 
-    let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
-    let wish = board_sync::whole(api, wish_id).await?.ok_or_else(over)?;
+    let not_open = || {
+        Failure::from(NodeRefusal::WishNotOpen {
+            id: wish_id.to_full_string(),
+        })
+    };
+    let wish = board_sync::fetch_wish(api, wish_id)
+        .await?
+        .ok_or_else(not_open)?;
     let id = api.output(QuoteBoard { wish, offer }).await?.id;
     let refusal = outbox::post_now(api, id).await;
-    let shown = show(api, &id.long(), reader).await?;
-    if shown.state == OfferDelivery::Unsent {
-        Err(refusal.unwrap_or_else(over))
-    } else {
-        Ok(shown)
+
+    let json = show(api, &id.to_full_string(), audience).await?;
+    if json.state == OfferDelivery::Unsent {
+        return Err(refusal.unwrap_or_else(not_open));
     }
+    Ok(json)
 }
 
 /// The offer's file that a quote stands for.
-fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
+fn to_offer_file(quote: QuoteRequest) -> Result<Value, Failure> {
     let mut file = match (quote.price, quote.file) {
         (Some(text), None) => {
-            let bad = || NodeRefusal::BadAmount {
+            let amount = Amount::parse(&text).ok_or_else(|| NodeRefusal::BadAmount {
                 text: text.chars().take(64).collect(),
-            };
-            offer::single_payment_file(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
+            })?;
+            offer::single_payment_file(DEFAULT_QUOTE_NAME, &amount)
         }
         (None, Some(file)) => file,
         _ => {
@@ -150,12 +156,12 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
         }
     };
 
-    let given = [
+    let overrides = [
         ("name", quote.name.map(Value::from)),
         ("valid", quote.valid.map(Value::from)),
         ("asks", quote.asks.map(Value::from)),
     ];
-    for (name, value) in given {
+    for (name, value) in overrides {
         if let (Some(members), Some(value)) = (file.as_object_mut(), value) {
             members.insert(name.to_owned(), value);
         }
@@ -163,35 +169,41 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
     Ok(file)
 }
 
-/// The offer or quote whose id begins like this.
-pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOfferJson, Failure> {
-    only_companies(api)?;
-    let view = api.output(ShowOffer(beginning.to_owned())).await?;
+/// Shows the offer or quote whose id begins with `prefix`.
+pub async fn show(api: &Api, prefix: &str, audience: Audience) -> Result<OwnOfferJson, Failure> {
+    require_company(api)?;
+    let view = api.output(ShowOffer(prefix.to_owned())).await?;
     let followers = if view.wish.is_none() {
         api.output(CountFollowers).await?
     } else {
         FollowerCounts::default()
     };
-    let closed = intents::is_closed(api, &view).await?;
-    let roster = roster::knowing(api, choosers(std::slice::from_ref(&view))).await?;
+
+    let closed = wishes::is_wish_closed(api, &view).await?;
+    let roster = roster::lock_including(api, choosers(std::slice::from_ref(&view))).await?;
     Ok(OwnOfferJson {
         closed,
-        ..describe(api, view, &followers, &roster, reader)
+        ..offer_json(api, view, &followers, &roster, audience)
     })
 }
 
 /// A page of all offers and quotes, newest first.
-pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
-    only_companies(api)?;
+pub async fn list(
+    api: &Api,
+    page: Page,
+    audience: Audience,
+) -> Result<Items<OwnOfferJson>, Failure> {
+    require_company(api)?;
     let listing = api.output(ListOffers(page)).await?;
     let followers = api.output(CountFollowers).await?;
-    let roster = roster::knowing(api, choosers(&listing.items)).await?;
+    let roster = roster::lock_including(api, choosers(&listing.items)).await?;
+
     let mut items = Vec::new();
     for view in listing.items {
-        let closed = intents::is_closed(api, &view).await?;
+        let closed = wishes::is_wish_closed(api, &view).await?;
         items.push(OwnOfferJson {
             closed,
-            ..describe(api, view, &followers, &roster, reader)
+            ..offer_json(api, view, &followers, &roster, audience)
         });
     }
 
@@ -201,59 +213,72 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
     })
 }
 
-/// What the company's screens begin with.
-pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
-    let (unanswered, on_boards) = intents::counts(api).await?;
+/// The standing offers, the markets and the counts with which the screens about selling begin.
+pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
+    let wishes = wishes::count(api).await?;
     let standing = api.output(ListStandingOffers).await?;
     let followers = api.output(CountFollowers).await?;
     let markets = api.output(ManageMarkets::List).await?;
     let domain = api.output(ManageDomain::Show).await?;
-    let roster = roster::knowing(api, choosers(&standing)).await?;
+    let roster = roster::lock_including(api, choosers(&standing)).await?;
+
     Ok(SellingJson {
         standing: standing
             .into_iter()
-            .map(|view| describe(api, view, &followers, &roster, Reader::Owner))
+            .map(|view| offer_json(api, view, &followers, &roster, Audience::Owner))
             .collect(),
         followers: followers.total,
         has_domain: domain.is_some(),
         markets: markets
             .iter()
-            .filter(|one| !one.sells.is_empty())
-            .map(|one| one.url.to_string())
+            .filter(|market| !market.sells.is_empty())
+            .map(|market| market.url.to_string())
             .collect(),
-        unanswered,
-        on_boards,
+        unanswered: wishes.unanswered,
+        on_boards: wishes.on_boards,
     })
 }
 
 /// The customers who have chosen one of these offers.
-fn choosers(offers: &[OwnOfferView]) -> Vec<allod_protocol::model::id::RelationshipId> {
+fn choosers(offers: &[OwnOfferView]) -> Vec<RelationshipId> {
     offers
         .iter()
         .flat_map(|offer| &offer.chosen_by)
-        .map(|by| by.person)
+        .map(|choice| choice.person)
         .collect()
 }
 
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its
 /// withdrawal.
-fn state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
-    let at_markets = || view.markets.iter().map(|(_, has)| *has);
-    let is_sent = match (view.wish, view.person, view.ended) {
-        (Some(_), Some(_), ended) => {
-            view.is_delivered || ended.is_none() && !view.chosen_by.is_empty()
-        }
-        (Some(_), None, _) if !view.chosen_by.is_empty() => true,
-        (Some(_), None, _) if !intents::can_be_chosen(view) => return OfferDelivery::Unsent,
-        (.., Some(Ending::Expired)) => true,
-        (.., Some(_)) => {
-            let may_be_held = followers.sent.contains(&view.id)
-                || followers.behind.contains(&view.offer.category);
-            at_markets().all(|has| has) && !may_be_held
-        }
-        (.., None) => at_markets().any(|has| has) || followers.received.contains(&view.id),
-    };
+fn delivery_state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
+    let is_quote = view.wish.is_some();
+    let is_chosen = !view.chosen_by.is_empty();
+    if is_quote && view.person.is_some() {
+        return sent_if(view.is_delivered || (view.ended.is_none() && is_chosen));
+    }
+    if is_quote && is_chosen {
+        return OfferDelivery::Sent;
+    }
+    if is_quote && !wishes::can_be_chosen(view) {
+        return OfferDelivery::Unsent;
+    }
 
+    let mut markets = view.markets.iter();
+    match view.ended {
+        Some(Ending::Expired) => OfferDelivery::Sent,
+        Some(_) => {
+            let follower_may_hold_it = followers.sent.contains(&view.id)
+                || followers.behind.contains(&view.offer.category);
+            sent_if(markets.all(|(_, is_posted)| *is_posted) && !follower_may_hold_it)
+        }
+        None => {
+            let follower_has_it = followers.received.contains(&view.id);
+            sent_if(markets.any(|(_, is_posted)| *is_posted) || follower_has_it)
+        }
+    }
+}
+
+fn sent_if(is_sent: bool) -> OfferDelivery {
     if is_sent {
         OfferDelivery::Sent
     } else {
@@ -261,73 +286,69 @@ fn state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
     }
 }
 
-fn describe(
+/// For each market of an offer, whether it has the offer, and why not.
+fn describe_markets(outbox: &Outbox, view: &OwnOfferView) -> Vec<OfferPlaceJson> {
+    let describe_market = |(market, is_posted): &(MarketUrl, bool)| {
+        let problem = if *is_posted {
+            None
+        } else {
+            outbox.blocking_error(view.id, market)
+        };
+        OfferPlaceJson {
+            problem: problem.map(str::to_owned),
+            market: market.to_string(),
+            state: sent_if(*is_posted).into(),
+        }
+    };
+    view.markets.iter().map(describe_market).collect()
+}
+
+/// Describes an offer or a quote. A program gets ids instead of the names of customers.
+fn offer_json(
     api: &Api,
     view: OwnOfferView,
     followers: &FollowerCounts,
     roster: &Roster,
-    reader: Reader,
+    audience: Audience,
 ) -> OwnOfferJson {
-    let outbox = api.state::<Outbox>();
-    let place = |(market, has): &(_, bool)| OfferPlaceJson {
-        problem: if *has {
-            None
-        } else {
-            outbox.problem(view.id, market).map(str::to_owned)
-        },
-        market: market.to_string(),
-        state: if *has {
-            OfferDelivery::Sent
-        } else {
-            OfferDelivery::Queued
-        }
-        .into(),
+    let peer = match audience {
+        Audience::Owner => view.peer.clone(),
+        Audience::Program => view.person.map(|id| id.to_full_string()),
     };
-    let is_owner = reader == Reader::Owner;
+
+    let mut chosen_by = Vec::new();
+    let mut choices = Vec::new();
+    for choice in &view.chosen_by {
+        match audience {
+            Audience::Owner => {
+                chosen_by.push(choice.peer.clone());
+                choices.push(OwnChoiceJson {
+                    who: roster.name_of(choice.person),
+                    at: Time(choice.at),
+                });
+            }
+            Audience::Program => chosen_by.push(choice.person.to_full_string()),
+        }
+    }
+
     let is_standing = view.wish.is_none() && view.ended.is_none();
-    let named: &[_] = if is_owner { &view.chosen_by } else { &[] };
+    let follower_count = followers.by_category.get(&view.offer.category).copied();
 
     OwnOfferJson {
-        offer: view.id.long(),
+        offer: view.id.to_full_string(),
         name: view.offer.name.clone(),
-        state: state(&view, followers).into(),
+        state: delivery_state(&view, followers).into(),
         ended: view.ended.map(|ending| OfferEnding::from(ending).into()),
         until: Time(view.offer.until),
         issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
-        intent: view.wish.map(|id| id.long()),
+        intent: view.wish.map(|id| id.to_full_string()),
         closed: false,
-        peer: if is_owner {
-            view.peer.clone()
-        } else {
-            view.person.map(|id| id.long())
-        },
+        peer,
         takes_terms: view.takes_terms,
-        markets: view.markets.iter().map(place).collect(),
-        followers: is_standing.then(|| {
-            followers
-                .by_category
-                .get(&view.offer.category)
-                .copied()
-                .unwrap_or(0)
-        }),
-        chosen_by: view
-            .chosen_by
-            .iter()
-            .map(|by| {
-                if is_owner {
-                    by.peer.clone()
-                } else {
-                    by.person.long()
-                }
-            })
-            .collect(),
-        choices: named
-            .iter()
-            .map(|by| OwnChoiceJson {
-                who: roster.who(by.person),
-                at: Time(by.at),
-            })
-            .collect(),
+        markets: describe_markets(&api.state::<Outbox>(), &view),
+        followers: is_standing.then(|| follower_count.unwrap_or(0)),
+        chosen_by,
+        choices,
         file: offer::write(&view.offer),
     }
 }

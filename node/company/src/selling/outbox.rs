@@ -31,129 +31,155 @@ use tokio::{
     time::{Instant, sleep_until, timeout},
 };
 
-/// How often the engine is asked although nothing happened. A new domain is noticed this way.
-pub const LOOK_EVERY: Duration = Duration::from_secs(60);
+/// How often the engine is polled although nothing happened. A new domain is noticed this way.
+pub const POLL_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause after a first failure. It doubles with each further one.
 const RETRY_FIRST: Duration = Duration::from_secs(2);
 /// The longest pause for a silent market of our own, and for any other error.
-const RETRY_OURS_MAX: Duration = Duration::from_secs(30);
+const RETRY_OWN_MARKET_MAX: Duration = Duration::from_secs(30);
 const RETRY_MAX: Duration = Duration::from_secs(900);
 /// All is posted again this often, in case a market went back to a backup that has our box.
-const AGAIN_EVERY: Duration = Duration::from_secs(86_400);
+const REPOST_INTERVAL: Duration = Duration::from_secs(86_400);
 /// The markets that are called at once. Each call takes a thread.
-const MARKETS_AT_ONCE: usize = 16;
+const CONCURRENT_MARKETS_MAX: usize = 16;
 /// The most retries that are remembered.
 const RETRIES_MAX: usize = 4_096;
 
 /// The state of posting.
 #[derive(Default)]
 pub struct Outbox {
-    /// A market that is silent, or its refusal of one offer.
+    /// The failures by market and offer. Without an offer, the whole market is silent.
     retries: Mutex<HashMap<(MarketUrl, Option<OfferId>), Retry>>,
     /// Our box for choices at each market where we sell.
     boxes: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<OwnBox>>>>,
     /// Wakes the background when there may be something new to post.
-    woken: watch::Sender<()>,
+    wake_up: watch::Sender<()>,
     /// Wakes those who wait for our first box, which comes with the first signed offer.
-    pub signed: watch::Sender<()>,
+    pub offer_signed: watch::Sender<()>,
 }
 
+/// A failure to post, and when to try again.
 #[derive(Clone, Copy)]
 struct Retry {
     /// The id of its error.
-    id: &'static str,
+    error_id: &'static str,
     pause: Duration,
-    until: Instant,
+    retry_at: Instant,
 }
 
 #[derive(Default)]
 struct OwnBox {
     is_open: bool,
     /// When all was last marked to be posted there again.
-    posted_again: Option<Instant>,
+    reposted_at: Option<Instant>,
+}
+
+/// When [`Outbox::open_box`] calls the market.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BoxCheck {
+    /// Only if the box is not known to be open.
+    UnlessOpen,
+    /// In any case, which renews the box.
+    Always,
 }
 
 impl Outbox {
-    pub fn forget(&self) {
+    /// Forgets all failures, and which boxes are open.
+    pub fn clear(&self) {
         locked(&self.retries).clear();
         locked(&self.boxes).clear();
     }
 
     /// The id of the error that keeps an offer from a market.
-    pub fn problem(&self, offer: OfferId, market: &MarketUrl) -> Option<&'static str> {
-        self.retry(offer, market).map(|retry| retry.id)
+    pub fn blocking_error(&self, offer: OfferId, market: &MarketUrl) -> Option<&'static str> {
+        self.pending_retry(offer, market)
+            .map(|retry| retry.error_id)
     }
 
-    fn retry(&self, offer: OfferId, market: &MarketUrl) -> Option<Retry> {
+    /// The failure of the whole market or of this offer, whichever delays the offer longer.
+    fn pending_retry(&self, offer: OfferId, market: &MarketUrl) -> Option<Retry> {
         let retries = locked(&self.retries);
-        let both = [None, Some(offer)].map(|offer| retries.get(&(market.clone(), offer)).copied());
-        both.into_iter().flatten().max_by_key(|retry| retry.until)
+        let of_market = retries.get(&(market.clone(), None));
+        let of_offer = retries.get(&(market.clone(), Some(offer)));
+        of_market
+            .into_iter()
+            .chain(of_offer)
+            .max_by_key(|retry| retry.retry_at)
+            .copied()
     }
 
-    fn set_back(&self, key: (MarketUrl, Option<OfferId>), id: &'static str, most: Duration) {
+    /// Records a failure, and doubles the pause before the next try up to `pause_max`.
+    fn back_off(&self, key: (MarketUrl, Option<OfferId>), id: &'static str, pause_max: Duration) {
         let mut retries = locked(&self.retries);
         let now = Instant::now();
         let pause = retries
             .remove(&key)
-            .map_or(RETRY_FIRST, |last| (last.pause * 2).min(most));
+            .map_or(RETRY_FIRST, |last| (last.pause * 2).min(pause_max));
         if retries.len() >= RETRIES_MAX {
-            retries.retain(|_, retry| retry.until > now);
+            retries.retain(|_, retry| retry.retry_at > now);
         }
 
         if retries.len() < RETRIES_MAX {
+            let until = now + pause;
             retries.insert(
                 key,
                 Retry {
-                    id,
+                    error_id: id,
                     pause,
-                    until: now + pause,
+                    retry_at: until,
                 },
             );
         }
     }
 
-    /// Opens our box for choices. `renews` calls the market even if the box was open.
+    /// Forgets the failures of a market as a whole, and those of this offer there.
+    fn clear_retries(&self, market: MarketUrl, offer: OfferId) {
+        let mut retries = locked(&self.retries);
+        retries.remove(&(market.clone(), None));
+        retries.remove(&(market, Some(offer)));
+    }
+
+    /// Opens our box for choices.
     ///
     /// A market that did not have the box has lost our offers too, so they are posted again.
-    pub async fn open(
+    pub async fn open_box(
         &self,
         api: &Api,
         client: &MarketClient,
         secret: &BoxSecret,
-        renews: bool,
+        check: BoxCheck,
     ) -> Result<(), MarketError> {
-        let own = Arc::clone(locked(&self.boxes).entry(client.url().clone()).or_default());
-        let mut own = own.lock().await;
-        if own.is_open && !renews {
+        let own_box = Arc::clone(locked(&self.boxes).entry(client.url().clone()).or_default());
+        let mut own_box = own_box.lock().await;
+        if own_box.is_open && check == BoxCheck::UnlessOpen {
             return Ok(());
         }
 
-        own.is_open = false;
-        let is_lost = client.open_box(secret).await?.created;
-        if is_lost
-            || own
-                .posted_again
-                .is_none_or(|last| last.elapsed() >= AGAIN_EVERY)
-        {
+        own_box.is_open = false;
+        let was_lost = client.open_box(secret).await?.created;
+        let is_repost_due = own_box
+            .reposted_at
+            .is_none_or(|last| last.elapsed() >= REPOST_INTERVAL);
+        if was_lost || is_repost_due {
             api.run(PostAgain(client.url().clone()))
                 .await
                 .map_err(|_| MarketError::Unreachable)?;
-            own.posted_again = Some(Instant::now());
+            own_box.reposted_at = Some(Instant::now());
         }
 
-        own.is_open = true;
+        own_box.is_open = true;
         locked(&self.retries).remove(&(client.url().clone(), None));
-        self.woken.send_replace(());
+        self.wake_up.send_replace(());
         Ok(())
     }
 
-    /// Posts to all markets side by side. Returns a refusal that is final, if there was one.
+    /// Posts to all markets concurrently. Returns a refusal that is final, if there was one.
     async fn post_all(&self, api: &Api, postings: Vec<Posting>) -> Option<Failure> {
         if postings.is_empty() {
             return None;
         }
 
-        self.signed.send_replace(());
+        self.offer_signed.send_replace(());
         let boxes = api.output(ListChoiceBoxes).await.ok()?;
         let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
         for posting in postings {
@@ -164,65 +190,65 @@ impl Outbox {
         }
 
         let mut calls = Vec::new();
+        let mut foreign_calls = Vec::new();
         for (market, postings) in by_market {
             let own_box = boxes
                 .iter()
-                .find(|(ours, _)| *ours == market)
+                .find(|(own_market, _)| *own_market == market)
                 .map(|(_, secret)| secret);
-            calls.push((
-                own_box.is_none(),
-                self.post_at(api, api.markets().get(&market), own_box, postings),
-            ));
+            let call = self.post_to_market(api, api.markets().get(&market), own_box, postings);
+            match own_box {
+                Some(_) => calls.push(call),
+                None => foreign_calls.push(call),
+            }
         }
 
-        calls.sort_by_key(|(is_foreign, _)| *is_foreign);
-        let calls = Vec::from_iter(calls.into_iter().map(|(_, call)| call));
+        // Our own markets go first, so that those which wishes name can't delay them.
+        calls.append(&mut foreign_calls);
         let refusals: Vec<_> = stream::iter(calls)
-            .buffer_unordered(MARKETS_AT_ONCE)
+            .buffer_unordered(CONCURRENT_MARKETS_MAX)
             .collect()
             .await;
         refusals.into_iter().flatten().next()
     }
 
-    async fn post_at(
+    /// Posts to one market, in order. `own_box` is our box there, if we sell there. Returns a
+    /// refusal that is final, if there was one.
+    async fn post_to_market(
         &self,
         api: &Api,
         client: MarketClient,
-        own: Option<&BoxSecret>,
-        all: Vec<Posting>,
+        own_box: Option<&BoxSecret>,
+        postings: Vec<Posting>,
     ) -> Option<Failure> {
         let market = client.url();
         let mut refusal = None;
-        for posting in all {
-            if self
-                .retry(posting.offer, market)
-                .is_some_and(|retry| retry.until > Instant::now())
-            {
+        for posting in postings {
+            let retry = self.pending_retry(posting.offer, market);
+            if retry.is_some_and(|retry| retry.retry_at > Instant::now()) {
                 continue;
             }
 
             // A choice must find the box that the offer names.
-            let opened = match own {
-                Some(secret) => self.open(api, &client, secret, false).await,
-                None => Ok(()),
-            };
-            let outcome = match opened {
-                Ok(()) => send(&client, &posting).await,
-                Err(error) => {
-                    self.set_back(
-                        (market.clone(), None),
-                        error.to_failure(market).id,
-                        RETRY_OURS_MAX,
-                    );
-                    break;
-                }
-            };
-            refusal = self.note(api, posting, outcome).await.or(refusal);
+            if let Some(secret) = own_box
+                && let Err(error) = self
+                    .open_box(api, &client, secret, BoxCheck::UnlessOpen)
+                    .await
+            {
+                let error_id = error.to_failure(market).id;
+                self.back_off((market.clone(), None), error_id, RETRY_OWN_MARKET_MAX);
+                break;
+            }
+
+            let outcome = send_posting(&client, &posting).await;
+            refusal = self.record_outcome(api, posting, outcome).await.or(refusal);
         }
         refusal
     }
 
-    async fn note(
+    /// Reports a post that was stored or finally refused to the engine, or else schedules a retry.
+    /// Returns the final refusal.
+    async fn record_outcome(
         &self,
         api: &Api,
         posting: Posting,
@@ -231,8 +257,7 @@ impl Outbox {
         let market = posting.market.url.clone();
         let offer = posting.offer;
         let Err(error) = outcome else {
-            locked(&self.retries)
-                .retain(|(at, of), _| *at != market || of.is_some_and(|of| of != offer));
+            self.clear_retries(market, offer);
             // If this is refused, the same bytes are posted again, which changes nothing.
             let _ = api.run(RecordPostResult::Stored(posting)).await;
             return None;
@@ -240,61 +265,51 @@ impl Outbox {
 
         if is_final(&posting.to, &error) {
             let _ = api.run(RecordPostResult::Refused(posting)).await;
-            // A wish's box is closed with it.
-            let is_gone = matches!(
-                error,
+            // A wish's box is closed with it, so a missing box means that the wish is over.
+            let error = match error {
                 MarketError::Refused {
                     code: ProblemCode::NotFound,
                     ..
-                }
-            );
-            let over = MarketError::Refused {
-                code: ProblemCode::Over,
-                limit: None,
+                } => MarketError::Refused {
+                    code: ProblemCode::Over,
+                    limit: None,
+                },
+                other => other,
             };
-            return Some(if is_gone { over } else { error }.to_failure(&market));
+            return Some(error.to_failure(&market));
         }
 
-        let refused = matches!(error, MarketError::Refused { .. }).then_some(offer);
-        let is_ours_silent = refused.is_none() && posting.market.named_by != NamedBy::Others;
-        let id = error.to_failure(&market).id;
-        self.set_back(
-            (market, refused),
-            id,
-            if is_ours_silent {
-                RETRY_OURS_MAX
-            } else {
-                RETRY_MAX
-            },
-        );
+        // A refusal delays only this offer, and any other error the whole market.
+        let refused_offer = matches!(error, MarketError::Refused { .. }).then_some(offer);
+        let is_own_market = posting.market.named_by != NamedBy::Others;
+        let pause_max = if refused_offer.is_none() && is_own_market {
+            RETRY_OWN_MARKET_MAX
+        } else {
+            RETRY_MAX
+        };
+        let error_id = error.to_failure(&market).id;
+        self.back_off((market, refused_offer), error_id, pause_max);
         None
     }
 
     /// When the next retry is due.
-    fn next_try(&self, since: Instant) -> Option<Instant> {
+    fn next_retry_after(&self, since: Instant) -> Option<Instant> {
         locked(&self.retries)
             .values()
-            .map(|retry| retry.until)
+            .map(|retry| retry.retry_at)
             .filter(|until| *until > since)
             .min()
     }
 }
 
-async fn send(
-    client: &MarketClient,
-    Posting { to, post, .. }: &Posting,
-) -> Result<(), MarketError> {
-    let posted = match to {
+async fn send_posting(client: &MarketClient, posting: &Posting) -> Result<(), MarketError> {
+    let post = posting.post.clone();
+    let posted = match &posting.to {
         Target::Board(category, area) => {
-            client
-                .post_to_board(
-                    &Board::new(BoardKind::Offers, *category, area),
-                    post.clone(),
-                    None,
-                )
-                .await
+            let board = Board::new(BoardKind::Offers, *category, area);
+            client.post_to_board(&board, post, None).await
         }
-        Target::Box(name) => client.post_to_box(*name, post.clone()).await,
+        Target::Box(name) => client.post_to_box(*name, post).await,
     };
     posted.map(drop)
 }
@@ -325,21 +340,21 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
         let outbox = api.state::<Outbox>();
         let postings = api.output(ListPostingsOf(offer)).await.ok()?;
         let refusal = outbox.post_all(&api, postings).await;
-        outbox.woken.send_replace(());
+        outbox.wake_up.send_replace(());
         refusal
     });
     timeout(WAIT_MAX, posting).await.ok()?.ok()?
 }
 
 /// Posts all that waits. It never returns.
-pub async fn keep_posting(api: &Api) {
+pub async fn post_forever(api: &Api) {
     let outbox = api.state::<Outbox>();
+    let mut woken = outbox.wake_up.subscribe();
     // Another shard may publish or withdraw an offer.
-    let mut woken = outbox.woken.subscribe();
-    let mut shared = api.event_buffer().changes.subscribe_shared_items();
+    let mut shared_items = api.event_buffer().changes.subscribe_shared_items();
     loop {
         woken.mark_unchanged();
-        let began = Instant::now();
+        let started_at = Instant::now();
         let mut after = None;
         while let Ok((postings, next)) = api.output(ListPostings(after)).await {
             outbox.post_all(api, postings).await;
@@ -349,11 +364,12 @@ pub async fn keep_posting(api: &Api) {
             }
         }
 
-        let latest = began + LOOK_EVERY;
+        let next_poll = started_at + POLL_INTERVAL;
+        let next_retry = outbox.next_retry_after(started_at).unwrap_or(next_poll);
         tokio::select! {
             _ = woken.changed() => {}
-            Ok(()) = shared.changed() => {}
-            () = sleep_until(outbox.next_try(began).map_or(latest, |next| next.min(latest))) => {}
+            Ok(()) = shared_items.changed() => {}
+            () = sleep_until(next_retry.min(next_poll)) => {}
         }
     }
 }

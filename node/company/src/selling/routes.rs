@@ -6,9 +6,10 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes, internal_failure, parse_page};
 
-use super::{intents, intents::IntentFilter};
-use crate::selling::{board_sync, offers, offers::Reader};
+use super::{wishes, wishes::WishFilter};
+use crate::selling::{board_sync, offers, offers::Audience};
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!(
         "offers",
@@ -26,48 +27,44 @@ pub fn routes() -> Routes {
 }
 
 async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
-    intents::only_companies(&api)?;
+    wishes::require_company(&api)?;
     let is_offline = request.offline;
-    let wanted = IntentFilter::read(request)?;
-    if !is_offline && wanted.begins_with_markets() {
-        board_sync::ask(&api).await?;
+    let filter = WishFilter::parse(request)?;
+    if !is_offline && filter.begins_with_markets() {
+        board_sync::sync_now(&api).await?;
     }
-    intents::list(&api, &wanted).await
+    wishes::list(&api, &filter).await
 }
 
 async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJson> {
-    let open = intents::named(&api, &id).await?;
-    intents::described(&api, vec![open])
+    let wish = wishes::resolve(&api, &id).await?;
+    wishes::describe_wishes(&api, vec![wish])
         .await?
         .pop()
         .ok_or_else(|| internal_failure("describing a wish"))
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {
-    offers::quote(&api, &id, request, Reader::Owner).await
+    offers::make_quote(&api, &id, request, Audience::Owner).await
 }
 
 async fn list_own_offers(api: Api, request: ListOwnOffers) -> Reply<Items<OwnOfferJson>> {
-    offers::list(
-        &api,
-        parse_page(request.limit, request.after)?,
-        Reader::Owner,
-    )
-    .await
+    let page = parse_page(request.limit, request.after)?;
+    offers::list(&api, page, Audience::Owner).await
 }
 
 async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> Reply<OwnOfferJson> {
-    offers::publish(&api, &file, Reader::Owner).await
+    offers::publish(&api, &file, Audience::Owner).await
 }
 
 async fn show_own_offer(api: Api, ShowOwnOffer { id }: ShowOwnOffer) -> Reply<OwnOfferJson> {
-    offers::show(&api, &id, Reader::Owner).await
+    offers::show(&api, &id, Audience::Owner).await
 }
 
 async fn withdraw_offer(api: Api, WithdrawOffer { id }: WithdrawOffer) -> Reply<OwnOfferJson> {
-    offers::withdraw(&api, id, Reader::Owner).await
+    offers::withdraw(&api, id, Audience::Owner).await
 }
 
 async fn selling(api: Api, _: ShowSelling) -> Reply<SellingJson> {
-    offers::selling(&api).await
+    offers::overview(&api).await
 }

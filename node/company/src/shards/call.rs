@@ -1,5 +1,5 @@
-//! A request that is kept, so that it can be put to any shard in the way in which it came. Its body
-//! is never copied.
+//! A buffered request, which can be sent to any shard through the port at which it arrived. Its
+//! body is never copied.
 
 use std::{sync::Arc, time::Duration};
 
@@ -14,7 +14,7 @@ use allod_daemon::HasNode;
 use axum::{
     body::{Body, Bytes},
     extract::Request,
-    http::{HeaderValue, header::AUTHORIZATION, request::Parts},
+    http::{HeaderMap, HeaderValue, header::AUTHORIZATION, request::Parts},
     middleware::Next,
     response::{IntoResponse, Response},
 };
@@ -22,20 +22,20 @@ use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use tokio::time::timeout;
 
-use super::{Away, Shards};
+use super::{ShardUnavailable, Shards};
 use crate::{
-    gateway_errors::{refusal, rewritten},
+    gateway_errors::{error_response, rewrite_error},
     idempotency_key,
 };
 
 /// The header of a request for one shard's part of an answer. The shard that gets it asks no other.
-pub const ALONE: &str = "allod-alone";
+pub const ALONE_HEADER: &str = "allod-alone";
 /// How long one shard may hold up an answer of the gateway that can do without it.
-pub const PATIENCE: Duration = Duration::from_secs(15);
+pub const SHARD_TIMEOUT: Duration = Duration::from_secs(15);
 /// The largest answer of a gateway that is read, many times a page of a thousand requests.
 pub const READ_MAX_BYTES: usize = 64 * 1024 * 1024;
 
-/// Where a request came in. It is passed on to the same place at another shard.
+/// Where a request arrived. It is forwarded to the same port of another shard.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Port {
     Control,
@@ -43,28 +43,30 @@ pub enum Port {
 }
 
 /// The response that ends a request early. The gateway's server rewrites it like any other error.
-pub struct Refused {
+pub struct ErrorResponse {
     /// The id of the error in a shard's response. It is empty for a failure of this node's router.
     pub id: String,
     pub response: Box<Response>,
 }
 
-impl Refused {
+impl ErrorResponse {
     /// Reads a shard's error response.
     pub async fn read(shard: u8, response: Response, max_bytes: usize) -> Self {
         let (head, body) = response.into_parts();
-        buffered(shard, body, max_bytes)
-            .await
-            .map_or_else(Self::from, |body| Self {
-                id: serde_json::from_slice(&body)
-                    .map(|ErrorJson { error }| error.id)
-                    .unwrap_or_default(),
-                response: Box::new(Response::from_parts(head, body.into())),
-            })
+        let body = match read_body(shard, body, max_bytes).await {
+            Ok(body) => body,
+            Err(failure) => return Self::from(failure),
+        };
+
+        let parsed = serde_json::from_slice::<ErrorJson>(&body);
+        Self {
+            id: parsed.map(|json| json.error.id).unwrap_or_default(),
+            response: Box::new(Response::from_parts(head, body.into())),
+        }
     }
 }
 
-impl<E: Into<Failure>> From<E> for Refused {
+impl<E: Into<Failure>> From<E> for ErrorResponse {
     fn from(error: E) -> Self {
         Self {
             id: String::new(),
@@ -73,38 +75,41 @@ impl<E: Into<Failure>> From<E> for Refused {
     }
 }
 
-impl IntoResponse for Refused {
+impl IntoResponse for ErrorResponse {
     fn into_response(self) -> Response {
         *self.response
     }
 }
 
-pub type Outcome<T = Response> = Result<T, Refused>;
+/// An answer, or the error response that ends the request.
+pub type ShardResult<T = Response> = Result<T, ErrorResponse>;
 
+/// A request with all that it takes to answer it here, or to forward it to another shard.
 #[derive(Clone)]
-pub struct Call {
+pub struct ShardCall {
     pub api: Api,
     pub shards: Arc<Shards>,
     pub port: Port,
     /// With the body among its extensions.
     pub head: Parts,
     pub handler: Next,
-    /// Whether it is passed on with [`ALONE`].
+    /// Whether it is forwarded with [`ALONE_HEADER`].
     pub is_part: bool,
     /// The shards that the router is to name in the response, because they gave no answer.
     pub missing: MissingShards,
 }
 
-impl Call {
+impl ShardCall {
     /// Another request by the same caller. This node's own handler can be given it only if the
     /// route is the same.
-    pub fn with(&self, request: impl allod_api::Request) -> Self {
+    pub fn with_request(&self, request: impl allod_api::Request) -> Self {
         let mut call = self.clone();
         let allod_api::Call {
             method, url, body, ..
         } = request.to_call();
         call.head.method = method.parse().expect("a route names a method of HTTP");
         call.head.uri = url.as_str().parse().expect("a `Url` is escaped");
+
         let body = body.map(|body| body.to_string()).unwrap_or_default();
         call.head
             .extensions
@@ -113,157 +118,169 @@ impl Call {
     }
 
     /// Reads its operation, as its handler does.
-    pub fn operation<O: Operation>(&self) -> Result<O, Failure> {
+    pub fn parse_operation<O: Operation>(&self) -> Result<O, Failure> {
         peek_operation(&self.head)
     }
 
     /// The response of this node's own handler.
-    pub async fn handle(&self) -> Response {
-        self.handler
-            .clone()
-            .run(Request::from_parts(self.head.clone(), Body::empty()))
-            .await
+    pub async fn handle_locally(&self) -> Response {
+        let request = Request::from_parts(self.head.clone(), Body::empty());
+        self.handler.clone().run(request).await
     }
 
-    /// The response of a shard's writer. Of the headers, it gets a program's key and
-    /// `Idempotency-Key`, or else an employee's login and those that describe the body.
-    pub async fn pass_to(&self, shard: u8) -> Result<Response, Failure> {
-        let body = self
-            .head
-            .extensions
-            .get::<BufferedBody>()
-            .cloned()
-            .map(Bytes::from_owner)
-            .unwrap_or_default();
+    /// Forwards the request to a shard's writer, and returns its response.
+    pub async fn forward_to(&self, shard: u8) -> Result<Response, Failure> {
+        let buffered_body = self.head.extensions.get::<BufferedBody>().cloned();
+        let body = buffered_body.map(Bytes::from_owner).unwrap_or_default();
         let mut request = Request::new(Body::from(body));
         *request.method_mut() = self.head.method.clone();
         *request.uri_mut() = self.head.uri.clone();
-        let given = &self.head.headers;
-        let headers = request.headers_mut();
-        if self.is_part {
-            headers.insert(ALONE, HeaderValue::from_static("true"));
-        }
+        *request.headers_mut() = self.forwarded_headers();
 
-        if self.port == Port::Gateway {
-            headers.extend(
-                given
-                    .get(AUTHORIZATION)
-                    .map(|key| (AUTHORIZATION, key.clone())),
-            );
-            for key in given.get_all(idempotency_key::HEADER) {
-                headers.append(idempotency_key::HEADER, key.clone());
-            }
-            return self.shards.send(shard, request).await;
+        match self.port {
+            Port::Gateway => self.shards.send(shard, request).await,
+            Port::Control => self.shards.send_control(shard, request).await,
         }
-
-        let kept = given
-            .iter()
-            .filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);
-        headers.extend(kept.map(|(name, value)| (name.clone(), value.clone())));
-        self.shards.control(shard, request).await
     }
 
-    /// Lets an answer of this node leave the gateway, if the node holds its lease.
-    pub async fn under_lease(&self, answer: impl Future<Output = Response>) -> Response {
-        let answer =
-            lease::run_under_lease(&self.api.node().lease, &self.head.method, answer).await;
-        answer.map_or_else(refusal, |response| rewritten(response, &self.head.uri))
+    /// The headers that another shard gets: a program's key and `Idempotency-Key`, or else an
+    /// employee's login and those that describe the body.
+    fn forwarded_headers(&self) -> HeaderMap {
+        let original = &self.head.headers;
+        let mut headers = HeaderMap::new();
+        if self.is_part {
+            headers.insert(ALONE_HEADER, HeaderValue::from_static("true"));
+        }
+
+        match self.port {
+            Port::Gateway => {
+                if let Some(key) = original.get(AUTHORIZATION) {
+                    headers.insert(AUTHORIZATION, key.clone());
+                }
+                for key in original.get_all(idempotency_key::HEADER) {
+                    headers.append(idempotency_key::HEADER, key.clone());
+                }
+            }
+            Port::Control => {
+                for (name, value) in original {
+                    if name.as_str().starts_with("content-") || name == LOGIN_HEADER {
+                        headers.append(name.clone(), value.clone());
+                    }
+                }
+            }
+        }
+        headers
+    }
+
+    /// Returns this node's answer to a program only if the node holds its lease, and an error
+    /// otherwise.
+    pub async fn answer_under_lease(&self, answer: impl Future<Output = Response>) -> Response {
+        let node_lease = &self.api.node().lease;
+        match lease::run_under_lease(node_lease, &self.head.method, answer).await {
+            Ok(response) => rewrite_error(response, &self.head.uri),
+            Err(failure) => error_response(failure),
+        }
     }
 
     /// The response of one shard's gateway, which is 503 if it gives none.
-    pub async fn at(&self, shard: u8) -> Response {
-        if self.shards.is_here(shard) && self.api.node().lease.confirm().is_ok() {
-            return self.under_lease(self.handle()).await;
+    pub async fn send_to_shard(&self, shard: u8) -> Response {
+        if self.shards.is_served_here(shard) && self.api.node().lease.confirm().is_ok() {
+            return self.answer_under_lease(self.handle_locally()).await;
         }
-        self.at_writer(shard).await
+        self.send_to_writer(shard).await
     }
 
-    /// The same from the shard's writer, even if this node has just become that.
-    pub async fn at_writer(&self, shard: u8) -> Response {
-        within(ANSWER_DEADLINE, shard, self.pass_to(shard))
+    /// Like [`Self::send_to_shard`], but always calls the shard's writer, even if this node has just become
+    /// that.
+    pub async fn send_to_writer(&self, shard: u8) -> Response {
+        with_deadline(ANSWER_DEADLINE, shard, self.forward_to(shard))
             .await
             .flatten()
-            .unwrap_or_else(refusal)
+            .unwrap_or_else(error_response)
     }
 
     /// The JSON that one shard's gateway answers with success.
-    pub async fn fetch<T: DeserializeOwned>(&self, shard: u8) -> Outcome<T> {
-        read(shard, self.at(shard).await, READ_MAX_BYTES).await
+    pub async fn fetch_json<T: DeserializeOwned>(&self, shard: u8) -> ShardResult<T> {
+        read_json(shard, self.send_to_shard(shard).await, READ_MAX_BYTES).await
     }
 }
 
 /// What the gateways of several shards have answered.
-pub struct Gathered<T> {
+pub struct ShardAnswers<T> {
     pub answers: Vec<(u8, T)>,
     /// The shards that gave no answer.
     pub missing: Vec<u8>,
     /// For each of those, the refusal that says why.
-    pub refusals: Vec<Refused>,
+    pub refusals: Vec<ErrorResponse>,
 }
 
-/// Puts a call to each of some shards, all at once. It fails if none answers, or if one finds fault
-/// with the call.
-pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gathered<T>> {
-    let fetch = |(shard, call): (u8, Call)| async move {
+/// Sends each call to its shard, all concurrently. It fails if no shard answers, or if one rejects
+/// its call.
+pub async fn gather<T: DeserializeOwned>(
+    calls: Vec<(u8, ShardCall)>,
+) -> ShardResult<ShardAnswers<T>> {
+    let fetches = calls.into_iter().map(|(shard, call)| async move {
+        let answer = with_deadline(SHARD_TIMEOUT, shard, call.fetch_json(shard)).await;
         (
             shard,
-            within(PATIENCE, shard, call.fetch(shard))
-                .await
-                .unwrap_or_else(|failure| Err(failure.into())),
+            answer.unwrap_or_else(|timed_out| Err(timed_out.into())),
         )
-    };
-    let mut answers = Vec::new();
-    let mut away = Vec::new();
+    });
 
-    for (shard, answer) in join_all(calls.into_iter().map(fetch)).await {
+    let mut answers = Vec::new();
+    let mut unavailable = Vec::new();
+    for (shard, answer) in join_all(fetches).await {
         match answer {
+            Ok(answer) => answers.push((shard, answer)),
             Err(refused) if refused.response.status().is_server_error() => {
-                away.push((shard, refused))
+                unavailable.push((shard, refused));
             }
-            answer => answers.push((shard, answer?)),
+            Err(refused) => return Err(refused),
         }
     }
 
-    away.sort_by_key(|(shard, _)| *shard);
-    if answers.is_empty() && !away.is_empty() {
-        return Err(away.swap_remove(0).1);
+    unavailable.sort_by_key(|(shard, _)| *shard);
+    if answers.is_empty() && !unavailable.is_empty() {
+        let (_, first_refusal) = unavailable.swap_remove(0);
+        return Err(first_refusal);
     }
 
-    let (missing, refusals) = away.into_iter().unzip();
-    Ok(Gathered {
+    let (missing, refusals) = unavailable.into_iter().unzip();
+    Ok(ShardAnswers {
         answers,
         missing,
         refusals,
     })
 }
 
-/// Waits for a shard. One that takes longer may still carry the call out.
-pub async fn within<T>(
+/// Waits for a shard's answer for at most `deadline`. A shard that takes longer may still carry the
+/// call out.
+pub async fn with_deadline<T>(
     deadline: Duration,
     shard: u8,
     answer: impl Future<Output = T>,
 ) -> Result<T, Failure> {
     timeout(deadline, answer)
         .await
-        .map_err(|_| Away::InDoubt.at(shard))
+        .map_err(|_| ShardUnavailable::InDoubt.to_failure(shard))
 }
 
 /// Reads the JSON of a shard's response, or else its refusal.
-pub async fn read<T: DeserializeOwned>(
+pub async fn read_json<T: DeserializeOwned>(
     shard: u8,
     response: Response,
     max_bytes: usize,
-) -> Outcome<T> {
+) -> ShardResult<T> {
     if !response.status().is_success() {
-        return Err(Refused::read(shard, response, max_bytes).await);
+        return Err(ErrorResponse::read(shard, response, max_bytes).await);
     }
-    let body = buffered(shard, response.into_body(), max_bytes).await?;
-    Ok(serde_json::from_slice(&body).map_err(|_| Away::InDoubt.at(shard))?)
+    let body = read_body(shard, response.into_body(), max_bytes).await?;
+    Ok(serde_json::from_slice(&body).map_err(|_| ShardUnavailable::InDoubt.to_failure(shard))?)
 }
 
 /// Reads the body of a shard's response to its end.
-pub async fn buffered(shard: u8, body: Body, max_bytes: usize) -> Result<Bytes, Failure> {
+pub async fn read_body(shard: u8, body: Body, max_bytes: usize) -> Result<Bytes, Failure> {
     axum::body::to_bytes(body, max_bytes)
         .await
-        .map_err(|_| Away::InDoubt.at(shard))
+        .map_err(|_| ShardUnavailable::InDoubt.to_failure(shard))
 }

@@ -19,12 +19,12 @@ use rustls::{
 use tokio::{net::TcpStream, time::timeout};
 use tokio_rustls::TlsConnector;
 
-use super::Away;
+use super::ShardUnavailable;
 
 /// The time for connecting, with the TLS handshake. It allows for one lost packet.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(3);
 
-pub(super) type Sender = http1::SendRequest<Body>;
+pub(super) type RequestSender = http1::SendRequest<Body>;
 
 /// Where one process serves a shard.
 #[derive(Clone, PartialEq, Eq)]
@@ -34,17 +34,17 @@ pub(super) struct Endpoint {
     pub nonce: [u8; 16],
 }
 
-/// Connects. The connection is closed when `gone` returns, whatever is on its way.
+/// Opens an HTTP connection. It is closed when `gone` returns, even during a request.
 pub(super) async fn open(
     endpoint: &Endpoint,
     gone: impl Future<Output = ()> + Send + 'static,
-) -> Result<Sender, Away> {
-    let stream = timeout(CONNECT_DEADLINE, connect(endpoint))
+) -> Result<RequestSender, ShardUnavailable> {
+    let stream = timeout(CONNECT_DEADLINE, connect_stream(endpoint))
         .await
-        .map_err(|_| Away::NoAnswer)??;
+        .map_err(|_| ShardUnavailable::NoAnswer)??;
     let (sender, connection) = http1::handshake(TokioIo::new(stream))
         .await
-        .map_err(|_| Away::NoAnswer)?;
+        .map_err(|_| ShardUnavailable::NoAnswer)?;
     tokio::spawn(async move {
         tokio::select! {
             _ = connection => {}
@@ -54,67 +54,77 @@ pub(super) async fn open(
     Ok(sender)
 }
 
-async fn connect(endpoint: &Endpoint) -> Result<Box<dyn Stream>, Away> {
-    let (_, address) = endpoint.url.split_once("://").ok_or(Away::NoAnswer)?;
+/// Connects with TLS. Only an endpoint on this machine may do without a certificate.
+async fn connect_stream(endpoint: &Endpoint) -> Result<Box<dyn Stream>, ShardUnavailable> {
+    let (_, address) = endpoint
+        .url
+        .split_once("://")
+        .ok_or(ShardUnavailable::NoAnswer)?;
     let stream = TcpStream::connect(address)
         .await
-        .map_err(|_| Away::NoAnswer)?;
+        .map_err(|_| ShardUnavailable::NoAnswer)?;
 
     // Without it a call is only slower.
     let _ = stream.set_nodelay(true);
-    let host = stream.peer_addr().map_err(|_| Away::NoAnswer)?.ip();
+    let host = stream
+        .peer_addr()
+        .map_err(|_| ShardUnavailable::NoAnswer)?
+        .ip();
     let Some(hash) = endpoint.certificate else {
         return if host.to_canonical().is_loopback() {
             Ok(Box::new(stream))
         } else {
-            Err(Away::Certificate)
+            Err(ShardUnavailable::Certificate)
         };
     };
 
-    let provider = Arc::new(aws_lc_rs::default_provider());
-    let pinned = Arc::new(Pinned {
-        hash,
-        algorithms: provider.signature_verification_algorithms,
-    });
-    let config =
-        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
-    let config = config
-        .map_err(|_| Away::NoAnswer)?
-        .dangerous()
-        .with_custom_certificate_verifier(pinned);
-
-    match TlsConnector::from(Arc::new(config.with_no_client_auth()))
-        .connect(ServerName::from(host), stream)
-        .await
-    {
+    let connector = TlsConnector::from(Arc::new(pinned_config(hash)?));
+    match connector.connect(ServerName::from(host), stream).await {
         Ok(stream) => Ok(Box::new(stream)),
         Err(error) => match error.get_ref().and_then(|cause| cause.downcast_ref()) {
-            Some(Error::InvalidCertificate(_)) => Err(Away::Certificate),
-            _ => Err(Away::NoAnswer),
+            Some(Error::InvalidCertificate(_)) => Err(ShardUnavailable::Certificate),
+            _ => Err(ShardUnavailable::NoAnswer),
         },
     }
 }
 
+/// The settings of a TLS client that trusts only the certificate with this SHA-256.
+fn pinned_config(hash: [u8; 32]) -> Result<ClientConfig, ShardUnavailable> {
+    let provider = Arc::new(aws_lc_rs::default_provider());
+    let verifier = Arc::new(PinnedVerifier {
+        hash,
+        algorithms: provider.signature_verification_algorithms,
+    });
+
+    Ok(ClientConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .map_err(|_| ShardUnavailable::NoAnswer)?
+        .dangerous()
+        .with_custom_certificate_verifier(verifier)
+        .with_no_client_auth())
+}
+
 /// Trusts one certificate, whatever its names, its dates and its issuer.
 #[derive(Debug)]
-struct Pinned {
+struct PinnedVerifier {
     hash: [u8; 32],
     algorithms: WebPkiSupportedAlgorithms,
 }
 
-impl ServerCertVerifier for Pinned {
+impl ServerCertVerifier for PinnedVerifier {
     fn verify_server_cert(
         &self,
-        shown: &CertificateDer<'_>,
+        certificate: &CertificateDer<'_>,
         _: &[CertificateDer<'_>],
         _: &ServerName<'_>,
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let is_pinned = sha256(&[shown]) == self.hash;
-        is_pinned
-            .then(ServerCertVerified::assertion)
-            .ok_or(CertificateError::ApplicationVerificationFailure.into())
+        if sha256(&[certificate]) == self.hash {
+            Ok(ServerCertVerified::assertion())
+        } else {
+            Err(CertificateError::ApplicationVerificationFailure.into())
+        }
     }
 
     fn verify_tls12_signature(

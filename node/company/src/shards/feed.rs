@@ -1,13 +1,13 @@
 //! Reads and confirms the feeds of all shards as one.
 //!
-//! A reader that is told `restarted` drops everybody whom it has not met again when a page is
-//! empty. So if one shard begins again, all do, and no page is empty until each has been read to
-//! its end. While a shard that still owes its people is down, the others' news go on, and 503
-//! stands in the place of the empty page.
+//! After `restarted`, a reader deletes everybody who was not listed again by the first empty page.
+//! So if one shard restarts, all do, and no page is empty until each has been read to its end.
+//! While a shard that has not relisted all its people is down, the others' changes are still
+//! returned, and 503 replaces the empty page.
 
 use std::time::Duration;
 
-use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
+use allod_api::{ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
 use allod_core::{failure::Failure, system::wait_for_flag};
 use allod_protocol::{
     model::refusal::Refusal,
@@ -17,31 +17,30 @@ use axum::{Json, response::IntoResponse};
 use futures::{StreamExt, stream::FuturesUnordered};
 use tokio::time::{Instant, sleep, sleep_until};
 
-use super::call::{Call, Gathered, Outcome, Refused, gather};
+use super::call::{ErrorResponse, ShardAnswers, ShardCall, ShardResult, gather};
 use crate::feed_query::{FeedQuery, WAIT_MAX_S};
 
 /// While a call waits, the pause before it tries a shard again or looks for a new one.
-const LOOK_PAUSE: Duration = Duration::from_secs(1);
+const POLL_PAUSE: Duration = Duration::from_secs(1);
 
 /// Answers `GET /v1/feed`.
-pub(super) async fn read(call: &Call) -> Outcome {
-    let FeedQuery { after, limit, wait } = FeedQuery::read(call.operation()?)?;
+pub(super) async fn read_merged(call: &ShardCall) -> ShardResult {
+    let FeedQuery { after, limit, wait } = FeedQuery::parse(call.parse_operation()?)?;
     let mut positions = after.unwrap_or_default();
-    let until = Instant::now() + wait;
+    let deadline = Instant::now() + wait;
     loop {
-        let (page, owing) = next_page(call, &mut positions, limit).await?;
-        let looks_again = page.items.is_empty()
-            && !page.restarted
-            && Instant::now() < until
+        let (page, relisting_refusal) = next_page(call, &mut positions, limit).await?;
+        let may_wait = page.items.is_empty() && !page.restarted && Instant::now() < deadline;
+        let reads_again = may_wait
             && tokio::select! {
                 biased;
                 () = wait_for_flag(call.api.stopping()) => false,
-                () = sleep_until(until) => true,
-                outcome = news(call, &positions) => outcome.map(|()| true)?,
+                () = sleep_until(deadline) => true,
+                outcome = wait_for_changes(call, &positions) => outcome.map(|()| true)?,
             };
 
-        if !looks_again {
-            return match owing {
+        if !reads_again {
+            return match relisting_refusal {
                 Some(refusal) if page.items.is_empty() => Err(refusal),
                 _ => Ok(Json(page).into_response()),
             };
@@ -49,54 +48,80 @@ pub(super) async fn read(call: &Call) -> Outcome {
     }
 }
 
-/// Reads a page and moves the positions. It comes with the refusal of a shard that still owes its
-/// people, if one does.
+/// Reads a page and advances the positions. If a shard that is relisting its people gave no answer,
+/// its refusal is returned too.
 async fn next_page(
-    call: &Call,
+    call: &ShardCall,
     positions: &mut Positions,
     limit: usize,
-) -> Outcome<(FeedJson, Option<Refused>)> {
-    let shards = shards_for(call, positions).await?;
-    let share = (limit / shards.len()).max(1);
-    let pages = |positions: &Positions| {
-        gather::<FeedJson>(
-            positions
-                .0
-                .iter()
-                .map(|one| (one.shard, reading(call, one, share, 0)))
-                .collect(),
-        )
-    };
+) -> ShardResult<(FeedJson, Option<ErrorResponse>)> {
+    let shards = list_shards_for(call, positions).await?;
+    let limit_per_shard = (limit / shards.len()).max(1);
     positions.add_missing_shards(&shards);
 
-    // A cursor that names a shard which does not exist is from before the database went back.
-    let read_on = if positions.is_within(&shards) {
-        Some(pages(positions).await?)
-    } else {
-        None
-    };
-    let read_on = read_on.filter(|pages| pages.answers.iter().all(|(_, page)| !page.restarted));
-    let restarted = read_on.is_none();
-    let Gathered {
+    // A cursor that names a shard which does not exist is from before the database was restored.
+    let mut continued = None;
+    if positions.is_within(&shards) {
+        let pages = read_shards(call, positions, limit_per_shard).await?;
+        if pages.answers.iter().all(|(_, page)| !page.restarted) {
+            continued = Some(pages);
+        }
+    }
+
+    let restarted = continued.is_none();
+    let ShardAnswers {
         answers,
         missing,
         refusals,
-    } = match read_on {
+    } = match continued {
         Some(pages) => pages,
         None => {
             *positions = Positions::restart(&shards);
-            pages(positions).await?
+            read_shards(call, positions, limit_per_shard).await?
         }
     };
+    let items = merge_pages(answers, positions, limit, limit_per_shard)?;
+
+    let relisting_refusal = missing
+        .iter()
+        .zip(refusals)
+        .find(|(shard, _)| is_relisting(positions, **shard))
+        .map(|(_, refusal)| refusal);
+    let page = FeedJson {
+        items,
+        cursor: positions.to_string(),
+        restarted,
+        missing,
+    };
+    Ok((page, relisting_refusal))
+}
+
+/// Reads at most `limit` people from each shard, without waiting for changes.
+async fn read_shards(
+    call: &ShardCall,
+    positions: &Positions,
+    limit: usize,
+) -> ShardResult<ShardAnswers<FeedJson>> {
+    let mut calls = Vec::new();
+    for position in &positions.0 {
+        calls.push((position.shard, feed_call(call, position, limit, 0)));
+    }
+    gather(calls).await
+}
+
+/// Joins the shards' pages as far as they fit within `limit`, and advances the positions of those
+/// that do.
+fn merge_pages(
+    pages: Vec<(u8, FeedJson)>,
+    positions: &mut Positions,
+    limit: usize,
+    limit_per_shard: usize,
+) -> ShardResult<Vec<ChangedPersonJson>> {
+    let Positions(positions) = positions;
     let mut items = Vec::new();
     let mut served = Vec::new();
-
-    for (shard, page) in answers {
-        let position = positions
-            .0
-            .iter_mut()
-            .find(|position| position.shard == shard);
-        let Some(position) = position else {
+    for (shard, page) in pages {
+        let Some(position) = positions.iter_mut().find(|known| known.shard == shard) else {
             continue;
         };
         if items.len() + page.items.len() > limit {
@@ -104,103 +129,94 @@ async fn next_page(
         }
 
         position.after = Some(page.cursor.parse()?);
-        position.is_relisting &= page.items.len() == share;
-        served.extend(page.items.first().map(|_| shard));
+        position.is_relisting &= page.items.len() == limit_per_shard;
+        if !page.items.is_empty() {
+            served.push(shard);
+        }
         items.extend(page.items);
     }
 
-    // A shard that had a turn goes last, so that none starves if there are more shards than places
+    // A shard that had a turn goes last, so that none starves if there are more shards than items
     // on a page.
-    positions
-        .0
-        .sort_by_key(|position| served.contains(&position.shard));
-    let owes = |shard: u8| {
-        positions
-            .0
-            .iter()
-            .any(|position| position.shard == shard && position.is_relisting)
-    };
-    let owing = missing
-        .iter()
-        .zip(refusals)
-        .find_map(|(shard, refused)| owes(*shard).then_some(refused));
-
-    Ok((
-        FeedJson {
-            items,
-            cursor: positions.to_string(),
-            restarted,
-            missing,
-        },
-        owing,
-    ))
+    positions.sort_by_key(|position| served.contains(&position.shard));
+    Ok(items)
 }
 
-/// All shards. Another gateway may have written the cursor, and have seen a new shard first.
-async fn shards_for(call: &Call, positions: &Positions) -> Result<Vec<u8>, Failure> {
+fn is_relisting(positions: &Positions, shard: u8) -> bool {
+    positions
+        .0
+        .iter()
+        .any(|position| position.shard == shard && position.is_relisting)
+}
+
+/// Lists all shards, and refreshes the list if the cursor names an unknown one. Another gateway may
+/// have written the cursor, and have seen a new shard first.
+async fn list_shards_for(call: &ShardCall, positions: &Positions) -> Result<Vec<u8>, Failure> {
     if !positions.is_within(&call.shards.numbers()?) {
-        call.shards.members_now().await?;
+        call.shards.refresh_members().await?;
     }
     call.shards.numbers()
 }
 
-/// The call that reads on at one shard.
-fn reading(call: &Call, position: &Position, limit: usize, wait_s: u64) -> Call {
+/// The call that reads one shard's feed from its position.
+fn feed_call(call: &ShardCall, position: &Position, limit: usize, wait_s: u64) -> ShardCall {
     let after = position.after.map(|cursor| cursor.to_string());
-    call.with(
-        GatewayReadFeed::new()
-            .after(after)
-            .limit(limit)
-            .wait(wait_s),
-    )
+    let request = GatewayReadFeed::new().after(after).limit(limit);
+    call.with_request(request.wait(wait_s))
 }
 
-/// Returns when a shard has something to say, or one was added. It fails if the key has ended
-/// meanwhile, which this node's own handler would not check again before the next page.
-async fn news(call: &Call, positions: &Positions) -> Outcome<()> {
-    let mut polls =
-        FuturesUnordered::from_iter(positions.0.iter().map(|position| news_at(call, position)));
+/// Returns when a shard has changes, or one was added. It fails if the key has ended meanwhile,
+/// which this node's own handler would not check again before the next page.
+async fn wait_for_changes(call: &ShardCall, positions: &Positions) -> ShardResult<()> {
+    let mut polls = FuturesUnordered::new();
+    for position in &positions.0 {
+        polls.push(wait_for_shard_changes(call, position));
+    }
+
     while call.shards.members().len() <= positions.0.len() {
         tokio::select! {
             Some(outcome) = polls.next() => return outcome,
-            () = sleep(LOOK_PAUSE) => {}
+            () = sleep(POLL_PAUSE) => {}
         }
     }
     Ok(())
 }
 
-async fn news_at(call: &Call, position: &Position) -> Outcome<()> {
-    let poll = reading(call, position, 1, WAIT_MAX_S);
+/// Returns when one shard has changes. It retries while the shard is down.
+async fn wait_for_shard_changes(call: &ShardCall, position: &Position) -> ShardResult<()> {
+    let poll = feed_call(call, position, 1, WAIT_MAX_S);
     loop {
-        match poll.fetch::<FeedJson>(position.shard).await {
+        match poll.fetch_json::<FeedJson>(position.shard).await {
             Ok(page) if page.restarted || !page.items.is_empty() => return Ok(()),
             Err(refused) if refused.response.status().is_client_error() => return Err(refused),
             _ => {}
         }
-        sleep(LOOK_PAUSE).await;
+        sleep(POLL_PAUSE).await;
     }
 }
 
-/// Answers `POST /v1/feed/done`. A shard that is down only goes on waiting, and each later cursor
-/// has its part again.
-pub(super) async fn done(call: &Call) -> Outcome {
-    let GatewayDone { cursor } = call.operation()?;
+/// Answers `POST /v1/feed/done`. A shard that is down misses the confirmation, and gets it with any
+/// later cursor.
+pub(super) async fn confirm_merged(call: &ShardCall) -> ShardResult {
+    let GatewayDone { cursor } = call.parse_operation()?;
     let positions: Positions = cursor.parse()?;
-    if !positions.is_within(&shards_for(call, &positions).await?) {
+    if !positions.is_within(&list_shards_for(call, &positions).await?) {
         return Err(Refusal::OldCursor {}.into());
     }
 
-    let part = |one: &Position| {
-        Some((
-            one.shard,
-            call.with(GatewayDone::new(one.after?.to_string())),
-        ))
-    };
-    let Gathered {
+    let mut calls = Vec::new();
+    for position in &positions.0 {
+        if let Some(after) = position.after {
+            let confirmation = GatewayDone::new(after.to_string());
+            calls.push((position.shard, call.with_request(confirmation)));
+        }
+    }
+
+    let ShardAnswers {
         mut answers,
         missing,
         ..
-    } = gather(positions.0.iter().filter_map(part).collect()).await?;
+    } = gather(calls).await?;
     let (_, FeedConfirmedJson { system, .. }) = answers.pop().ok_or(Refusal::BadCursor {})?;
     Ok(Json(FeedConfirmedJson { system, missing }).into_response())
 }

@@ -1,5 +1,4 @@
-//! Makes one view of an offer from those of the shards. Each list has them in the order of the
-//! shards.
+//! Merges the shards' views of each offer into one. Each list has them in the order of the shards.
 
 use std::cmp::Reverse;
 
@@ -9,33 +8,42 @@ use itertools::Itertools;
 /// The most choosers that a view names, as on one shard.
 const CHOSEN_MAX: usize = 1_000;
 
-/// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no
-/// shard is missing.
-pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
+/// Whether all shards have answered.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Coverage {
+    AllShards,
+    SomeMissing,
+}
+
+/// Joins the views of each offer, and sorts the offers from the oldest on.
+pub fn merge_views(
+    views: impl IntoIterator<Item = OwnOfferJson>,
+    coverage: Coverage,
+) -> Vec<OwnOfferJson> {
+    let by_id = views.into_iter().sorted_by(|a, b| a.offer.cmp(&b.offer));
     let mut all = Vec::<OwnOfferJson>::new();
-    for view in views
-        .into_iter()
-        .sorted_by(|one, other| one.offer.cmp(&other.offer))
-    {
-        match all.last_mut().filter(|known| known.offer == view.offer) {
-            Some(known) => join(known, view),
-            None => all.push(view),
+    for view in by_id {
+        match all.last_mut() {
+            Some(known) if known.offer == view.offer => add_view(known, view),
+            _ => all.push(view),
         }
     }
 
-    for offer in all
-        .iter_mut()
-        .filter(|offer| !is_whole && offer.intent.is_none() && offer.is_taken_down())
-    {
-        // The followers of a missing shard may still hold it.
-        offer.state = OfferDelivery::Queued.into();
+    if coverage == Coverage::SomeMissing {
+        // The followers of a missing shard may still hold a standing offer that was withdrawn.
+        for offer in &mut all {
+            if offer.intent.is_none() && offer.is_taken_down() {
+                offer.state = OfferDelivery::Queued.into();
+            }
+        }
     }
 
     all.sort_by_key(|offer| offer.issued_ms);
     all
 }
 
-fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
+/// Adds another shard's view of the same offer.
+fn add_view(known: &mut OwnOfferJson, view: OwnOfferJson) {
     // An offer is sent once anybody has it, and its withdrawal once everybody has.
     let decisive = if known.is_taken_down() {
         OfferDelivery::Queued
@@ -46,9 +54,9 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
         known.state = view.state;
     }
 
-    known.followers = known
-        .followers
-        .map(|count| count + view.followers.unwrap_or_default());
+    if let Some(count) = &mut known.followers {
+        *count += view.followers.unwrap_or_default();
+    }
     known.markets.extend(view.markets);
     known.chosen_by.extend(view.chosen_by);
     known.choices.extend(view.choices);
@@ -66,27 +74,30 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
 
 /// One page from the same page of each shard. Its cursor is a time, so offers of its last
 /// millisecond all stay on it.
-pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> Items<OwnOfferJson> {
+pub fn merge_pages(
+    pages: Vec<Items<OwnOfferJson>>,
+    coverage: Coverage,
+    limit: usize,
+) -> Items<OwnOfferJson> {
     let has_more = pages.iter().any(|page| page.next.is_some());
-    let mut items = merged(pages.into_iter().flat_map(|page| page.items), is_whole);
+    let mut items = merge_views(pages.into_iter().flat_map(|page| page.items), coverage);
     items.sort_by_key(|offer| Reverse(offer.issued_ms));
-    let count = items.len();
-    let last = items
-        .iter()
-        .take(limit)
-        .next_back()
-        .and_then(|offer| offer.issued_ms);
-    items.retain(|offer| offer.issued_ms >= last);
-    let next = if has_more || items.len() < count {
-        last.map(|at| at.to_string())
+
+    let total = items.len();
+    let last_on_page = items.iter().take(limit).next_back();
+    let cutoff_ms = last_on_page.and_then(|offer| offer.issued_ms);
+    items.retain(|offer| offer.issued_ms >= cutoff_ms);
+
+    let next = if has_more || items.len() < total {
+        cutoff_ms.map(|at| at.to_string())
     } else {
         None
     };
     Items { next, items }
 }
 
-/// How selling stands in the whole company.
-pub fn selling(parts: Vec<SellingJson>, is_whole: bool) -> Option<SellingJson> {
+/// Adds up the shards' overviews of selling. It is `None` if there are none.
+pub fn merge_overviews(parts: Vec<SellingJson>, coverage: Coverage) -> Option<SellingJson> {
     let mut all = parts.into_iter().reduce(|mut all, part| {
         all.standing.extend(part.standing);
         all.followers += part.followers;
@@ -94,6 +105,6 @@ pub fn selling(parts: Vec<SellingJson>, is_whole: bool) -> Option<SellingJson> {
         all.on_boards += part.on_boards;
         all
     })?;
-    all.standing = merged(all.standing, is_whole);
+    all.standing = merge_views(all.standing, coverage);
     Some(all)
 }

@@ -15,35 +15,35 @@ use axum::{
 use tokio::time::timeout;
 
 use super::{
-    Away, Shards,
-    call::{PATIENCE, READ_MAX_BYTES, buffered},
+    ShardUnavailable, Shards,
+    call::{READ_MAX_BYTES, SHARD_TIMEOUT, read_body},
 };
 
-/// Where a writer tells another node what the key of a call may do.
+/// The path at which a writer tells another node what the key of a call may do.
 pub const PATH: &str = "/key";
 
 /// The key that this header holds, according to the first writer that answers.
 pub async fn look_up(shards: &Arc<Shards>, authorization: &HeaderValue) -> Result<ApiKey, Failure> {
-    let mut writers = shards.up();
-    let mut away = None;
+    let mut writers = shards.reachable();
     if writers.is_empty() {
-        // The call fails at once, and says why.
-        writers.push(shards.own());
+        // Calling our own shard fails at once, and says why.
+        writers.push(shards.own_shard());
     }
 
+    let mut first_failure = None;
     for shard in writers {
-        match timeout(PATIENCE, ask(shards, shard, authorization))
-            .await
-            .unwrap_or(Err(Away::NoAnswer.at(shard)))
-        {
-            Ok(key) => return Ok(key.ok_or(Refusal::Unauthorized {})?),
-            Err(failure) => away = away.or(Some(failure)),
+        let answer = timeout(SHARD_TIMEOUT, look_up_at(shards, shard, authorization)).await;
+        match answer.unwrap_or(Err(ShardUnavailable::NoAnswer.to_failure(shard))) {
+            Ok(Some(key)) => return Ok(key),
+            Ok(None) => return Err(Refusal::Unauthorized {}.into()),
+            Err(failure) => first_failure = first_failure.or(Some(failure)),
         }
     }
-    Err(away.unwrap_or_else(|| shards.unknown()))
+    Err(first_failure.unwrap_or_else(|| shards.unknown_members_failure()))
 }
 
-async fn ask(
+/// Asks one shard's writer about a key. Returns `None` if the key is not valid.
+async fn look_up_at(
     shards: &Arc<Shards>,
     shard: u8,
     authorization: &HeaderValue,
@@ -55,51 +55,45 @@ async fn ask(
         .insert(AUTHORIZATION, authorization.clone());
 
     // Only the key was sent, so the call itself is in no doubt.
-    let certain = |failure| {
-        if failure == Away::InDoubt.at(shard) {
-            Away::NoAnswer.at(shard)
+    let without_doubt = |failure| {
+        if failure == ShardUnavailable::InDoubt.to_failure(shard) {
+            ShardUnavailable::NoAnswer.to_failure(shard)
         } else {
             failure
         }
     };
-    let (head, body) = shards
-        .send(shard, request)
-        .await
-        .map_err(certain)?
-        .into_parts();
+    let response = shards.send(shard, request).await.map_err(without_doubt)?;
+    let (head, body) = response.into_parts();
 
-    // A refusal is read too, which keeps the connection for the next guess.
-    let json = buffered(shard, body, READ_MAX_BYTES)
+    // A refusal's body is read too, so that the connection can be used again.
+    let json = read_body(shard, body, READ_MAX_BYTES)
         .await
-        .map_err(certain)?;
+        .map_err(without_doubt)?;
     if head.status == StatusCode::UNAUTHORIZED {
         return Ok(None);
     }
 
-    let known = |KeyJson {
-                     key,
-                     name,
-                     scopes,
-                     system,
-                     ..
-                 }| {
-        let scopes = scopes
-            .iter()
-            .filter_map(|scope| scope.parse().ok())
-            .collect();
-        Some(ApiKey {
-            id: KeyId::parse(&key)?,
-            name,
-            scopes,
-            system,
-            until: None,
-            last_use: None,
-        })
-    };
+    let key = parse_key(&json).ok_or_else(|| ShardUnavailable::Down.to_failure(shard))?;
+    Ok(Some(key))
+}
 
-    serde_json::from_slice(&json)
-        .ok()
-        .and_then(known)
-        .map(Some)
-        .ok_or_else(|| Away::Down.at(shard))
+/// Parses a writer's answer. Scopes that this release does not know are left out.
+fn parse_key(json: &[u8]) -> Option<ApiKey> {
+    let KeyJson {
+        key,
+        name,
+        scopes,
+        system,
+        ..
+    } = serde_json::from_slice(json).ok()?;
+    let scopes = scopes.iter().filter_map(|scope| scope.parse().ok());
+
+    Some(ApiKey {
+        id: KeyId::parse(&key)?,
+        name,
+        scopes: scopes.collect(),
+        system,
+        until: None,
+        last_use: None,
+    })
 }

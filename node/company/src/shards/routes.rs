@@ -21,30 +21,31 @@ use allod_protocol::{
     },
 };
 
-use super::{HasShards, away, homes_of};
+use super::{HasShards, candidate_shards, no_answer_from};
 
-/// The prefix of an id, and its 26 letters.
-const WHOLE_LENGTH: usize = 28;
+/// The length of a whole id: its prefix, and 26 letters.
+const WHOLE_ID_LENGTH: usize = 28;
 
+/// The routes of this module.
 pub fn routes() -> Routes {
     routes!("customers", [list_shards, find_shard])
 }
 
 async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
-    let Some(known) = api.shards() else {
+    let Some(shards) = api.shards() else {
         return Ok(ShardsJson {
             shard: 0,
             shards: vec![0],
         });
     };
     Ok(ShardsJson {
-        shard: known.own(),
-        shards: known.numbers()?,
+        shard: shards.own_shard(),
+        shards: shards.numbers()?,
     })
 }
 
-/// Refuses unless this shard has an id that begins so.
-fn find(tx: &mut Tx<'_>, id: String) -> Result<(), StepError> {
+/// Refuses unless this shard has a customer or a case whose id begins with `id`.
+fn require_known_id(tx: &mut Tx<'_>, id: String) -> Result<(), StepError> {
     match id.get(..2).unwrap_or_default() {
         RelationshipId::PREFIX => Relationship::resolve(tx, &id).map(drop),
         RequestId::PREFIX => Request::find_by_prefix(tx, &id).map(drop),
@@ -59,31 +60,31 @@ async fn find_shard(
     mut others: OtherShards,
     FindShard { id }: FindShard,
 ) -> Reply<WhereJson> {
-    let wanted = id.clone();
-    let mut found = match api.step(|tx| find(tx, wanted)).await {
+    let prefix = id.clone();
+    let mut found = match api.step(|tx| require_known_id(tx, prefix)).await {
         Err(failure) if failure.code == Code::NotFound => Vec::new(),
-        // The call that follows says that several ids of this shard fit.
+        // The code `Usage` means that several ids of this shard match. The caller's next call
+        // reports that.
         Err(failure) if failure.code != Code::Usage => return Err(failure),
         _ => vec![others.own_shard()],
     };
-    let is_whole = id.len() == WHOLE_LENGTH;
-    if let Some((person, shards)) = RelationshipId::parse(&id).zip(api.shards()) {
-        let homes = homes_of(person.as_bytes(), &shards.members());
-        others.retain(|shard| homes.contains(&shard));
+
+    if let Some(customer) = RelationshipId::parse(&id)
+        && let Some(shards) = api.shards()
+    {
+        let candidates = candidate_shards(customer.as_bytes(), &shards.members());
+        others.retain(|shard| candidates.contains(&shard));
     }
 
+    let is_whole = id.len() == WHOLE_ID_LENGTH;
     if found.is_empty() || !is_whole {
-        found.extend(
-            others
-                .forward_request::<WhereJson>()
-                .await
-                .into_iter()
-                .filter_map(|(_, answer)| answer.shard),
-        );
+        for (_, answer) in others.forward_request::<WhereJson>().await {
+            found.extend(answer.shard);
+        }
     }
 
     match (&found[..], others.missing().first()) {
-        ([], Some(shard)) => Err(away(*shard)),
+        ([], Some(shard)) => Err(no_answer_from(*shard)),
         ([_, _, ..], _) if !is_whole => Err(Refusal::Ambiguous {
             beginning: id,
             fits: format!("shards {}", format_shards(&found)),

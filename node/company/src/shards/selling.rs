@@ -25,97 +25,125 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    call::{Call, Outcome, Refused, read, within},
-    offers,
+    call::{ErrorResponse, ShardCall, ShardResult, read_json, with_deadline},
+    offers::{self, Coverage},
 };
 use crate::feed_query::WAIT_MAX_S;
 
 /// How long one shard may take. It waits for markets for much less.
-const PATIENCE: Duration = Duration::from_secs(30);
+const SELLING_TIMEOUT: Duration = Duration::from_secs(30);
 /// The largest answer that is read, many times a page of offers with all who chose them.
 const READ_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The statuses of a shard that gave no answer, at the gateway and on the control socket.
-const AWAY: [StatusCode; 2] = [StatusCode::SERVICE_UNAVAILABLE, StatusCode::GATEWAY_TIMEOUT];
+const UNAVAILABLE_STATUSES: [StatusCode; 2] =
+    [StatusCode::SERVICE_UNAVAILABLE, StatusCode::GATEWAY_TIMEOUT];
 /// How often a listing that waits asks the shards again.
 const WAITING_PAUSE: Duration = Duration::from_secs(1);
-/// How often, and with which pause, a change of a standing offer looks whether the markets have it.
-const POSTING_LOOKS: usize = 10;
+/// How many times, and with which pause, a change of a standing offer polls until the markets have
+/// it.
+const POSTING_POLLS: usize = 10;
 const POSTING_PAUSE: Duration = Duration::from_millis(300);
 
-pub(super) async fn answer(call: &Call, subject: SellingSubject) -> Outcome {
-    let own = call.shards.own();
-    let all = &call.shards.numbers()?;
-    let others = &Vec::from_iter(all.iter().copied().filter(|shard| *shard != own));
+/// Answers a request about wishes or offers for the whole company.
+pub(super) async fn answer(call: &ShardCall, subject: SellingSubject) -> ShardResult {
+    let own = call.shards.own_shard();
+    let all = call.shards.numbers()?;
+    let others: Vec<_> = all.iter().copied().filter(|shard| *shard != own).collect();
+
     Ok(match subject {
-        SellingSubject::Wishes => json(wishes(call, all).await?),
-        SellingSubject::Wish => json(at_holder::<Value>(call, others).await?.1),
-        SellingSubject::Offers => {
-            let limit = parse_page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
-            json(offers::page(
-                all_parts(call, others).await?,
-                is_whole(call),
-                limit,
-            ))
+        SellingSubject::Wishes => json_response(list_wishes(call, &all).await?),
+        SellingSubject::Wish => {
+            let (_, wish) = find_owning_shard::<Value>(call, &others).await?;
+            json_response(wish)
         }
-        SellingSubject::NewOffer => whole_offer(call, others, (own, ask(call, own).await?)).await,
-        SellingSubject::Offer => whole_offer(call, others, at_holder(call, others).await?).await,
-        SellingSubject::Overview => json(offers::selling(
-            all_parts(call, others).await?,
-            is_whole(call),
-        )),
+        SellingSubject::Offers => {
+            let limit = parse_page(call.parse_operation::<ListOwnOffers>()?.limit, None)?.limit;
+            let pages = gather_all_parts(call, &others).await?;
+            json_response(offers::merge_pages(pages, coverage(call), limit))
+        }
+        SellingSubject::NewOffer => {
+            let view = ask_shard(call, own).await?;
+            merge_offer(call, &others, own, view).await
+        }
+        SellingSubject::Offer => {
+            let (shard, view) = find_owning_shard(call, &others).await?;
+            merge_offer(call, &others, shard, view).await
+        }
+        SellingSubject::Overview => {
+            let overviews = gather_all_parts(call, &others).await?;
+            json_response(offers::merge_overviews(overviews, coverage(call)))
+        }
     })
 }
 
-fn json(answer: impl Serialize) -> Response {
+fn json_response(answer: impl Serialize) -> Response {
     Json(answer).into_response()
 }
 
-fn is_whole(call: &Call) -> bool {
-    call.missing.all().is_empty()
+/// Whether all shards have answered this call so far.
+fn coverage(call: &ShardCall) -> Coverage {
+    if call.missing.all().is_empty() {
+        Coverage::AllShards
+    } else {
+        Coverage::SomeMissing
+    }
 }
 
-/// Adds to one shard's view of a standing offer those of the others. After a change it waits a
-/// little for its markets.
-async fn whole_offer(call: &Call, others: &[u8], (holder, first): (u8, OwnOfferJson)) -> Response {
-    if first.intent.is_some() {
-        return json(first);
+/// Adds the other shards' views of a standing offer to that of `first_shard`. After a change it
+/// waits briefly until the markets have the offer.
+async fn merge_offer(
+    call: &ShardCall,
+    others: &[u8],
+    first_shard: u8,
+    first_view: OwnOfferJson,
+) -> Response {
+    // A quote is on one shard only.
+    if first_view.intent.is_some() {
+        return json_response(first_view);
     }
 
-    let mut looks = 1..if call.head.method.is_safe() {
-        1
-    } else {
-        POSTING_LOOKS
-    };
-    let show = call.with(ShowOwnOffer::new(&first.offer));
-    let asked = Vec::from_iter(others.iter().copied().filter(|shard| *shard != holder));
+    let show = call.with_request(ShowOwnOffer::new(&first_view.offer));
+    let remaining: Vec<_> = others
+        .iter()
+        .copied()
+        .filter(|shard| *shard != first_shard)
+        .collect();
+    let is_change = !call.head.method.is_safe();
+    let mut polls_left = if is_change { POSTING_POLLS } else { 1 };
     loop {
-        let mut views = parts_of::<OwnOfferJson>(&show, &asked).await;
-        let mut places = views.values().flat_map(|view| &view.markets);
-        if places.all(|at| at.state == OfferDelivery::Sent || at.problem.is_some())
-            || looks.next().is_none()
-        {
-            views.insert(holder, first);
-            return json(offers::merged(views.into_values(), is_whole(call)).pop());
+        let mut views = gather_parts::<OwnOfferJson>(&show, &remaining).await;
+        polls_left -= 1;
+
+        let is_settled = views
+            .values()
+            .flat_map(|view| &view.markets)
+            .all(|market| market.state == OfferDelivery::Sent || market.problem.is_some());
+        if is_settled || polls_left == 0 {
+            views.insert(first_shard, first_view);
+            return json_response(offers::merge_views(views.into_values(), coverage(call)).pop());
         }
         sleep(POSTING_PAUSE).await;
     }
 }
 
 /// Lists the wishes of one shard after those of the other, and waits for one if that is asked.
-async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
-    let wait = call.operation::<GatewayListIntents>()?.wait.unwrap_or(0);
+async fn list_wishes(call: &ShardCall, shards: &[u8]) -> ShardResult<IntentsJson> {
+    let wait = call
+        .parse_operation::<GatewayListIntents>()?
+        .wait
+        .unwrap_or(0);
     if wait > WAIT_MAX_S {
-        // The handler says what is wrong.
-        return ask(call, call.shards.own()).await;
+        // The local handler reports the invalid parameter.
+        return ask_shard(call, call.shards.own_shard()).await;
     }
 
-    let mut filter: ListIntents = call.operation()?;
+    let mut filter: ListIntents = call.parse_operation()?;
     let page = parse_page(filter.limit.take(), filter.after.take())?;
-    let until = Instant::now() + Duration::from_secs(wait);
-    let mut at = MergedCursor::parse(page.after.as_deref());
+    let deadline = Instant::now() + Duration::from_secs(wait);
+    let mut cursor = MergedCursor::parse(page.after.as_deref());
     loop {
-        let listing = page_of_wishes(call, all, &filter, page.limit, &mut at).await?;
-        if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= until {
+        let listing = page_of_wishes(call, shards, &filter, page.limit, &mut cursor).await?;
+        if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= deadline {
             return Ok(listing);
         }
         tokio::select! {
@@ -127,72 +155,73 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
 
 /// Fills one page, and moves the cursor of each shard past what it gave.
 async fn page_of_wishes(
-    call: &Call,
+    call: &ShardCall,
     shards: &[u8],
     filter: &ListIntents,
     limit: usize,
-    at: &mut MergedCursor,
-) -> Outcome<IntentsJson> {
+    cursor: &mut MergedCursor,
+) -> ShardResult<IntentsJson> {
     let mut all = IntentsJson::default();
     let mut has_more = false;
     for &shard in shards {
-        // A shard for which the page has no room is still asked how many it has.
-        let room = limit.saturating_sub(all.items.len());
-        let asked = call.with(
-            filter
-                .to_call()
-                .page(room.max(1), at.0.get(&shard).map(String::as_str)),
-        );
-        let Some(page) = part::<IntentsJson>(&asked, shard).await? else {
+        // A shard is asked for its count even if the page is full.
+        let capacity = limit.saturating_sub(all.items.len());
+        let after = cursor.0.get(&shard).map(String::as_str);
+        let request = call.with_request(filter.to_call().page(capacity.max(1), after));
+        let Some(page) = fetch_part::<IntentsJson>(&request, shard).await? else {
             continue;
         };
 
         all.found += page.found;
         all.cut = all.cut || page.cut;
         all.behind.extend(page.behind);
-        if room == 0 {
+        if capacity == 0 {
             has_more |= !page.items.is_empty();
             continue;
         }
 
         has_more |= page.next.is_some();
-        let is_through = filter.newest && page.next.is_none();
-        at.0.insert(
-            shard,
-            if is_through {
-                before_all(&page.cursor)
-            } else {
-                page.cursor
-            },
-        );
+        let is_exhausted = filter.newest && page.next.is_none();
+        let position = if is_exhausted {
+            exhausted_cursor(&page.cursor)
+        } else {
+            page.cursor
+        };
+        cursor.0.insert(shard, position);
         all.items.extend(page.items);
     }
 
     Ok(IntentsJson {
-        next: has_more.then(|| at.encode()),
-        cursor: at.encode(),
+        next: has_more.then(|| cursor.encode()),
+        cursor: cursor.encode(),
         ..all
     })
 }
 
-/// The cursor at which a shard's listing from the newest on has nothing left. A cursor is
-/// `run.number`.
-fn before_all(cursor: &str) -> String {
-    format!("{}.0", cursor.split_once('.').unwrap_or_default().0)
+/// The cursor at which a shard's listing from the newest on has nothing left. A cursor has the form
+/// `EPOCH.NUMBER`.
+fn exhausted_cursor(cursor: &str) -> String {
+    let (epoch, _) = cursor.split_once('.').unwrap_or_default();
+    format!("{epoch}.0")
 }
 
-/// The answer of the first shard that has what the path names. It is unknown only if all of them
-/// have said so.
-async fn at_holder<T: DeserializeOwned>(call: &Call, others: &[u8]) -> Outcome<(u8, T)> {
-    let own = call.shards.own();
-    let mut refusal = match ask(call, own).await {
-        Err(refused) if is_unknown(&refused) => refused,
+/// Finds the first shard that has the wish or offer in the path, and returns it with its answer.
+/// That is reported as unknown only if all shards have said so.
+async fn find_owning_shard<T: DeserializeOwned>(
+    call: &ShardCall,
+    others: &[u8],
+) -> ShardResult<(u8, T)> {
+    let own = call.shards.own_shard();
+    let mut refusal = match ask_shard(call, own).await {
+        Err(refused) if is_unknown_case(&refused) => refused,
         answer => return Ok((own, answer?)),
     };
     for &shard in others {
-        match ask(call, shard).await {
-            Err(refused) if is_unknown(&refused) => {}
-            Err(refused) if AWAY.contains(&refused.response.status()) => refusal = refused,
+        match ask_shard(call, shard).await {
+            Err(refused) if is_unknown_case(&refused) => {}
+            Err(refused) if UNAVAILABLE_STATUSES.contains(&refused.response.status()) => {
+                refusal = refused
+            }
             answer => return Ok((shard, answer?)),
         }
     }
@@ -200,53 +229,64 @@ async fn at_holder<T: DeserializeOwned>(call: &Call, others: &[u8]) -> Outcome<(
 }
 
 /// The parts of all shards, in their order.
-async fn all_parts<T: DeserializeOwned>(call: &Call, others: &[u8]) -> Outcome<Vec<T>> {
-    let ours = ask(call, call.shards.own()).await?;
-    let mut parts = parts_of(call, others).await;
-    parts.insert(call.shards.own(), ours);
+async fn gather_all_parts<T: DeserializeOwned>(
+    call: &ShardCall,
+    others: &[u8],
+) -> ShardResult<Vec<T>> {
+    let own_part = ask_shard(call, call.shards.own_shard()).await?;
+    let mut parts = gather_parts(call, others).await;
+    parts.insert(call.shards.own_shard(), own_part);
     Ok(parts.into_values().collect())
 }
 
-/// The parts of some other shards, which are asked all at once.
-async fn parts_of<T: DeserializeOwned>(call: &Call, others: &[u8]) -> BTreeMap<u8, T> {
-    let parts = join_all(Vec::from_iter(
-        others.iter().map(|shard| part(call, *shard)),
-    ))
-    .await;
-    others
-        .iter()
-        .zip(parts)
-        .filter_map(|(shard, part)| Some((*shard, part.ok()??)))
-        .collect()
+/// The parts of some other shards, which are asked concurrently.
+async fn gather_parts<T: DeserializeOwned>(call: &ShardCall, others: &[u8]) -> BTreeMap<u8, T> {
+    let mut fetches = Vec::new();
+    for &shard in others {
+        fetches.push(fetch_part(call, shard));
+    }
+
+    let mut parts = BTreeMap::new();
+    for (&shard, outcome) in others.iter().zip(join_all(fetches).await) {
+        if let Ok(Some(answer)) = outcome {
+            parts.insert(shard, answer);
+        }
+    }
+    parts
 }
 
 /// One shard's part of an answer, if it has one. Only our own shard's refusal ends the request.
-async fn part<T: DeserializeOwned>(call: &Call, shard: u8) -> Outcome<Option<T>> {
-    match ask(call, shard).await {
-        Err(refused) if is_unknown(&refused) => {}
-        Err(_) if shard != call.shards.own() => call.missing.add(shard),
-        part => return part.map(Some),
+async fn fetch_part<T: DeserializeOwned>(call: &ShardCall, shard: u8) -> ShardResult<Option<T>> {
+    match ask_shard(call, shard).await {
+        Ok(answer) => Ok(Some(answer)),
+        Err(refused) if is_unknown_case(&refused) => Ok(None),
+        Err(refused) if shard == call.shards.own_shard() => Err(refused),
+        Err(_) => {
+            call.missing.add(shard);
+            Ok(None)
+        }
     }
-    Ok(None)
 }
 
-async fn ask<T: DeserializeOwned>(call: &Call, shard: u8) -> Outcome<T> {
+/// Has one shard answer the call, which may be our own, and parses the JSON.
+async fn ask_shard<T: DeserializeOwned>(call: &ShardCall, shard: u8) -> ShardResult<T> {
     let sent = async {
-        if shard == call.shards.own() {
-            Ok(call.handle().await)
+        if shard == call.shards.own_shard() {
+            Ok(call.handle_locally().await)
         } else {
-            call.pass_to(shard).await
+            call.forward_to(shard).await
         }
     };
-    read(shard, within(PATIENCE, shard, sent).await??, READ_MAX_BYTES).await
+    let response = with_deadline(SELLING_TIMEOUT, shard, sent).await??;
+    read_json(shard, response, READ_MAX_BYTES).await
 }
 
 /// Whether a shard does not have this wish or offer, and has changed nothing.
-fn is_unknown(refused: &Refused) -> bool {
+fn is_unknown_case(refused: &ErrorResponse) -> bool {
     let no_case = Refusal::NoSuchCase {
         id: String::new(),
         verb: String::new(),
-    }
-    .id();
-    [no_case, NodeRefusal::WishNotOpen { id: String::new() }.id()].contains(&refused.id.as_str())
+    };
+    let not_open = NodeRefusal::WishNotOpen { id: String::new() };
+    refused.id == no_case.id() || refused.id == not_open.id()
 }

@@ -23,17 +23,19 @@ use zeroize::Zeroizing;
 pub const FILE: &str = "staff.pem";
 const DAY: Duration = Duration::from_secs(86_400);
 /// Apple's devices refuse a certificate that lasts more than 825 days.
-const LASTS_DAYS: u32 = 820;
+const VALIDITY_DAYS: u32 = 820;
 
 /// Writes a new certificate for this host into the home, and returns its authority.
-pub fn make(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJson, Failure> {
+pub fn create(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJson, Failure> {
     // A tablet's clock may be behind.
     let from = now.before(DAY);
-    let until = now.after(DAY * LASTS_DAYS);
-    let (authority, own) =
-        signed(host, [from, until]).map_err(|_| internal_failure("certificate"))?;
+    let until = now.after(DAY * VALIDITY_DAYS);
+    let (authority, host_pem) =
+        generate(host, from, until).map_err(|_| internal_failure("certificate"))?;
+
     let path = home.join(FILE);
-    replace_file(&path, own.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
+    replace_file(&path, host_pem.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
+
     let fingerprint = HEXUPPER.encode(&sha256(&[authority.der()]));
     Ok(StaffCertificateJson {
         pem: authority.pem(),
@@ -42,33 +44,45 @@ pub fn make(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJ
     })
 }
 
-/// The authority, and the PEM of the host's certificate and key.
-fn signed(
+/// Generates an authority, and a certificate for the host that it signs. Returns the authority, and
+/// the PEM of the host's certificate and key.
+fn generate(
     host: &str,
-    validity: [Timestamp; 2],
+    from: Timestamp,
+    until: Timestamp,
 ) -> Result<(Certificate, Zeroizing<String>), rcgen::Error> {
-    let [from, until] =
-        validity.map(|at| date_time_ymd(1970, 1, 1) + Duration::from_secs(at.as_millis() / 1_000));
-    let params = |hosts: Vec<String>, name: String| {
-        let mut params = CertificateParams::new(hosts)?;
-        params.distinguished_name.push(DnType::CommonName, name);
-        params.not_before = from;
-        params.not_after = until;
-        Ok::<_, rcgen::Error>(params)
-    };
     let authority_key = KeyPair::generate()?;
-    let key = KeyPair::generate()?;
-    let mut authority = params(Vec::new(), format!("Allod {host}"))?;
+    let host_key = KeyPair::generate()?;
+
+    let mut authority = new_params(Vec::new(), format!("Allod {host}"), from, until)?;
     authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     let authority = authority.self_signed(&authority_key)?;
-    let mut own = params(vec![host.to_owned()], host.to_owned())?;
-    own.use_authority_key_identifier_extension = true;
-    own.key_usages = vec![KeyUsagePurpose::DigitalSignature];
-    own.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-    let own = own.signed_by(&key, &authority, &authority_key)?;
-    Ok((
-        authority,
-        Zeroizing::new(own.pem() + &Zeroizing::new(key.serialize_pem())),
-    ))
+
+    let mut leaf = new_params(vec![host.to_owned()], host.to_owned(), from, until)?;
+    leaf.use_authority_key_identifier_extension = true;
+    leaf.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+    leaf.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+    let leaf = leaf.signed_by(&host_key, &authority, &authority_key)?;
+
+    let key_pem = Zeroizing::new(host_key.serialize_pem());
+    Ok((authority, Zeroizing::new(leaf.pem() + &key_pem)))
+}
+
+fn new_params(
+    hosts: Vec<String>,
+    common_name: String,
+    from: Timestamp,
+    until: Timestamp,
+) -> Result<CertificateParams, rcgen::Error> {
+    let to_date_time =
+        |at: Timestamp| date_time_ymd(1970, 1, 1) + Duration::from_secs(at.as_millis() / 1_000);
+
+    let mut params = CertificateParams::new(hosts)?;
+    params
+        .distinguished_name
+        .push(DnType::CommonName, common_name);
+    params.not_before = to_date_time(from);
+    params.not_after = to_date_time(until);
+    Ok(params)
 }

@@ -44,23 +44,23 @@ use tower::ServiceExt;
 use super::certificate;
 use crate::gateway::{
     connection_limits::{ConnectionLimits, Pool, Slot},
-    listener::{Accepted, Listener, own_address},
+    listener::{AcceptedConnection, Listener, find_local_address},
 };
 
-const FILE: &str = "staff.json";
-const USUAL_PORT: u16 = 8443;
+const SETTINGS_FILE: &str = "staff.json";
+const DEFAULT_PORT: u16 = 8443;
 /// The pause before a port is tried again. At a start, the computer may not have its address yet.
 const RETRY_PAUSE: Duration = Duration::from_secs(10);
 /// A certificate that ends within this time is replaced when the page is opened again.
 const RENEWED_WITHIN: Duration = Duration::from_secs(60 * 86_400);
 
 /// Makes the screens for employees, with nobody signed in.
-pub type Screens = Box<dyn Fn() -> Router + Send + Sync>;
+pub type ScreensFactory = Box<dyn Fn() -> Router + Send + Sync>;
 
 /// What the owner chose. It stays when the page is closed, so that tablets keep trusting it if it
 /// is opened again.
 #[derive(Clone, Default, Serialize, Deserialize)]
-struct Choice {
+struct PortSettings {
     is_open: bool,
     host: String,
     port: u16,
@@ -69,37 +69,40 @@ struct Choice {
     certificate: Option<StaffCertificateJson>,
 }
 
+/// The employees' port of one node.
 #[derive(Default)]
-struct Port {
-    screens: OnceLock<Screens>,
-    state: Mutex<State>,
+struct StaffPort {
+    screens: OnceLock<ScreensFactory>,
+    state: Mutex<PortState>,
 }
 
 #[derive(Default)]
-struct State {
-    choice: Choice,
-    serving: Option<JoinHandle<()>>,
+struct PortState {
+    settings: PortSettings,
+    /// The task that accepts connections, while the port is open.
+    task: Option<JoinHandle<()>>,
 }
 
-impl Choice {
+impl PortSettings {
     fn save(&self, home: &Path) -> Reply<()> {
-        let path = home.join(FILE);
+        let path = home.join(SETTINGS_FILE);
         let text = serde_json::json!(self).to_string();
         replace_file(&path, text.as_bytes()).map_err(|error| Failure::io(&path, &error))
     }
 
+    /// Opens the port with the gateway's listener, whose refusals become those of the employees'
+    /// page.
     async fn bind(&self, home: &Path) -> Reply<Listener> {
         let address = format!("{}:{}", self.host, self.port);
-        let file = self.certificate.as_ref();
-        let file = file.map(|_| certificate::FILE.into());
+        let file = self.certificate.is_some().then(|| certificate::FILE.into());
         let settings = GatewaySettings {
             address: Some(address.clone()),
             tls_cert: file.clone(),
             tls_key: file,
-            ..<_>::default()
+            ..GatewaySettings::default()
         };
 
-        Err(match Listener::bind(&settings, home).await {
+        let refusal = match Listener::bind(&settings, home).await {
             Ok(Some(listener)) => return Ok(listener),
             Err(NodeRefusal::GatewayPort { address, why }) => {
                 NodeRefusal::StaffPort { address, why }
@@ -109,62 +112,57 @@ impl Choice {
                 NodeRefusal::StaffAddress { address }
             }
             Err(other) => other,
-        }
-        .into())
+        };
+        Err(refusal.into())
     }
 }
 
-impl State {
+impl PortState {
+    /// Starts serving the page at this listener, until the node stops.
     fn start(&mut self, api: &Api, listener: Listener) {
-        let Some(screens) = api.state::<Port>().screens.get().map(|make| make()) else {
+        let Some(screens) = api.state::<StaffPort>().screens.get().map(|make| make()) else {
             return;
         };
-        self.serving = Some(tokio::spawn(run_until_flag(
-            api.stopping(),
-            serve(listener, screens, api.clone()),
-        )));
+        let serving = serve(listener, screens, api.clone());
+        self.task = Some(tokio::spawn(run_until_flag(api.stopping(), serving)));
     }
 
     /// Closes the port and all its connections.
     async fn stop(&mut self) {
-        if let Some(serving) = self.serving.take() {
+        if let Some(serving) = self.task.take() {
             serving.abort();
             let _ = serving.await;
         }
     }
 
-    fn shown(&self) -> StaffPageJson {
-        let Choice {
+    fn to_json(&self) -> StaffPageJson {
+        let PortSettings {
             is_open: true,
             host,
             port,
             single_sign_on,
             certificate,
-        } = self.choice.clone()
+        } = self.settings.clone()
         else {
             return StaffPageJson::default();
         };
 
-        let url = format!(
-            "{}://{host}:{port}",
-            if certificate.is_some() {
-                "https"
-            } else {
-                "http"
-            }
-        );
-        let failing = self.serving.is_none();
-
+        let scheme = if certificate.is_some() {
+            "https"
+        } else {
+            "http"
+        };
         StaffPageJson {
-            url: Some(url),
-            failing,
+            url: Some(format!("{scheme}://{host}:{port}")),
+            failing: self.task.is_none(),
             single_sign_on,
             certificate,
             proxy_secret: None,
         }
     }
 
-    /// Changes the choice. After a failure the earlier one holds, and its port is opened again.
+    /// Opens the port with new settings, and returns the proxy's secret if there is single sign-on.
+    /// After a failure the earlier settings hold, and [`Self::resume`] opens their port again.
     async fn open(&mut self, api: &Api, request: OpenStaffPage) -> Reply<Option<String>> {
         let OpenStaffPage {
             address,
@@ -175,103 +173,117 @@ impl State {
             let host = if behind_proxy {
                 Ipv4Addr::LOCALHOST.into()
             } else {
-                own_address(Ipv4Addr::UNSPECIFIED.into())
+                find_local_address(Ipv4Addr::UNSPECIFIED.into())
             };
-            format!("{host}:{USUAL_PORT}")
+            format!("{host}:{DEFAULT_PORT}")
         });
-
-        let bad = || NodeRefusal::StaffAddress {
+        let (host, port) = parse_address(&address).ok_or_else(|| NodeRefusal::StaffAddress {
             address: address.chars().take(128).collect(),
-        };
-        let (host, port) = address.rsplit_once(':').ok_or_else(bad)?;
-        let port = port.parse().map_err(|_| bad())?;
-        let name = host.trim_matches(['[', ']']);
+        })?;
+        let secret = single_sign_on.then(new_proxy_secret);
 
-        // A certificate is for the one name that a browser is given.
-        if name.is_empty()
-            || !name.is_ascii()
-            || name.parse().is_ok_and(|ip: IpAddr| ip.is_unspecified())
-        {
-            return Err(bad().into());
-        }
-
-        let secret = single_sign_on.then(|| {
-            let mut random = zeroize::Zeroizing::new([0; 32]);
-            allod_platform::rng().fill_bytes(&mut *random);
-            HEXLOWER.encode(&*random)
-        });
         self.stop().await;
-        let home = api.home();
-        let is_same = self.choice.host == host;
-
-        // The address is tried first, so that a mistake in it costs no tablet its trust.
+        // The address is tried first, so that a mistake in it does not replace the certificate that
+        // tablets trust.
         if let Err(error) = tokio::net::TcpListener::bind(&address).await {
-            return Err(NodeRefusal::StaffPort {
-                address,
-                why: error.to_string(),
-            }
-            .into());
+            let why = error.to_string();
+            return Err(NodeRefusal::StaffPort { address, why }.into());
         }
 
-        let lasts = |known: &StaffCertificateJson| {
-            is_same && known.until.0 > api.now().after(RENEWED_WITHIN)
+        let certificate = if behind_proxy {
+            None
+        } else {
+            Some(self.reuse_or_create_certificate(api, host)?)
         };
-        let certificate = match self.choice.certificate.clone().filter(lasts) {
-            _ if behind_proxy => None,
-            Some(known) if home.join(certificate::FILE).exists() => Some(known),
-            _ => Some(certificate::make(home, name, api.now())?),
-        };
-        let mut choice = Choice {
+        let mut settings = PortSettings {
             is_open: true,
             host: host.to_owned(),
             port,
             single_sign_on,
             certificate,
         };
-        let listener = choice.bind(home).await?;
+        let listener = settings.bind(api.home()).await?;
 
-        choice.port = listener
+        // The system chooses a port if the address has 0.
+        let bound_port = listener
             .url()
             .rsplit(':')
             .next()
-            .and_then(|port| port.parse().ok())
-            .unwrap_or(port);
-        api.run(SetProxySecret(
-            secret
-                .as_ref()
-                .map(|secret| ProxySecret::from_secret(secret.as_bytes())),
-        ))
-        .await?;
-        choice.save(home)?;
-        self.choice = choice;
+            .and_then(|port| port.parse().ok());
+        settings.port = bound_port.unwrap_or(port);
+
+        let proxy_secret = secret
+            .as_ref()
+            .map(|secret| ProxySecret::from_secret(secret.as_bytes()));
+        api.run(SetProxySecret(proxy_secret)).await?;
+        settings.save(api.home())?;
+        self.settings = settings;
         self.start(api, listener);
         Ok(secret)
     }
 
+    /// The present certificate if it is for this host and does not expire soon, or else a new one.
+    fn reuse_or_create_certificate(&self, api: &Api, host: &str) -> Reply<StaffCertificateJson> {
+        if let Some(present) = &self.settings.certificate
+            && self.settings.host == host
+            && present.until.0 > api.now().after(RENEWED_WITHIN)
+            && api.home().join(certificate::FILE).exists()
+        {
+            return Ok(present.clone());
+        }
+        certificate::create(api.home(), without_brackets(host), api.now())
+    }
+
     /// Opens the chosen port, if it should be open and is not.
     async fn resume(&mut self, api: &Api) {
-        if self.choice.is_open
-            && self.serving.is_none()
-            && let Ok(listener) = self.choice.bind(api.home()).await
+        if self.settings.is_open
+            && self.task.is_none()
+            && let Ok(listener) = self.settings.bind(api.home()).await
         {
             self.start(api, listener);
         }
     }
 }
 
-/// Keeps the port open while the owner wants it so. On a person's node it does nothing.
-pub fn keep_open(api: Api, screens: Screens) {
+/// Splits `HOST:PORT`. The host must be one that a browser can be given, since the certificate is
+/// for that one name.
+fn parse_address(address: &str) -> Option<(&str, u16)> {
+    let (host, port) = address.rsplit_once(':')?;
+    let port = port.parse().ok()?;
+
+    let name = without_brackets(host);
+    let is_unspecified = name.parse().is_ok_and(|ip: IpAddr| ip.is_unspecified());
+    if name.is_empty() || !name.is_ascii() || is_unspecified {
+        return None;
+    }
+    Some((host, port))
+}
+
+/// A host without the brackets around an IPv6 address.
+fn without_brackets(host: &str) -> &str {
+    host.trim_matches(['[', ']'])
+}
+
+fn new_proxy_secret() -> String {
+    let mut random = zeroize::Zeroizing::new([0; 32]);
+    allod_platform::rng().fill_bytes(&mut *random);
+    HEXLOWER.encode(&*random)
+}
+
+/// Loads the saved settings, and starts a task that holds the port open while they say so. On a
+/// person's node it does nothing.
+pub fn start(api: Api, screens: ScreensFactory) {
     if !api.is_company() {
         return;
     }
 
-    let port = api.state::<Port>();
+    let port = api.state::<StaffPort>();
     port.screens.get_or_init(|| screens);
-    let saved = fs::read(api.home().join(FILE))
+    let saved = fs::read(api.home().join(SETTINGS_FILE))
         .ok()
         .and_then(|bytes| serde_json::from_slice(&bytes).ok());
     if let Ok(mut state) = port.state.try_lock() {
-        state.choice = saved.unwrap_or_default();
+        state.settings = saved.unwrap_or_default();
     }
 
     tokio::spawn(run_until_flag(api.stopping(), async move {
@@ -282,6 +294,7 @@ pub fn keep_open(api: Api, screens: Screens) {
     }));
 }
 
+/// The routes that show, open and close the port.
 pub(super) fn routes() -> Routes {
     routes!(
         "staff",
@@ -290,7 +303,7 @@ pub(super) fn routes() -> Routes {
 }
 
 async fn show_staff_page(api: Api, _: ShowStaffPage) -> Reply<StaffPageJson> {
-    Ok(api.state::<Port>().state.lock().await.shown())
+    Ok(api.state::<StaffPort>().state.lock().await.to_json())
 }
 
 async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJson> {
@@ -301,13 +314,13 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
     // A locked node refuses here, before anything is changed.
     api.run(allod_protocol::sharing::staff::ListLogins).await?;
     api.run_to_completion(|api| async move {
-        let port = api.state::<Port>();
+        let port = api.state::<StaffPort>();
         let mut state = port.state.lock().await;
         let opened = state.open(&api, request).await;
         state.resume(&api).await;
         Ok(StaffPageJson {
             proxy_secret: opened?,
-            ..state.shown()
+            ..state.to_json()
         })
     })
     .await
@@ -315,30 +328,28 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
 
 async fn close_staff_page(api: Api, _: CloseStaffPage) -> Reply<StaffPageJson> {
     api.run_to_completion(|api| async move {
-        let port = api.state::<Port>();
+        let port = api.state::<StaffPort>();
         let mut state = port.state.lock().await;
-        if std::mem::take(&mut state.choice.is_open) {
+        if std::mem::take(&mut state.settings.is_open) {
             state.stop().await;
-            state.choice.save(api.home())?;
+            state.settings.save(api.home())?;
         }
-        Ok(state.shown())
+        Ok(state.to_json())
     })
     .await
 }
 
+/// Accepts the connections from private networks, and drops all others.
 async fn serve(listener: Listener, screens: Router, api: Api) {
     let limits = ConnectionLimits::default();
     let mut connections = JoinSet::new();
-    connections.spawn(listener.keep_reloading(&api, "employees", |_| ()));
+    connections.spawn(listener.reload_on_signal(&api, "employees", |_| ()));
     loop {
         match listener.accept().await {
-            Ok(accepted) if is_nearby(accepted.from) => {
-                connections.spawn(connection(
-                    accepted,
-                    limits.clone(),
-                    screens.clone(),
-                    api.clone(),
-                ));
+            Ok(accepted) if is_private_address(accepted.from) => {
+                let served =
+                    serve_connection(accepted, limits.clone(), screens.clone(), api.clone());
+                connections.spawn(served);
             }
             Ok(_) => {}
             Err(_) => sleep(ACCEPT_PAUSE).await,
@@ -347,14 +358,20 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
     }
 }
 
-async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Router, api: Api) {
+/// Serves one connection, until it ends or loses its slot.
+async fn serve_connection(
+    accepted: AcceptedConnection,
+    limits: ConnectionLimits,
+    screens: Router,
+    api: Api,
+) {
     let from = accepted.from;
-    let pace = ClientLimits::default();
+    let client_limits = ClientLimits::default();
     let is_proxied = accepted.is_plain();
-    let slot = &Arc::new(limits.take(from));
+    let slot = &Arc::new(limits.take_slot(from));
     let answer = |mut request: Request<Incoming>| {
         let caller = if is_proxied {
-            subscriber_of(proxy::caller_address(from, request.headers()))
+            subscriber_network(proxy::caller_address(from, request.headers()))
         } else {
             from
         };
@@ -364,7 +381,7 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
         }
 
         request.extensions_mut().insert(CallerAddress(caller));
-        request.extensions_mut().insert(progress_of(slot));
+        request.extensions_mut().insert(progress_callback(slot));
         let answered = screens.clone().oneshot(request.map(Body::new));
         async move {
             let Ok(response) = answered.await;
@@ -373,8 +390,8 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
     };
 
     let served = async {
-        if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
-            socket::serve_connection(stream, pace, api.stopping(), answer).await;
+        if let Ok(Ok(stream)) = timeout(client_limits.deadline, accepted.handshake()).await {
+            socket::serve_connection(stream, client_limits, api.stopping(), answer).await;
         }
     };
     tokio::select! {
@@ -385,26 +402,26 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
 
 /// Protects a slot as its request advances. A request that outlives its connection does not keep
 /// the slot.
-fn progress_of(slot: &Arc<Slot>) -> Progress {
+fn progress_callback(slot: &Arc<Slot>) -> Progress {
     let slot = Arc::downgrade(slot);
     Progress(Arc::new(move |stage: Stage| {
         let Some(slot) = slot.upgrade() else { return };
         match stage {
             Stage::Complete => slot.complete_request(),
             Stage::Admitted => {
-                // If the pool is full, the connection stays among those of strangers.
+                // If the pool is full, the connection stays among the anonymous ones.
                 let _ = slot.promote(Pool::Programs);
             }
         }
     }))
 }
 
-/// One address for all that one subscriber to the internet has. With IPv6 that is usually a /56.
-fn subscriber_of(address: IpAddr) -> IpAddr {
+/// One address for all that a subscriber to the internet has. With IPv6 that is usually a /56.
+fn subscriber_network(address: IpAddr) -> IpAddr {
     const HOST_BITS: u32 = 128 - 56;
     match address.to_canonical() {
-        IpAddr::V6(six) if !is_nearby(address) => {
-            Ipv6Addr::from_bits(six.to_bits() >> HOST_BITS << HOST_BITS).into()
+        IpAddr::V6(v6) if !is_private_address(address) => {
+            Ipv6Addr::from_bits(v6.to_bits() >> HOST_BITS << HOST_BITS).into()
         }
         other => other,
     }
@@ -412,16 +429,14 @@ fn subscriber_of(address: IpAddr) -> IpAddr {
 
 /// Whether a caller is in a private network. A router that forwards the port by mistake then lets
 /// nobody in.
-fn is_nearby(address: IpAddr) -> bool {
+fn is_private_address(address: IpAddr) -> bool {
     match address.to_canonical() {
-        IpAddr::V4(four) => {
+        IpAddr::V4(v4) => {
             // VPNs give out addresses of 100.64.0.0/10.
-            let is_shared = matches!(four.octets(), [100, 64..128, ..]);
-            four.is_private() || four.is_loopback() || four.is_link_local() || is_shared
+            let is_shared = matches!(v4.octets(), [100, 64..128, ..]);
+            v4.is_private() || v4.is_loopback() || v4.is_link_local() || is_shared
         }
-        IpAddr::V6(six) => {
-            six.is_loopback() || six.is_unique_local() || six.is_unicast_link_local()
-        }
+        IpAddr::V6(v6) => v6.is_loopback() || v6.is_unique_local() || v6.is_unicast_link_local(),
     }
 }
 
@@ -431,7 +446,7 @@ mod tests {
 
     #[test]
     fn a_guesser_gains_nothing_by_the_addresses_of_his_own_network() {
-        let of = |address: &str| subscriber_of(address.parse().unwrap());
+        let of = |address: &str| subscriber_network(address.parse().unwrap());
         assert_eq!(of("2001:db8:1:200::1"), of("2001:db8:1:2ff::9"));
         assert_ne!(of("2001:db8:1:200::1"), of("2001:db8:1:300::1"));
         assert_ne!(of("fd00::1"), of("fd00::2"));
@@ -439,7 +454,7 @@ mod tests {
 
     #[test]
     fn nobody_from_the_internet_is_answered() {
-        let is = |address: &str| is_nearby(address.parse().unwrap());
+        let is = |address: &str| is_private_address(address.parse().unwrap());
         assert!(
             [
                 "192.168.1.7",

@@ -36,6 +36,10 @@ impl From<ureq::Error> for WebError {
 }
 
 /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
+///
+/// # Errors
+/// A [`WebError`] if the address is not allowed, the server is unreachable, answers with an error
+/// or redirects to another host, or the body is over `max_bytes`.
 pub async fn get(
     url: &str,
     max_bytes: u64,
@@ -141,6 +145,10 @@ fn read_limited(body: impl Read, max_bytes: u64) -> Result<Vec<u8>, WebError> {
 
 /// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger
 /// chose the address, so it must be within [`Reach::PublicOnly`].
+///
+/// # Errors
+/// [`WebError::NotAllowed`] unless `url` is a public HTTPS address, and [`WebError::Redirected`]
+/// for a redirect. Otherwise, if the server is unreachable or answers with an error.
 pub async fn post_one_click(url: &str, timeout: Duration) -> Result<(), WebError> {
     let uri = url
         .parse()

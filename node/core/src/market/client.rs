@@ -84,6 +84,10 @@ impl MarketError {
 }
 
 /// A client for one market. Its clones share their connections.
+///
+/// # Errors
+/// Each call fails with a [`MarketError`]. [`MarketError::Refused`] carries the market's own code.
+/// After [`MarketError::Unreachable`], the request may still have taken effect.
 #[derive(Clone)]
 pub struct MarketClient(Arc<ClientState>);
 
@@ -135,6 +139,7 @@ impl MarketClient {
         }
     }
 
+    /// The market's address.
     #[must_use]
     pub fn url(&self) -> &MarketUrl {
         &self.0.access.url

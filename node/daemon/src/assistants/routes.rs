@@ -59,7 +59,7 @@ async fn list_agents(api: &Api) -> Reply<Vec<AgentJson>> {
 
         agents.push(AgentJson {
             agent: petname,
-            id: agent.relationship.long(),
+            id: agent.relationship.to_full_string(),
             runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
             since: Time(since),
             seen: has_called,

@@ -50,6 +50,9 @@ pub fn start(api: Api) {
 }
 
 /// Opens missing sockets, and removes those that belong to no assistant.
+///
+/// # Errors
+/// If an assistant's folder can't be created, or its socket can't be bound.
 pub fn update(api: &Api) -> Result<(), Failure> {
     let home = &api.node().home;
     let tasks = api.state::<SocketTasks>();

@@ -40,6 +40,9 @@ pub struct SweepLock(pub tokio::sync::Mutex<()>);
 
 /// Returns the text of each summary among these paths. There is one even without payments, so that
 /// nothing about an ask depends on them.
+///
+/// # Errors
+/// If a summary is requested and the books can't be loaded.
 pub async fn render_requested(
     api: &Api,
     paths: &[FieldPath],

@@ -96,6 +96,9 @@ pub(crate) fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefu
 }
 
 /// Notes that the person has received a whole backup.
+///
+/// # Errors
+/// If the engine can't store the time, for example because the node is locked.
 pub async fn record_download(api: &Api, at: Timestamp) -> Result<(), Failure> {
     api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at))
         .await
@@ -163,6 +166,11 @@ async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
 }
 
 /// Saves a backup of this moment, and returns its time.
+///
+/// # Errors
+/// `NodeRefusal::BackupUnderWay` if too many backups are being made, and
+/// `NodeRefusal::BackupFolder` if the folder can't be written. It also fails if no backup can be
+/// made.
 pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
     let _permit = acquire_permit(api)?;
     let backup = api.node().backup().await;
@@ -176,6 +184,9 @@ pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
 }
 
 /// Runs work on the folder's files, and remembers how it ended.
+///
+/// # Errors
+/// `NodeRefusal::BackupFolder`, with the kind of problem, if `work` fails.
 pub async fn with_folder<T: Send + 'static>(
     api: &Api,
     folder: &Folder,

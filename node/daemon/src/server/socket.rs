@@ -75,6 +75,9 @@ pub struct Socket {
 impl Socket {
     /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe
     /// because the caller holds the home's lock.
+    ///
+    /// # Errors
+    /// If the path is too long for a socket, or the system refuses to bind it.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         allod_home::init::check_socket_path(path)?;
 

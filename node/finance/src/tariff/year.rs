@@ -171,6 +171,7 @@ impl ReadingYear {
             .normalize()
     }
 
+    /// Whether some readings cover a whole day, and not a time of it.
     #[must_use]
     pub const fn has_daily_readings(&self) -> bool {
         self.has_daily_readings

@@ -31,6 +31,10 @@ pub static RECORDS: Job = Job::new("records", READER_LIMITS, run_in_child);
 
 /// Reads a file in a child of its own. This blocks. The bytes are dropped as soon as the child has
 /// them.
+///
+/// # Errors
+/// As [`super::read`], and [`ImportError::Stopped`] if the child can't start, crashes or exceeds a
+/// limit.
 pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<EncodedImport, ImportError> {
     let size_bytes = bytes.as_ref().len();
     if size_bytes > FILE_MAX_BYTES {
@@ -122,6 +126,9 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
 }
 
 /// Encodes a reader's outcome as frames, and passes each to `send_frame`.
+///
+/// # Errors
+/// The first error of `send_frame`.
 pub fn send(
     outcome: Result<EncodedImport, ImportError>,
     send_frame: &mut dyn FnMut(&[u8]) -> io::Result<()>,

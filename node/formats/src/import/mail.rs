@@ -142,6 +142,9 @@ fn strip_from_line(bytes: &[u8]) -> Option<&[u8]> {
 
 impl Survey {
     /// Reads an mbox or a single mail, in memory that does not grow with the file.
+    ///
+    /// # Errors
+    /// If the file can't be read. Malformed mails are not an error.
     pub fn read(file: &mut dyn Read) -> io::Result<Self> {
         const SEPARATOR: &[u8] = b"\nFrom ";
         let mut survey = Self::default();

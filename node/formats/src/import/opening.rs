@@ -112,6 +112,9 @@ impl<F: Read + Seek> Iterator for Members<F> {
 }
 
 /// Reads and validates a child's result for a file.
+///
+/// # Errors
+/// A [`Stopped`] if the child ends early, exceeds a limit, or sends invalid data.
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Opened<F>, Stopped> {
     let opened = match stream.require_json(ANNOUNCEMENT_MAX_BYTES)? {
         FileAnnouncement::Plain(looks_like) => Opened::Plain(looks_like),

@@ -171,6 +171,7 @@ impl Paper {
         })
     }
 
+    /// The path of the record for this paper, which is derived from its original.
     #[must_use]
     pub fn record_path(&self) -> RecordPath {
         record_path_for(&self.original)

@@ -107,11 +107,13 @@ impl Records {
         self.rows.locations.retain(|_| mask.next() == Some(&true));
     }
 
+    /// The number of records.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.rows.len()
     }
 
+    /// Whether there is no record.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.len() == 0
@@ -155,10 +157,12 @@ impl Records {
         self.rows.get(index).len()
     }
 
+    /// Decodes the records, one at a time.
     pub fn iter(&self) -> impl Iterator<Item = ImportItem> {
         (0..self.len()).map(|index| self.get(index))
     }
 
+    /// The kinds that occur among the records.
     #[must_use]
     pub fn kinds(&self) -> BTreeSet<Kind> {
         let mut kinds = BTreeSet::new();

@@ -36,6 +36,7 @@ impl Amount {
         format!("{sign}{}.{:02}", cents / 100, cents % 100)
     }
 
+    /// The amount in whole units of its currency, with two decimals.
     #[must_use]
     pub fn to_decimal(&self) -> Decimal {
         Decimal::new(self.cents, 2)

@@ -1,11 +1,11 @@
 //! Tests of the importers.
 
-mod amplified;
+mod amplification;
 mod calendars;
 mod exports;
-mod public;
 mod samples;
 mod statements;
+mod third_party_files;
 
 mod inspect;
 

@@ -25,6 +25,9 @@ impl GatewaySettings {
     /// Adds a backup's lines to the settings of a new home. If the certificate or its key is not on
     /// this machine, the address becomes a comment, since the node would not start and so would
     /// receive no revocation.
+    ///
+    /// # Errors
+    /// If the settings file can't be read, parsed or replaced. Invalid `lines` are ignored.
     pub fn restore(home: &Path, lines: &str) -> Result<(), Failure> {
         let found = toml::from_str::<Self>(lines)
             .ok()

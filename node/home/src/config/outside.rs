@@ -39,6 +39,9 @@ impl OutsideFile {
     }
 
     /// Saves the file, durably.
+    ///
+    /// # Errors
+    /// If the file can't be written.
     pub fn save(&self, home: &Path) -> Result<(), Failure> {
         let path = home.join(OUTSIDE_FILE);
         let text = toml::to_string(self).map_err(|error| Failure::io(&path, &error))?;

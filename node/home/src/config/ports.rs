@@ -85,6 +85,9 @@ impl Ports {
     }
 
     /// Saves the ports for the next start.
+    ///
+    /// # Errors
+    /// If the file can't be written.
     pub fn save(&self, home: &Path) -> io::Result<()> {
         let text = toml::to_string(&self.0).map_err(io::Error::other)?;
         replace_file(&home.join(PORTS_FILE), text.as_bytes())

@@ -26,6 +26,10 @@ use crate::{
 
 /// Creates the home, and returns its shard's number and the company's name. Without `requested` it
 /// adds a shard.
+///
+/// # Errors
+/// If `dir` is taken or can't be written, if the database can't be opened, if shard 0 is not filled
+/// yet, or if the requested shard does not exist.
 pub fn join(
     dir: &Path,
     files: &PostgresSettings,

@@ -59,6 +59,10 @@ pub struct Move {
 
 impl Move {
     /// Checks the home and the database, and locks the home.
+    ///
+    /// # Errors
+    /// If the home is unfinished, in use or a person's, if it has moved elsewhere or a copy of it
+    /// has moved here, or if the database can't be opened or holds another company.
     pub fn prepare(dir: &Path, to: PostgresSettings) -> Result<Self, Failure> {
         if init::is_unfinished(dir) {
             return Err(NodeRefusal::HomeIncomplete {
@@ -115,6 +119,9 @@ impl Move {
     }
 
     /// Whether the vault is still to be moved, and has a passphrase.
+    ///
+    /// # Errors
+    /// If the vault's file can't be read.
     pub fn needs_passphrase(&self) -> Result<bool, Failure> {
         Ok(self.filled_database.is_none()
             && VaultFile::for_home(self.home.dir()).read()?.protection()
@@ -122,6 +129,10 @@ impl Move {
     }
 
     /// Does what is left of the move, and returns how many rows the shard has.
+    ///
+    /// # Errors
+    /// If `key` does not open the vault, if the local store, the database or the home's files fail,
+    /// or if the copy differs from the original.
     pub fn finish(self, key: &VaultSecret) -> Result<u64, Failure> {
         let rows = match &self.filled_database {
             Some(database) => database.count_rows(0)?,

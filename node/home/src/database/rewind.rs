@@ -39,6 +39,11 @@ pub struct UnservedShard {
 impl UnservedShard {
     /// Locks the home, and compares the database with what the home has seen. If the shard seems
     /// healthy, this takes up to ten seconds to make sure that it has no writer.
+    ///
+    /// # Errors
+    /// `NodeRefusal::NotMoved` if the store is not in PostgreSQL, and `NodeRefusal::ShardServed` if
+    /// the shard has a writer. It also fails if the home is in use, the database fails, or the
+    /// shard is missing, another's or still filling.
     pub fn find(dir: &Path) -> Result<Self, Failure> {
         clock::require_after_1970()?;
         let settings = Settings::load(dir)?;
@@ -91,6 +96,10 @@ impl UnservedShard {
 
     /// Applies the rules of a restore. Returns the other shards that need the same. If nobody had
     /// noticed, that may be all of them.
+    ///
+    /// # Errors
+    /// `NodeRefusal::ShardServed` if somebody has committed since [`UnservedShard::find`]. It also
+    /// fails if the database does, or another node takes the shard meanwhile.
     pub fn restore(self) -> Result<Vec<u8>, Failure> {
         let database = self.shard.database();
         if !self.is_rewind_noticed() {

@@ -73,7 +73,9 @@ impl Ledger {
             WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
         let ids: Vec<[u8; 16]> = self.query_column(sql, [bytes])?;
         let ids = ids.into_iter().map(WishId::from);
-        Ok(ids.filter(|id| id.long().starts_with(text)).collect())
+        Ok(ids
+            .filter(|id| id.to_full_string().starts_with(text))
+            .collect())
     }
 
     /// Refuses a domain, a wish or a market, in its written form, if it is banned.

@@ -300,7 +300,9 @@ impl Ledger {
         self.check_not_banned(origin)?;
         match &entry.seller {
             Some(claim) => self.check_domain_not_banned(&claim.domain),
-            None if entry.is_open() => self.check_not_banned(&WishId::from(entry.id).long()),
+            None if entry.is_open() => {
+                self.check_not_banned(&WishId::from(entry.id).to_full_string())
+            }
             None => Ok(()),
         }
     }

@@ -44,7 +44,7 @@ impl Ledger {
         if !boxes.any(|address| address.market == self.url && address.name == owned) {
             return Err(Refusal::Forbidden);
         }
-        self.check_not_banned(&WishId::from(entry.id).long())?;
+        self.check_not_banned(&WishId::from(entry.id).to_full_string())?;
 
         let state: Option<String> =
             self.query_value("SELECT state FROM wishes WHERE id = ?", [entry.id])?;

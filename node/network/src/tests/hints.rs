@@ -1,6 +1,6 @@
 //! Tests that hints arrive and that floods are stopped.
 
-use super::{raw::Raw, wire::Wire, *};
+use super::{proxy::Wire, raw_peer::Raw, *};
 
 impl Node {
     async fn next_hint(&mut self) -> (u8, u16) {

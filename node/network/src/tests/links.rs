@@ -1,8 +1,8 @@
 //! Tests of connecting, staying connected and disconnecting.
 
 use super::{
-    raw::{Noticed, Raw},
-    wire::Wire,
+    proxy::Wire,
+    raw_peer::{Noticed, Raw},
     *,
 };
 

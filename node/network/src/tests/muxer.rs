@@ -16,7 +16,7 @@ use libp2p::{
 };
 
 use super::{
-    raw::{Noticed, Raw},
+    raw_peer::{Noticed, Raw},
     *,
 };
 

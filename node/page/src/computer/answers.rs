@@ -10,10 +10,10 @@ use jiff::civil::Date;
 use maud::{Markup, html};
 
 use crate::{
-    computer::places::data_places,
+    computer::tabs::data_places,
     framework::{
-        Lent, PageContext, PageResult, Routes, Tab, company, indexed, marked, mention_own,
-        parts::*, record_path, take_back_path,
+        OpenGrants, PageContext, PageResult, Routes, Tab, call_with_index, company_page_link,
+        list_own_details, marked, parts::*, record_path, revoke_path,
     },
 };
 
@@ -22,8 +22,10 @@ pub fn routes() -> Routes {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let items = indexed(&context, ListComputedAnswers::new()).await?.items;
-    let lent = Lent::all(&context).await?;
+    let items = call_with_index(&context, ListComputedAnswers::new())
+        .await?
+        .items;
+    let lent = OpenGrants::load_all(&context).await?;
     let first: Date = items
         .first()
         .and_then(|item| item.as_of.parse().ok())
@@ -43,7 +45,12 @@ async fn all(context: PageContext) -> PageResult {
     })
 }
 
-fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Date) -> Markup {
+fn one(
+    answer: ComputedAnswer,
+    item: &ComputedAnswerJson,
+    lent: &OpenGrants,
+    first: Date,
+) -> Markup {
     let loans = Vec::from_iter(
         lent.grants
             .iter()
@@ -74,9 +81,9 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
             @for grant in loans {
                 @let month = format_month(&locale(), lent_in(grant.from));
                 p.small {
-                    (msg!("answers-page-holder", peer = company(&grant.peer), month))
+                    (msg!("answers-page-holder", peer = company_page_link(&grant.peer), month))
                     " "
-                    (link_to(take_back_path(&grant.peer, std::slice::from_ref(&item.path)), "page-lent-take-back"))
+                    (link_to(revoke_path(&grant.peer, std::slice::from_ref(&item.path)), "page-lent-take-back"))
                 }
             }
         }
@@ -103,7 +110,7 @@ pub fn not_computed(answers: &[&str]) -> Markup {
     html! {
         @if !answers.is_empty() {
             p {
-                (msg!("answers-ask-missing", things = mention_own(answers))) " "
+                (msg!("answers-ask-missing", things = list_own_details(answers))) " "
                 (link_to("/answers", "answers-ask-see"))
             }
         }

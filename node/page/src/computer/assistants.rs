@@ -1,7 +1,7 @@
 //! Screens that connect an assistant, show what it holds and has read, and remove it.
 
 pub(crate) mod question;
-pub(crate) mod shown;
+pub(crate) mod shared_markup;
 
 use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
@@ -19,21 +19,21 @@ use futures::future::try_join_all;
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
+use self::shared_markup::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
-    computer::places::back_to_companies,
+    computer::tabs::back_to_companies,
     framework::{
         Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, as_strs, bdi,
-        company_path, go, marked, mention_own, parts::*, timestamp_of,
+        company_path, list_own_details, marked, parts::*, redirect, timestamp_of,
     },
-    server::auth::ASSISTANTS,
+    server::auth::ASSISTANTS_PATH,
 };
 
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(ASSISTANTS, new, add)
+        .get_post(ASSISTANTS_PATH, new, add)
         .get("/assistants/{name}", one)
         .get("/assistants/{name}/lines", lines)
         .post("/assistants/{name}/take-back", take_back)
@@ -44,11 +44,11 @@ pub fn routes() -> Routes {
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
 async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
     let found = context
-        .items(ListAgents::new())
+        .list_first_page(ListAgents::new())
         .await?
         .into_iter()
         .find(|agent| agent.agent == name);
-    found.ok_or_else(|| go(company_path(name)).into())
+    found.ok_or_else(|| redirect(company_path(name)).into())
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of
@@ -62,13 +62,13 @@ struct Week {
 impl Week {
     async fn of(context: &PageContext, agent: &AgentJson) -> Result<Self, PageError> {
         let reads = context
-            .all(
+            .list_all(
                 ListUses::new()
                     .peer(&agent.id)
                     .since(time_text::now().before(WEEK)),
             )
             .await?;
-        let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
+        let mut grants = context.list_all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
 
         let has = grants
@@ -128,12 +128,12 @@ impl Week {
 
             let said = msg!(
                 id,
-                things = all_of(paths.into_iter().map(|path| mention_own(&[path]))),
+                things = join_full_list(paths.into_iter().map(|path| list_own_details(&[path]))),
                 count
             );
             let reason = msg!("agent-quoted", reason = ask.reason.as_text());
             let at = timestamp_of(at).filter(|at| at.after(WEEK) >= time_text::now())?;
-            Some((at, html! { (said) " " (soft(reason)) }))
+            Some((at, html! { (said) " " (muted_text(reason)) }))
         };
 
         asks.iter()
@@ -155,7 +155,7 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
                     p { (week.title(name)) ". " (week.holding()) }
                 }))
             }
-            (link_line(ASSISTANTS, "agent-connect"))
+            (link_line(ASSISTANTS_PATH, "agent-connect"))
         }
     })
 }
@@ -166,7 +166,7 @@ pub fn setting() -> Markup {
         section.part {
             (subheading("agent-yours"))
             (paragraph("agent-connect-lead"))
-            (link_line(ASSISTANTS, "agent-connect"))
+            (link_line(ASSISTANTS_PATH, "agent-connect"))
         }
     }
 }
@@ -177,15 +177,15 @@ async fn new(context: PageContext) -> PageResult {
     // have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.needs_passphrase()) else {
-        return form(&context, &FormData::of(&[("name", &name)]), None);
+        return form(&context, &FormData::from_pairs(&[("name", &name)]), None);
     };
 
     context
-        .question(Tab::Companies, "agent-connect")
+        .question_screen(Tab::Companies, "agent-connect")
         .show(html! {
             (back_to_companies())
             (heading("agent-not-yet", wrong(&context, &error)?))
-            (action_to("/settings", "page-place-settings"))
+            (action_row_to("/settings", "page-place-settings"))
         })
 }
 
@@ -193,22 +193,22 @@ fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Page
     let place = |place| {
         Choice::radio("where", place, place)
             .required(true)
-            .checked(sent.one("where") == place)
+            .checked(sent.value("where") == place)
     };
-    context.question(Tab::Companies, "agent-connect").show(html! {
+    context.question_screen(Tab::Companies, "agent-connect").show(html! {
         (back_to_companies())
-        form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
+        form.stack data-still method="post" action=(context.form_action(ASSISTANTS_PATH)) {
             div.part {
                 (heading("agent-connect", "agent-connect-lead"))
-                (Field::text("name", "agent-name", sent.one("name")))
+                (Field::text("name", "agent-name", sent.value("name")))
             }
             fieldset.part {
                 (legend("agent-where"))
                 div.choices {
-                    (place("here").titled("agent-here", "agent-here-means"))
-                    (place("there").titled("agent-there", "agent-there-means"))
+                    (place("here").label_with_title("agent-here", "agent-here-means"))
+                    (place("there").label_with_title("agent-there", "agent-there-means"))
                 }
-                (Field::text("whose", hinted("agent-whose", "agent-whose-why"), sent.one("whose")))
+                (Field::text("whose", with_hint("agent-whose", "agent-whose-why"), sent.value("whose")))
             }
             section.part {
                 (subheading("agent-more-often"))
@@ -221,18 +221,21 @@ fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Page
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let runs_at = if sent.one("where") == "here" {
+    let runs_at = if sent.value("where") == "here" {
         RUNS_HERE
     } else {
-        sent.one("whose")
+        sent.value("whose")
     };
     match context
-        .call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass"))
+        .try_call_with_passphrase(
+            AddAgent::new(sent.value("name"), runs_at),
+            sent.untrimmed("pass"),
+        )
         .await
     {
         Ok(added) => {
-            context.wake();
-            Ok(go(path(&added.agent, "/lines")))
+            context.unlock_session();
+            Ok(redirect(path(&added.agent, "/lines")))
         }
         Err(error) => form(&context, &sent, Some(wrong(&context, &error)?)),
     }
@@ -242,16 +245,16 @@ async fn lines(context: PageContext, name: String) -> PageResult {
     let agent = named(&context, &name).await?;
     let [file, code, claude, codex] =
         snippets(&agent).map(|lines| html! { pre.code tabindex="0" { (lines) } });
-    context.question(Tab::Companies, "agent-lines").show(html! {
-        (back(path(&name, ""), bdi(&name)))
+    context.question_screen(Tab::Companies, "agent-lines").show(html! {
+        (back_link(path(&name, ""), bdi(&name)))
         (heading("agent-lines", "agent-lines-lead"))
         section.part {
             (subheading("agent-lines-file"))
             (file)
-            (folded("agent-lines-where", html! {
+            (collapsible("agent-lines-where", html! {
                 (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (code)
             }))
-            (folded("agent-lines-typed", html! {
+            (collapsible("agent-lines-typed", html! {
                 (paragraph("agent-lines-terminal")) (claude) (codex)
             }))
         }
@@ -262,11 +265,11 @@ async fn lines(context: PageContext, name: String) -> PageResult {
             }
             @if !agent.seen {
                 li.now data-wait {
-                    b { (say_about("agent-waiting", &name)) } (soft("agent-lines-restart"))
+                    b { (say_about("agent-waiting", &name)) } (muted_text("agent-lines-restart"))
                 }
             }
             li.ahead[!agent.seen] {
-                (bold("agent-connected")) (soft("agent-connected-then"))
+                (bold("agent-connected")) (muted_text("agent-connected-then"))
             }
         }
         div.actions {
@@ -283,13 +286,15 @@ async fn lines(context: PageContext, name: String) -> PageResult {
 async fn one(context: PageContext, name: String) -> PageResult {
     let agent = named(&context, &name).await?;
     let week = Week::of(&context, &agent).await?;
-    let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
+    let mut asks = context
+        .list_all(ListAsks::new().direction(AskWay::In))
+        .await?;
     asks.retain(|ask| ask.peer == name);
     let has = as_strs(&week.has);
     let values = if has.is_empty() {
         Vec::new()
     } else {
-        context.preview(&agent.id, &has).await?
+        context.preview_grant(&agent.id, &has).await?
     };
     let days = week.days(&asks);
 
@@ -314,7 +319,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
                         @let last = reads.last().map(|read| locale().moment(read.at.0)).unwrap_or_default();
                         div {
                             dt { (bdi(&selector_label(&locale(), &value.path))) }
-                            dd.value { (marked(shown::value(value))) }
+                            dd.value { (marked(shared_markup::value(value))) }
                             dd.small.soft { (msg!("agent-read-at", count = reads.len(), when = last)) }
                         }
                     }
@@ -344,10 +349,10 @@ async fn one(context: PageContext, name: String) -> PageResult {
 
 async fn take_back(context: PageContext, name: String) -> PageResult {
     context.call(RevokePeer::new(&name)).await?;
-    Ok(context.done(path(&name, ""), "agent-taken-back"))
+    Ok(context.redirect_with_success(path(&name, ""), "agent-taken-back"))
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {
     context.call(RemoveAgent::new(&name)).await?;
-    Ok(context.done("/companies", say_about("agent-removed", &name)))
+    Ok(context.redirect_with_success("/companies", say_about("agent-removed", &name)))
 }

@@ -15,10 +15,11 @@ use allod_messages::{
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::files,
+    computer::file_downloads,
     framework::{
-        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab,
-        about_peers, bdi, company_path, indexed, parts::*, record_path, search_form, warning_span,
+        Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Select, Tab, bdi,
+        call_with_index, company_path, parts::*, record_path, say_about_peers, search_form,
+        warning_span,
     },
 };
 
@@ -38,9 +39,9 @@ pub fn routes() -> Routes {
 async fn list(context: PageContext, wanted: FormData) -> PageResult {
     let is_due = wanted.has("due");
     let request = ListDocuments::new()
-        .q(wanted.some("q"))
-        .company(wanted.some("company"));
-    let mut all = indexed(&context, request).await?.items;
+        .q(wanted.non_empty("q"))
+        .company(wanted.non_empty("company"));
+    let mut all = call_with_index(&context, request).await?.items;
     let due = all.iter().filter(|one| one.state == BillState::Due).count();
     let waiting = all.iter().filter(|one| one.waiting).count();
     let is_waiting = wanted.has("waiting") && waiting > 0;
@@ -51,14 +52,14 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
 
     let is_narrowed = is_due || is_waiting || wanted.has("q") || wanted.has("company");
     let count = all.len();
-    let title = match wanted.some("q") {
+    let title = match wanted.non_empty("q") {
         Some(words) => msg!("documents-title-found", count, words),
         None if is_waiting => msg!("documents-news-waiting", count),
         None if is_due => msg!("documents-title-due", count),
         None => msg!("documents-title", count),
     };
     let consent = if is_waiting {
-        consent(&context, context.paged(&all)).await?
+        consent(&context, context.current_page(&all)).await?
     } else {
         Markup::default()
     };
@@ -73,7 +74,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
                     (link_to("/import", "page-data-import"))
                 }
             } @else {
-                (search_form("/documents", ["documents-search", "documents-search-example"], wanted.exact("q")))
+                (search_form("/documents", ["documents-search", "documents-search-example"], wanted.untrimmed("q")))
                 p.actions {
                     @if is_narrowed {
                         (link_to("/documents", "documents-see-all"))
@@ -88,7 +89,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
                 }
             }
         }
-        (document_list(context.paged(&all)))
+        (document_list(context.current_page(&all)))
         (context.pager(all.len()))
         (consent)
     })
@@ -151,8 +152,9 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
 
 /// Renders who would get these waiting documents, and the button that accepts them.
 async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Markup, PageError> {
-    let lent = Lent::all(context).await?;
-    let holders = lent.having(|selector| matches!(split_path(selector), (DOCUMENT_KIND, "*", _)));
+    let lent = OpenGrants::load_all(context).await?;
+    let holders =
+        lent.holdings_matching(|selector| matches!(split_path(selector), (DOCUMENT_KIND, "*", _)));
     let holders: Vec<&str> = holders
         .iter()
         .map(|holding| holding.peer.as_str())
@@ -167,23 +169,23 @@ async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Mark
         section.part {
             p {
                 (say("documents-waiting-why")) " "
-                @if !holders.is_empty() { (about_peers("documents-waiting-who", &holders)) }
+                @if !holders.is_empty() { (say_about_peers("documents-waiting-who", &holders)) }
             }
-            (context.confirm("/documents", &ids, "documents-accept", "/documents", "documents-accept-not"))
+            (context.confirmation_form("/documents", &ids, "documents-accept", "/documents", "documents-accept-not"))
         }
     })
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
     let count = context
-        .call(AcceptDocuments::new(sent.all("document")))
+        .call(AcceptDocuments::new(sent.values("document")))
         .await?
         .accepted;
-    Ok(context.done("/documents", msg!("documents-accepted", count)))
+    Ok(context.redirect_with_success("/documents", msg!("documents-accepted", count)))
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
-    let document = indexed(&context, ShowDocument::new(id_of(&id))).await?;
+    let document = call_with_index(&context, ShowDocument::new(id_of(&id))).await?;
     screen(&context, &document, None)
 }
 
@@ -201,7 +203,7 @@ fn screen(
         _ => true,
     };
     context.screen(Tab::Bills, allod_messages::plain(&one.title)).show(html! {
-        (back("/documents", "documents-place"))
+        (back_link("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
             @let left = if one.has_other_rest() { one.shown("left") } else { None };
@@ -231,7 +233,7 @@ fn screen(
                 @if let Some(at) = &one.received { (row("received", locale.day(at))) }
             }
             @if let Some(original) = &one.original {
-                (second_action_to(files::link(original), "documents-download"))
+                (secondary_action_row_to(file_downloads::link(original), "documents-download"))
             }
             (correction(context, one, refused))
         } (debt::text(one)) }
@@ -265,7 +267,7 @@ fn warnings(context: &PageContext, one: Worded<'_>) -> Markup {
                     p.soft { "(" (one.short_warnings()) ")" }
                 }
                 @let asked = paragraph(one.say(one.confirming_id()));
-                (context.drawer("documents-confirm-open", one.path() + "/confirm", "documents-confirm-do", asked))
+                (context.drawer_form("documents-confirm-open", one.path() + "/confirm", "documents-confirm-do", asked))
             }
         }
     }
@@ -282,11 +284,11 @@ fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
             }
         }
         @if one.state != BillState::None {
-            form.actions #paid method="post" action=(context.to(one.path() + "/paid")) {
+            form.actions #paid method="post" action=(context.form_action(one.path() + "/paid")) {
                 @if one.state == BillState::Credit || one.reminded.is_some() {
-                    (second_button("documents-mark-settled"))
+                    (secondary_button("documents-mark-settled"))
                 } @else if one.state != BillState::Paid {
-                    (second_button("documents-mark-paid"))
+                    (secondary_button("documents-mark-paid"))
                 }
                 @if is_guess {
                     button.second name="payment" value=[&one.paid_by] { (say("documents-is-payment")) }
@@ -317,7 +319,7 @@ fn correction(
         _ => true,
     };
     let value = |name: &str| match (&refused, one.field_value(name)) {
-        (Some((sent, _)), _) => sent.one(name).to_owned(),
+        (Some((sent, _)), _) => sent.value(name).to_owned(),
         (None, Some(amount)) if matches!(name, "amount" | "payable") => locale().amount(amount),
         (None, value) => value.unwrap_or_default().to_owned(),
     };
@@ -334,13 +336,13 @@ fn correction(
     html! {
         details #correct open[has_guesses || refused.is_some()] {
             (summary_line("documents-correct"))
-            (context.opened_form(one.path() + "/correct", html! {
+            (context.unfolded_form(one.path() + "/correct", html! {
                 @if let Some((_, why)) = &refused { p role="alert" { (warning_span(why)) } }
                 @if has_guesses { (paragraph("documents-correct-guessed")) }
                 div.filters {
                     @for name in DOCUMENT_FIELDS.map(|(name, _)| name).into_iter().filter(is_offered) {
                         @let kind = if matches!(name, "date" | "due") { "date" } else { "text" };
-                        (Field { kind, ..Field::text(name, label(name), &value(name)) })
+                        (Field { input_type: kind, ..Field::text(name, label(name), &value(name)) })
                     }
                     @if DOCUMENT_CATEGORIES.contains(&one.category.as_str()) {
                         (choice("category", &DOCUMENT_CATEGORIES))
@@ -359,9 +361,9 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
     let names = DOCUMENT_FIELDS
         .map(|(name, _)| name)
         .into_iter()
-        .filter(|name| !sent.all(name).is_empty());
+        .filter(|name| !sent.values(name).is_empty());
     let Some(taken) = names
-        .map(|name| as_taken(name, sent.one(name), lang()))
+        .map(|name| as_taken(name, sent.value(name), lang()))
         .collect::<Option<Vec<_>>>()
     else {
         return screen(
@@ -383,8 +385,9 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
         })
         .await
     {
-        Ok(_) => Ok(context.done(Worded::new(&one, &locale()).path(), "documents-corrected")),
-        Err(error) => screen(&context, &one, Some((&sent, context.refusal(&error)?))),
+        Ok(_) => Ok(context
+            .redirect_with_success(Worded::new(&one, &locale()).path(), "documents-corrected")),
+        Err(error) => screen(&context, &one, Some((&sent, context.refusal_text(&error)?))),
     }
 }
 
@@ -393,7 +396,7 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
     let one = context
         .call(
             PayDocument::new(id_of(&id))
-                .payment(sent.some("payment"))
+                .payment(sent.non_empty("payment"))
                 .undo(undo),
         )
         .await?;
@@ -405,20 +408,20 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
         "documents-noted-paid"
     });
     if !sent.has("then") {
-        return Ok(context.done(one.path(), said));
+        return Ok(context.redirect_with_success(one.path(), said));
     }
 
     // The bill has left the screen that comes next, so the way back stands in the message.
     let said = html! {
-        (succeeded(said))
+        (success_text(said))
         @if !undo {
-            form.correct method="post" action=(context.to(one.path() + "/paid")) {
-                (hidden_field("then", sent.then()))
+            form.correct method="post" action=(context.form_action(one.path() + "/paid")) {
+                (hidden_field("then", sent.return_path()))
                 button.plain name="undo" value="yes" { (say("page-undo")) }
             }
         }
     };
-    Ok(context.tell(sent.then(), said))
+    Ok(context.redirect_with_message(sent.return_path(), said))
 }
 
 async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -433,14 +436,14 @@ async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult
     } else {
         "documents-confirmed"
     });
-    Ok(context.done(one.path(), said))
+    Ok(context.redirect_with_success(one.path(), said))
 }
 
 /// Renders the due and the newest documents of the company with this id. Those that only use its
 /// name stand apart, so that a stranger can neither pass for it nor push its bills out of sight.
 pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageError> {
     let mut all = context
-        .items_if_any(ListDocuments::new().company(id))
+        .list_optional(ListDocuments::new().company(id))
         .await?;
     all.sort_by_cached_key(|one| (is_only_claimed(one), one.state != BillState::Due));
     let (own, claimed) = all.split_at(all.partition_point(|one| !is_only_claimed(one)));
@@ -474,7 +477,7 @@ pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, Pa
     }
 
     let one = context
-        .call_if_any(ShowDocument::new(id_of(record)))
+        .call_optional(ShowDocument::new(id_of(record)))
         .await?;
     let one = one
         .filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty());

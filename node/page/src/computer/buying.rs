@@ -1,11 +1,11 @@
 //! The tab "To buy": the list of wishes, and the way from a wish to a chosen offer.
 
-mod card;
-mod choosing;
+mod choice_confirmation;
 mod comparison;
-mod months;
-mod new;
+mod monthly_chart;
+mod new_wish;
 pub(crate) mod news;
+mod offer_card;
 mod parts;
 mod publishing;
 pub(crate) mod sources;
@@ -25,7 +25,7 @@ use crate::framework::{FormData, PageContext, PageResult, Routes, Tab, bdi, part
 pub fn routes() -> Routes {
     Routes::new()
         .get("/buy", all)
-        .get_post("/buy/new", new::form, new::keep)
+        .get_post("/buy/new", new_wish::form, new_wish::keep)
         .get("/buy/sources", sources::all)
         .get_post("/buy/sources/block", sources::block_first, sources::block)
         .post("/buy/sources/follow", sources::follow)
@@ -36,19 +36,23 @@ pub fn routes() -> Routes {
         .get_post("/buy/{id}/tariff", tariff::form, tariff::keep)
         .post("/buy/{id}/remove", tariff::remove)
         .get_post("/buy/{id}/tell", publishing::form, publishing::step)
-        .get_post("/buy/{id}/choose", choosing::question, choosing::choose)
+        .get_post(
+            "/buy/{id}/choose",
+            choice_confirmation::question,
+            choice_confirmation::choose,
+        )
         .post("/buy/{id}/cancel", cancel)
         .get_post("/buy/{id}/close", close_first, close)
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let mut wishes = context.items(ListWishes::new()).await?;
+    let mut wishes = context.list_first_page(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
     let open = wishes.iter().filter(|wish| wish.is_open()).count();
     context.screen(Tab::Buy, "page-place-buy").show(html! {
         (heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
         @if !wishes.is_empty() {
-            (ledger(context.paged(&wishes), |wish| html! {
+            (ledger(context.current_page(&wishes), |wish| html! {
                 (titled_row(name_link(path(&wish.intent), &wish.text), category_and_end(wish)))
                 p { (standing(wish)) }
             }))
@@ -63,9 +67,9 @@ async fn all(context: PageContext) -> PageResult {
 
 /// Saves the yearly kWh, or shows the offers again with what was typed.
 async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let Some(kwh) = usage::read(sent.one("kwh")) else {
-        context.said = Some(failed("wishes-page-yearly-wrong"));
-        return comparison::show(context, id, Some(sent.one("kwh"))).await;
+    let Some(kwh) = usage::read(sent.value("kwh")) else {
+        context.flash = Some(failure_text("wishes-page-yearly-wrong"));
+        return comparison::show(context, id, Some(sent.value("kwh"))).await;
     };
 
     context
@@ -74,30 +78,30 @@ async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> Pag
             kwh.to_string(),
         )]))
         .await?;
-    Ok(context.done(path(&id), "page-saved"))
+    Ok(context.redirect_with_success(path(&id), "page-saved"))
 }
 
 async fn cancel(context: PageContext, id: String) -> PageResult {
     context.call(CancelChoice::new(&id)).await?;
-    Ok(context.done(path(&id), "wishes-cancelled"))
+    Ok(context.redirect_with_success(path(&id), "wishes-cancelled"))
 }
 
 async fn close_first(context: PageContext, id: String) -> PageResult {
     let wish = context.call(ShowWish::new(&id)).await?;
     let home = path(&id);
-    context.question(Tab::Buy, "wishes-page-close-title").show(html! {
-        (back(&home, bdi(&wish.text)))
+    context.question_screen(Tab::Buy, "wishes-page-close-title").show(html! {
+        (back_link(&home, bdi(&wish.text)))
         div.top {
             h1 { (say("wishes-page-close-title")) }
             (lead_line("wishes-page-close-what"))
             @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { (paragraph("wishes-page-close-told")) }
             @if wish.is_waiting() { (bold_line("wishes-page-close-choice")) }
         }
-        (context.confirm(path(&id).literal_segment("close"), &[], "wishes-page-close", home, "page-not-now"))
+        (context.confirmation_form(path(&id).literal_segment("close"), &[], "wishes-page-close", home, "page-not-now"))
     })
 }
 
 async fn close(context: PageContext, id: String) -> PageResult {
     context.call(CloseWish { id }).await?;
-    Ok(context.done("/buy", "wishes-closed"))
+    Ok(context.redirect_with_success("/buy", "wishes-closed"))
 }

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 
 use super::daily_backups;
 use crate::framework::{
-    Item, PageContext, PageError, PageResult, Rank, Routes, Tab, customer_path, parts::*,
+    NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab, customer_path, parts::*,
 };
 
 const LOST: &str = "/settings/markets/lost";
@@ -17,12 +17,12 @@ pub fn routes() -> Routes {
 
 /// The items for the checks that fail, and the note about the backup. Only an owner can act on
 /// them, and a demo needs neither a second market nor a backup.
-pub async fn on_today(context: &PageContext) -> Result<(Vec<Item>, Markup), PageError> {
+pub async fn on_today(context: &PageContext) -> Result<(Vec<NewsItem>, Markup), PageError> {
     if !context.is_owner() || context.page.host().is_demo() {
         return Ok((Vec::new(), Markup::default()));
     }
 
-    let checks = context.items(ListChecks::new()).await?;
+    let checks = context.list_first_page(ListChecks::new()).await?;
     let failing = Vec::from_iter(checks.iter().filter(|check| check.needs_action()));
     let backup = failing
         .iter()
@@ -43,7 +43,7 @@ fn backup_note(check: &CheckJson) -> Option<Markup> {
     Some(daily_backups::reminder_note(said))
 }
 
-fn item(check: &CheckJson) -> Option<Item> {
+fn item(check: &CheckJson) -> Option<NewsItem> {
     let (rank, title, link) = match check.name.as_str() {
         "markets" => (Rank::Overdue, "markets-check-silent", "/settings/markets"),
         "boxes" => (Rank::Overdue, "markets-check-lost", LOST),
@@ -55,20 +55,20 @@ fn item(check: &CheckJson) -> Option<Item> {
     };
 
     let line = locale().terminal_line(Message::new(&check.id, Facts::from_map(&check.facts)))?;
-    let item = Item::new(rank, title, link, html! { (line) }).cause(&check.detail);
+    let item = NewsItem::new(rank, title, link, html! { (line) }).cause(&check.detail);
     Some(if check.name == "redundancy" {
-        item.done_as("page-today-ignore")
+        item.done_label("page-today-ignore")
     } else {
-        item.lasting()
+        item.without_done_button()
     })
 }
 
 async fn lost(context: PageContext) -> PageResult {
-    let lost = context.items(ListLostBoxes::new()).await?;
+    let lost = context.list_first_page(ListLostBoxes::new()).await?;
     context.screen(Tab::Today, "markets-lost-title").show(html! {
-        (back("/", "page-place-today"))
+        (back_link("/", "page-place-today"))
         (heading("markets-lost-title", if lost.is_empty() { "markets-lost-none" } else { "markets-lost-lead" }))
-        (ledger(context.paged(&lost), |one| dated_row(name_link(customer_path(&one.id), &one.peer), &one.market)))
+        (ledger(context.current_page(&lost), |one| dated_row(name_link(customer_path(&one.id), &one.peer), &one.market)))
         (context.pager(lost.len()))
     })
 }

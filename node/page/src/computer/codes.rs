@@ -8,11 +8,11 @@ use allod_messages::customers::labels;
 use maud::{Markup, html};
 
 use crate::{
-    computer::{places::for_a_company, review::codes_off},
+    computer::{restore_review::codes_off, tabs::for_a_company},
     framework::{
         Field, FormData, PageContext, PageError, PageResult, Routes, Tab,
-        ask_form::{self, Wish},
-        bdi, company_places, nothing_there,
+        ask_form::{self, AskDraft},
+        bdi, companies_navigation, not_found_screen,
         parts::*,
         timestamp_of,
     },
@@ -32,7 +32,7 @@ pub fn routes() -> Routes {
 
 async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
     Ok(context
-        .items(ListCodes::new())
+        .list_first_page(ListCodes::new())
         .await?
         .into_iter()
         .find(|code| code.id == id))
@@ -44,7 +44,7 @@ fn path(code: &CodeJson) -> Url {
 
 async fn list(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
-    let codes = context.items(ListCodes::new()).await?;
+    let codes = context.list_first_page(ListCodes::new()).await?;
     if codes.is_empty() {
         return form(&context, &FormData::default(), None);
     }
@@ -52,7 +52,7 @@ async fn list(context: PageContext) -> PageResult {
     context.screen(Tab::Customers, "page-place-code").show(html! {
         div.top {
             h1 { (say("page-code-title")) }
-            (company_places("/code"))
+            (companies_navigation("/code"))
             (lead_line("page-code-lead"))
         }
         (codes_off(&context).await)
@@ -71,7 +71,7 @@ async fn list(context: PageContext) -> PageResult {
         }
         section.part {
             (paragraph("page-code-accounts"))
-            (second_action_to("/code/new", "page-code-another"))
+            (secondary_action_row_to("/code/new", "page-code-another"))
             @if context.is_owner() { (link_line("/code/replace", "page-code-replace")) }
         }
     })
@@ -86,14 +86,14 @@ fn warning(code: &CodeJson) -> Markup {
     let said = say(format!("page-code-reach-{}", code.reach));
     html! {
         @match code.reach.known() {
-            Some(CodeReach::Internet | CodeReach::Market) => (aside(said)),
+            Some(CodeReach::Internet | CodeReach::Market) => (muted_paragraph(said)),
             reach => div.note.bad[reach != Some(CodeReach::Network)] { p { (said) } },
         }
         @if let Some(risk) = &code.risk {
             div.note.bad[*risk == CodeRisk::Down] { p { (say(format!("code-risk-{risk}"))) } }
         }
         @if let Some(id) = code.phones_message_id() {
-            @if code.dead_for_phones { div.note.bad { (paragraph(id)) } } @else { (aside(id)) }
+            @if code.dead_for_phones { div.note.bad { (paragraph(id)) } } @else { (muted_paragraph(id)) }
         }
     }
 }
@@ -104,7 +104,7 @@ fn request(code: &CodeJson) -> Markup {
         return paragraph("page-code-asks-nothing");
     };
 
-    let named = |selectors| all_names(labels(&locale(), selectors));
+    let named = |selectors| join_all_names(labels(&locale(), selectors));
     let purpose = format!("purpose-{}", ask.purpose.as_text());
     let lasts = match (ask.lasts_s, timestamp_of(&ask.until)) {
         (Some(seconds), None) => say(msg!("page-code-days", count = seconds.div_ceil(DAY_S))),
@@ -113,13 +113,13 @@ fn request(code: &CodeJson) -> Markup {
     };
     html! {
         dl.record {
-            @if !ask.selectors.is_empty() { (detail("page-code-needed", named(&ask.selectors))) }
-            @if !ask.optional.is_empty() { (detail("page-code-optional", named(&ask.optional))) }
-            (detail(
+            @if !ask.selectors.is_empty() { (definition_row("page-code-needed", named(&ask.selectors))) }
+            @if !ask.optional.is_empty() { (definition_row("page-code-optional", named(&ask.optional))) }
+            (definition_row(
                 "page-code-purpose",
                 if locale().has(&purpose) { say(purpose) } else { bdi(ask.purpose.as_text()) }
             ))
-            (detail("page-code-lasts", lasts))
+            (definition_row("page-code-lasts", lasts))
         }
     }
 }
@@ -133,15 +133,15 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageRe
     context.screen(Tab::Customers, "page-code-new-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-code-new-title")) }
-            (company_places("/code"))
+            (companies_navigation("/code"))
             (lead_line("page-code-new-lead"))
         }
         @if let Some(wrong) = wrong { div.note.bad role="alert" { (bold_line(wrong)) } }
-        form.part method="post" action=(context.to("/code/new")) data-still {
-            (ask_form::fields(sent))
+        form.part method="post" action=(context.form_action("/code/new")) data-still {
+            (ask_form::questions(sent))
             details open[sent.has("app")] {
                 (summary_line("page-code-link"))
-                div.opened { (Field::text("app", hinted("page-code-app", "page-code-app-hint"), sent.one("app"))) }
+                div.opened { (Field::text("app", with_hint("page-code-app", "page-code-app-hint"), sent.value("app"))) }
             }
             (submit("page-code-make"))
         }
@@ -149,13 +149,13 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageRe
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Wish {
+    let AskDraft {
         selectors,
         optional,
         purpose,
         reason,
         days,
-    } = match Wish::read(&sent) {
+    } = match AskDraft::from_form(&sent) {
         Ok(wish) => wish,
         Err(id) => return form(&context, &sent, Some(say(id))),
     };
@@ -171,23 +171,23 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     };
 
     match context
-        .try_call(AddCode::new().ask(ask).app(sent.some("app")))
+        .try_call(AddCode::new().ask(ask).app(sent.non_empty("app")))
         .await
     {
-        Ok(_) => Ok(context.done("/code", "page-code-added")),
-        Err(error) => form(&context, &sent, Some(bdi(&context.refusal(&error)?))),
+        Ok(_) => Ok(context.redirect_with_success("/code", "page-code-added")),
+        Err(error) => form(&context, &sent, Some(bdi(&context.refusal_text(&error)?))),
     }
 }
 
 /// The sheet for the counter or a letter. Only the sheet is printed.
 async fn sheet(context: PageContext, id: String) -> PageResult {
     let Some(code) = one(&context, &id).await? else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
 
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    context.question(Tab::Customers, "page-place-code").show(html! {
-        (back("/code", "page-place-code"))
+    context.question_screen(Tab::Customers, "page-place-code").show(html! {
+        (back_link("/code", "page-place-code"))
         div.top.unprinted {
             h1 { (say("page-code-print-title")) }
             (lead_line("page-code-print-how"))
@@ -210,28 +210,28 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     let Some(code) = one(&context, &id).await? else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
-    context.question(Tab::Customers, "page-code-withdraw-title").show(html! {
-        (back("/code", "page-place-code"))
+    context.question_screen(Tab::Customers, "page-code-withdraw-title").show(html! {
+        (back_link("/code", "page-place-code"))
         (heading("page-code-withdraw-title", "page-code-withdraw-how"))
         (request(&code))
-        (context.confirm(path(&code).literal_segment("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
+        (context.confirmation_form(path(&code).literal_segment("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
     })
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(RemoveCode::new(id)).await?;
-    Ok(context.done("/code", "page-code-withdrawn"))
+    Ok(context.redirect_with_success("/code", "page-code-withdrawn"))
 }
 
 async fn ask_to_replace(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
-    context.question(Tab::Customers, "page-code-replace-title").show(html! {
-        (back("/code", "page-place-code"))
+    context.question_screen(Tab::Customers, "page-code-replace-title").show(html! {
+        (back_link("/code", "page-place-code"))
         (heading("page-code-replace-title", "page-code-replace-why"))
         (paragraph("page-code-replace-how"))
-        (context.confirm("/code/replace", &[], "page-code-replace", "/code", "page-code-keep-all"))
+        (context.confirmation_form("/code/replace", &[], "page-code-replace", "/code", "page-code-keep-all"))
     })
 }
 
@@ -242,7 +242,7 @@ async fn replace(context: PageContext) -> PageResult {
         .try_call(ShowDomain::new().unchecked(true))
         .await
         .is_ok();
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         "/code",
         if has_domain {
             "page-code-replaced-publish"

@@ -1,17 +1,17 @@
 //! Screens for companies without Allod: their list, what one of them holds, and who holds a given
 //! detail.
 
-pub(crate) mod choices;
-pub(crate) mod correct;
+pub(crate) mod company_screen;
+pub(crate) mod correction_forms;
+pub(crate) mod disambiguation;
 mod holdings;
+pub(crate) mod merging;
+mod move_status;
 pub(crate) mod newsletters;
 mod offers;
-pub(crate) mod one;
-mod paid;
-pub(crate) mod same;
 mod suggestions;
-mod told;
-mod unknown;
+mod unidentified_payees;
+mod yearly_payments;
 
 use std::{cmp::Reverse, collections::HashSet, time::Duration};
 
@@ -26,12 +26,13 @@ use allod_messages::fields::{is_own_detail, selector_label, your_label};
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
-use self::{suggestions::suggestions, told::Told};
+use self::{move_status::Told, suggestions::suggestions};
 use crate::{
-    computer::places::back_to_companies,
+    computer::tabs::back_to_companies,
     framework::{
-        FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi,
-        company, company_path, go, marked, parts::*, timestamp_of,
+        FormData, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult, Rank,
+        Routes, Tab, bdi, company_page_link, company_path, marked, parts::*, redirect,
+        timestamp_of,
     },
 };
 
@@ -41,15 +42,26 @@ const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .post("/correct", correct::save)
-        .get_post("/correct/unknown", unknown::ask, unknown::save)
-        .get_post("/corrections", correct::all, correct::undo)
+        .post("/correct", correction_forms::save)
+        .get_post(
+            "/correct/unknown",
+            unidentified_payees::ask,
+            unidentified_payees::save,
+        )
+        .get_post(
+            "/corrections",
+            correction_forms::all,
+            correction_forms::undo,
+        )
         .post("/companies/{peer}/note", add_note)
         .post("/companies/{peer}/remove", remove)
-        .get_post("/companies/{peer}/same", same::choose, same::merge)
-        .post("/companies/{peer}/reset", same::reset)
-        .post("/companies/{peer}/recipient", choices::choose_recipient)
-        .post("/companies/{peer}/country", choices::say_country)
+        .get_post("/companies/{peer}/same", merging::choose, merging::merge)
+        .post("/companies/{peer}/reset", merging::reset)
+        .post(
+            "/companies/{peer}/recipient",
+            disambiguation::choose_recipient,
+        )
+        .post("/companies/{peer}/country", disambiguation::say_country)
         .post("/companies/{peer}/unsubscribe", newsletters::unsubscribe)
 }
 
@@ -66,7 +78,7 @@ async fn listed(
     context: &PageContext,
     request: ListCompanies,
 ) -> Result<Vec<CompanyJson>, PageError> {
-    let mut all = context.items(request).await?;
+    let mut all = context.list_first_page(request).await?;
     let told = Told::read(context).await?;
     for one in &mut all {
         told.update(one);
@@ -147,11 +159,11 @@ pub fn summary(one: &CompanyJson) -> Markup {
         let names: Vec<_> = names
             .map(|name| if sure { marked(name) } else { name })
             .collect();
-        html! { @if !names.is_empty() { (msg!(id, things = some_of(&names))) " " } }
+        html! { @if !names.is_empty() { (msg!(id, things = join_short_list(&names))) " " } }
     };
 
     html! {
-        @if !counts.is_empty() { (all_of(counts.into_iter().map(|(id, count)| msg!(id, count)))) ". " }
+        @if !counts.is_empty() { (join_full_list(counts.into_iter().map(|(id, count)| msg!(id, count)))) ". " }
         (sentence("page-register-has", true)) (sentence("page-register-may-have", false))
     }
 }
@@ -183,11 +195,11 @@ pub fn section(
     searched: &str,
 ) -> Markup {
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
-    let shown = context.paged(list);
+    let shown = context.current_page(list);
     let (contracts, rest) = shown.split_at(shown.partition_point(is_contract));
     let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
     html! {
-        @if searched.is_empty() && context.skipped() == 0 { (suggestions(list)) }
+        @if searched.is_empty() && context.page_offset() == 0 { (suggestions(list)) }
         section.part {
             @if !list.is_empty() {
                 (subheading("page-register-title"))
@@ -231,14 +243,14 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let mut all = listed(context, ListCompanies::new().has(what)).await?;
     all.sort_by_cached_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
-    let lent = Lent::all(context).await?;
-    let mut others = lent.having(|it| matches_query(it, what));
+    let lent = OpenGrants::load_all(context).await?;
+    let mut others = lent.holdings_matching(|it| matches_query(it, what));
     let recipients = lent.recipients(|it| matches_query(it, what));
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
-    let names = all_of(others.iter().map(|other| company(&other.peer)));
+    let names = join_full_list(others.iter().map(|other| company_page_link(&other.peer)));
     let is_sure = |one: &CompanyJson| sure_count(one) > 0;
-    let shown = context.paged(&all);
+    let shown = context.current_page(&all);
     let count = all.partition_point(is_sure);
     let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
     let name = in_sentence(if is_path(what) {
@@ -266,7 +278,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
         }
         @if !sure.is_empty() { section.part { (subheading("page-having-sure")) (company_list(sure, &[])) } }
         @if !others.is_empty() { p { (msg!("page-having-others", names)) } }
-        @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = all_names(recipients))) } }
+        @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = join_all_names(recipients))) } }
         @if !maybe.is_empty() {
             section.part {
                 (subheading("page-having-maybe"))
@@ -285,20 +297,23 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Page
 }
 
 async fn add_note(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let Some(what) = sent.some("what") else {
-        return Ok(go(company_path(&name)));
+    let Some(what) = sent.non_empty("what") else {
+        return Ok(redirect(company_path(&name)));
     };
     let note = NoteCompany::new(&name, [what])
-        .not(sent.one("not") == "true")
-        .since(sent.some("since").map(|text| OrText::Text(text.to_owned())));
+        .not(sent.value("not") == "true")
+        .since(
+            sent.non_empty("since")
+                .map(|text| OrText::Text(text.to_owned())),
+        );
     let noted = context.call(note).await?.who;
     let said = msg!("companies-noted", name = &noted.company);
-    Ok(context.done(company_path(&noted.peer.unwrap_or(name)), said))
+    Ok(context.redirect_with_success(company_path(&noted.peer.unwrap_or(name)), said))
 }
 
 async fn remove(context: PageContext, name: String) -> PageResult {
     let removed = context.call(RemoveCompany::new(name)).await?;
-    Ok(correct::done_for(
+    Ok(correction_forms::done_for(
         &context,
         "/companies",
         "companies-removed",
@@ -307,8 +322,10 @@ async fn remove(context: PageContext, name: String) -> PageResult {
 }
 
 /// Returns a news item for the companies whose first mail or payment is recent.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let mut all = reader.items(ListCompanies::new().brief(true)).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let mut all = reader
+        .list_first_page(ListCompanies::new().brief(true))
+        .await?;
     let now = time_text::now();
     all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
     let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
@@ -328,34 +345,36 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         // If no older company is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
             let title = msg!("page-found-companies", count = all.len());
-            let line = html! { (some_of(all.iter().map(link))) "." };
+            let line = html! { (join_short_list(all.iter().map(link))) "." };
             return Ok(vec![
-                Item::new(Rank::Figure, title, "/companies/found", line).cause(all.len()),
+                NewsItem::new(Rank::Figure, title, "/companies/found", line).cause(all.len()),
             ]);
         }
         [one] => {
             let title = msg!("page-register-new", name = &one.who.company);
-            Item::new(
+            NewsItem::new(
                 Rank::NewCompany,
                 title,
                 company_path(&one.who.handle),
                 summary(one),
             )
         }
-        _ => Item::new(
+        _ => NewsItem::new(
             Rank::NewCompany,
             several,
             "/companies",
-            html! { (some_of(new.into_iter().map(link))) "." },
+            html! { (join_short_list(new.into_iter().map(link))) "." },
         ),
     };
-    Ok(vec![item.cause(cause).notice("insights-notice", notice)])
+    Ok(vec![
+        item.cause(cause).notification("insights-notice", notice),
+    ])
 }
 
 /// The user's requests that no company has answered yet.
 pub async fn open_requests(context: &PageContext) -> Result<Vec<RequestJson>, PageError> {
     let mut all = context
-        .all(ListRights::new().direction(RequestDirection::Out))
+        .list_all(ListRights::new().direction(RequestDirection::Out))
         .await?;
     all.retain(is_open);
     Ok(all)

@@ -12,9 +12,10 @@ use allod_formats::payee::{
 use allod_messages::{Message, corrections::category_name};
 use maud::{Markup, html};
 
-use super::places::payee_link;
+use super::tabs::payee_link;
 use crate::framework::{
-    Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*, payee_page,
+    NewsContext, NewsItem, PageContext, PageError, Rank, bdi, company_path, parts::*,
+    payee_company_path,
 };
 
 /// The screen that asks about the largest unknown payees.
@@ -33,27 +34,27 @@ pub trait Forms {
 
 impl Forms for PageContext {
     fn here(&self) -> String {
-        self.here.to_string()
+        self.current_uri.to_string()
     }
 
     fn action(&self, path: &str) -> String {
-        self.to(path)
+        self.form_action(path)
     }
 }
 
-impl Forms for Reader {
+impl Forms for NewsContext {
     fn here(&self) -> String {
         "/".to_owned()
     }
 
     fn action(&self, path: &str) -> String {
-        self.to(path)
+        self.form_action(path)
     }
 }
 
 /// The corrections on a payee's page.
 pub fn correct_path(payee: &str) -> String {
-    payee_page(payee) + "#correct"
+    payee_company_path(payee) + "#correct"
 }
 
 /// The screen that merges the company with this id into another.
@@ -65,7 +66,7 @@ pub fn same_path(id: &str) -> String {
 pub fn correct_link(payee: &str) -> Markup {
     link_to(
         correct_path(payee),
-        with_unseen("corrections-link", bdi(payee)),
+        with_screen_reader_text("corrections-link", bdi(payee)),
     )
 }
 
@@ -126,7 +127,7 @@ pub fn category_select(label: impl Title, category: &str, is_guessed: bool) -> M
 pub fn category_controls(name: &str, category: &str, is_guessed: bool) -> Markup {
     html! {
         (category_select(msg!("corrections-category-of", name), category, is_guessed))
-        (second_button("page-save"))
+        (secondary_button("page-save"))
     }
 }
 
@@ -160,7 +161,7 @@ pub fn credit_controls(id: &str, category: &str, is_guessed: bool) -> Markup {
 pub fn not_a_contract_button(forms: &impl Forms, contract: &ContractJson) -> Markup {
     let controls = html! {
         (hidden_field("amount", &contract.value))
-        button.plain name="contract" value="no" { (with_unseen("corrections-no-contract", bdi(&contract.group))) }
+        button.plain name="contract" value="no" { (with_screen_reader_text("corrections-no-contract", bdi(&contract.group))) }
     };
     form(forms, &contract.group, &forms.here(), controls)
 }
@@ -174,7 +175,7 @@ pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> 
                 h2 { (unknown_title(&unknown)) }
                 p { (unknown_line(&unknown)) }
                 div.actions {
-                    (second_button_to(
+                    (secondary_button_to(
                         Url::new(UNKNOWN_PATH).with_param("back", &context.here()),
                         "corrections-unknown-do"
                     ))
@@ -186,10 +187,10 @@ pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> 
 }
 
 /// Returns the same question for Today, if much of the spending is unknown.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let unknown = reader.call(ListUnknownPayees::new()).await?;
     let item = || {
-        Item::new(
+        NewsItem::new(
             Rank::Figure,
             unknown_title(&unknown),
             UNKNOWN_PATH,
@@ -207,7 +208,7 @@ pub fn unknown_title(unknown: &UnknownPayeesJson) -> Message {
 
 fn unknown_line(unknown: &UnknownPayeesJson) -> Markup {
     html! {
-        (some_of(unknown.items.iter().map(|one| payee_link(&one.payee)))) ". "
+        (join_short_list(unknown.items.iter().map(|one| payee_link(&one.payee)))) ". "
         (msg!("corrections-unknown-share", share = unknown.share, count = unknown.items.len()))
     }
 }

@@ -4,11 +4,11 @@
 //! form names a purpose. The screens on which the company acts are in the folder beside it.
 
 mod age;
-mod asking;
+mod ask_screens;
+mod breach_report;
 mod domain;
 mod invoice;
 mod labels;
-mod leak;
 mod recipients;
 mod record;
 mod terms;
@@ -40,12 +40,13 @@ use maud::{Markup, html};
 
 use crate::{
     asks::needs,
-    computer::{places::for_a_company, selling},
+    computer::{selling, tabs::for_a_company},
     domain::identity,
     framework::{
-        Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi,
-        company_path, concerns, covers, customer_path, go, lent::is_running, lent_row, marked,
-        mention_theirs, parts::*, record_path, take_back_path, timestamp_of,
+        Choice, FormData, LINES_PER_PAGE, Locale, PageContext, PageError, PageResult, Routes, Tab,
+        bdi, company_path, concerns, customer_path, lent_row, list_peer_details, marked,
+        open_grants::is_grant_open, parts::*, record_path, redirect, revoke_path, selector_covers,
+        timestamp_of,
     },
     markets, peers,
     rights::queue,
@@ -62,11 +63,11 @@ pub fn routes() -> Routes {
         .get_post("/customers/{id}/values", refresh_values, show_values)
         .merge([
             age::routes,
-            asking::routes,
+            ask_screens::routes,
             domain::routes,
             invoice::routes,
             labels::routes,
-            leak::routes,
+            breach_report::routes,
             recipients::routes,
             record::routes,
             terms::routes,
@@ -85,7 +86,7 @@ pub async fn instead_of_company(
     let peer = context.call_or_none(ShowPeer::new(name)).await?;
     Ok(peer
         .filter(|peer| peer.kind.is(NodeKind::Person))
-        .map(|peer| context.forward(customer_path(&peer.id))))
+        .map(|peer| context.redirect_keeping_message(customer_path(&peer.id))))
 }
 
 /// The button that sent a form which reaches many customers.
@@ -98,7 +99,7 @@ enum Step {
 
 impl Step {
     fn of(sent: &FormData) -> Self {
-        match sent.one("step") {
+        match sent.value("step") {
             "send" => Self::Send,
             "change" => Self::Change,
             _ => Self::Count,
@@ -117,7 +118,7 @@ impl Step {
 /// Fetches a customer, and words the screen for them.
 async fn open(context: &PageContext, id: &str) -> Result<PeerJson, PageError> {
     for_a_company(context, "/")?;
-    let peer = context.peer(id).await?;
+    let peer = context.load_peer(id).await?;
     Locale::set_of_person(!peer.kind.is(NodeKind::Company));
     Ok(peer)
 }
@@ -128,7 +129,7 @@ fn below(peer: &PeerJson, screen: &str) -> String {
 }
 
 fn back_to(peer: &PeerJson) -> Markup {
-    back(customer_path(&peer.id), bdi(&peer.peer))
+    back_link(customer_path(&peer.id), bdi(&peer.peer))
 }
 
 /// Says who this is. Every screen with a decision about a customer shows it.
@@ -151,21 +152,23 @@ fn purpose(purpose: &str) -> Markup {
 /// Whether a running gift to the customer covers one of these fields.
 fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
     let gifts = grants.iter().filter(|grant| {
-        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_running(grant)
+        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_grant_open(grant)
     });
-    gifts
-        .flat_map(|gift| &gift.selectors)
-        .any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
+    gifts.flat_map(|gift| &gift.selectors).any(|selector| {
+        fields
+            .iter()
+            .any(|field| selector_covers(selector, &field.path))
+    })
 }
 
 async fn to_customer(_: PageContext, id: String) -> Response {
-    go(customer_path(&id))
+    redirect(customer_path(&id))
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let mut grants = context.all(ListGrants::new().peer(&peer.id)).await?;
+    let mut grants = context.list_all(ListGrants::new().peer(&peer.id)).await?;
     let name = &peer.peer;
 
     // The newest come first.
@@ -177,26 +180,26 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let loans = held
         .iter()
         .copied()
-        .filter(|grant| is_running(grant))
+        .filter(|grant| is_grant_open(grant))
         .collect_vec();
     let lent = loans.iter().flat_map(|loan| &loan.selectors).collect_vec();
     let count = fields::groups_of_selectors(&locale(), &lent).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
 
     context.screen(Tab::Customers, name).show(html! {
-        (back("/customers", "page-place-customers"))
+        (back_link("/customers", "page-place-customers"))
         div.top {
             h1 { (msg!("page-serve-title", peer = name, count)) }
             (lead_line(who(&peer)))
-            (aside(msg!("page-company-since", since = peer.since, heard)))
+            (muted_paragraph(msg!("page-company-since", since = peer.since, heard)))
             (peers::notes(&context, &peer))
             (standing(&context, &peer))
             @if peer.via.is(Via::Market) { (markets::way(&peer)) }
             div.actions {
-                (second_button_to(crate::threads::path(&peer.id), "threads-place"))
+                (secondary_button_to(crate::threads::path(&peer.id), "threads-place"))
                 @if peer.state == PeerState::Paired {
-                    (second_button_to(below(&peer, "ask"), "page-serve-ask"))
-                    (second_button_to(below(&peer, "invoice"), "page-serve-invoice"))
+                    (secondary_button_to(below(&peer, "ask"), "page-serve-ask"))
+                    (secondary_button_to(below(&peer, "invoice"), "page-serve-invoice"))
                 }
             }
         }
@@ -218,7 +221,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
 /// Describes the relationship's state if it is unusual. That a customer is offline is not.
 fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
     html! {
-        @if let Some(said) = concerns::standing(peer, concerns::about(peer)) {
+        @if let Some(said) = concerns::describe_state(peer, concerns::describe_concerns(peer)) {
             div.note {
                 p { (said) }
                 @if peer.state == PeerState::Restored {
@@ -265,18 +268,18 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
         @if !loans.is_empty() {
             section.part #lent {
                 (subheading("page-serve-lends"))
-                (ledger(loans.iter().take(LINES), |loan| html! {
+                (ledger(loans.iter().take(LINES_PER_PAGE), |loan| html! {
                     @let until = match timestamp_of(&loan.until) {
                         None => say("page-serve-no-end"),
                         until => locale().until(until),
                     };
-                    (dated_row(marked(mention_theirs(&loan.selectors)), until))
+                    (dated_row(marked(list_peer_details(&loan.selectors)), until))
                     p.soft {
                         (purpose(&loan.purpose)) ". "
                         (say(format!("page-serve-mode-{}", loan.mode)))
                     }
                     @if timestamp_of(&loan.lease_until).is_some_and(|until| until < now()) {
-                        (late_line(say_about("page-serve-unheard", &peer.peer)))
+                        (warning_line(say_about("page-serve-unheard", &peer.peer)))
                     }
                 }))
                 @if !purposes.is_empty() {
@@ -292,7 +295,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                         }
                         div.field {
                             label for="reason" {
-                                (hinted("page-serve-show-why", say_about("page-serve-show-counts", &peer.peer)))
+                                (with_hint("page-serve-show-why", say_about("page-serve-show-counts", &peer.peer)))
                             }
                             input #reason type="text" name="reason" autocomplete="off" maxlength="60";
                         }
@@ -311,9 +314,9 @@ async fn loans_digest(
     peer: &PeerJson,
     purpose: &str,
 ) -> Result<Option<String>, PageError> {
-    let mut loans = context.all(ListGrants::new().peer(&peer.id)).await?;
+    let mut loans = context.list_all(ListGrants::new().peer(&peer.id)).await?;
     loans.retain(|loan| {
-        loan.direction == GrantDirection::Held && loan.purpose == purpose && is_running(loan)
+        loan.direction == GrantDirection::Held && loan.purpose == purpose && is_grant_open(loan)
     });
     if loans.is_empty() {
         return Ok(None);
@@ -335,12 +338,14 @@ async fn loans_digest(
 /// counts as a use. Once nothing is lent any more, the customer's screen takes its place.
 async fn refresh_values(context: PageContext, id: String, shown: FormData) -> PageResult {
     if !context.is_refresh() {
-        return Ok(go(customer_path(&id)));
+        return Ok(redirect(customer_path(&id)));
     }
     let peer = open(&context, &id).await?;
-    match loans_digest(&context, &peer, shown.one("purpose")).await? {
-        None => Ok(go(customer_path(&id))),
-        Some(digest) if digest == shown.one("shown") => Ok(StatusCode::NO_CONTENT.into_response()),
+    match loans_digest(&context, &peer, shown.value("purpose")).await? {
+        None => Ok(redirect(customer_path(&id))),
+        Some(digest) if digest == shown.value("shown") => {
+            Ok(StatusCode::NO_CONTENT.into_response())
+        }
         Some(_) => show_values(context, id, shown).await,
     }
 }
@@ -349,15 +354,15 @@ async fn refresh_values(context: PageContext, id: String, shown: FormData) -> Pa
 async fn show_values(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
     let here = customer_path(&peer.id);
-    let Some(wanted) = sent.some("purpose") else {
-        return Ok(context.tell(&here, "page-asking-no-purpose"));
+    let Some(wanted) = sent.non_empty("purpose") else {
+        return Ok(context.redirect_with_message(&here, "page-asking-no-purpose"));
     };
 
     // It is taken before the values, so that a change in between is not missed.
     let digest = loans_digest(&context, &peer, wanted).await?;
     let refresh = Url::new(&below(&peer, "values"))
         .with_param("purpose", wanted)
-        .with_param("reason", sent.one("reason"))
+        .with_param("reason", sent.value("reason"))
         .with_optional_param("shown", digest.as_deref());
     let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
     let ReadLentJson {
@@ -365,8 +370,8 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         live,
         is_cut,
     } = context
-        .call_or_back(
-            ReadLent::new(&peer.id, wanted).reason(sent.one("reason")),
+        .call_or_redirect(
+            ReadLent::new(&peer.id, wanted).reason(sent.value("reason")),
             &here,
         )
         .await?;
@@ -387,7 +392,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     }
 
     let things = groups_of_fields(&locale(), &fields::in_schema_order(&fields));
-    context.question(Tab::Customers, &peer.peer).show(html! {
+    context.question_screen(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
         div.top data-refresh=(refresh.as_str()) {
             h1 { (say_about("page-serve-values", &peer.peer)) }
@@ -402,14 +407,14 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
                 (record::beside(&contact, &things, &fields))
             }
             @for (at, paths) in &lent_once {
-                p { (msg!("page-serve-values-as-of", things = mention_theirs(paths), day = *at)) }
+                p { (msg!("page-serve-values-as-of", things = list_peer_details(paths), day = *at)) }
             }
             @if fields.iter().any(|field| split_path(&field.path).0 == "answer") { (paragraph("answers-held")) }
             @if fields.iter().any(|field| allod_api::claims_age(&field.path)) { (bold_line("checked-their-word")) }
             p { (say_about("page-serve-values-counted", &peer.peer)) }
         }
         @if is_cut { (paragraph("page-serve-values-cut")) }
-        @if !live.is_empty() { p { (msg!("page-serve-values-live", things = mention_theirs(&live))) } }
+        @if !live.is_empty() { p { (msg!("page-serve-values-live", things = list_peer_details(&live))) } }
         div.actions { a.button href=(here) { span { (say_about("page-back-company", &peer.peer)) } } }
     })
 }
@@ -419,12 +424,12 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
 fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
     let ended = Vec::from_iter(
         held.iter()
-            .filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()),
+            .filter(|grant| !is_grant_open(grant) || !grant.taken_back.is_empty()),
     );
     let waiting = msg!(
         "page-serve-waits",
         peer = name,
-        systems = all_names(waits_for),
+        systems = join_all_names(waits_for),
         count = waits_for.len()
     );
 
@@ -432,15 +437,15 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
         @if !ended.is_empty() || !waits_for.is_empty() {
             section.part #ended {
                 (subheading("page-serve-ended"))
-                @if !waits_for.is_empty() { (remark(waiting)) }
-                (ledger(ended.iter().take(LINES), |grant| html! {
-                    @let gone = if is_running(grant) { &grant.taken_back } else { &grant.selectors };
+                @if !waits_for.is_empty() { (untitled_note(waiting)) }
+                (ledger(ended.iter().take(LINES_PER_PAGE), |grant| html! {
+                    @let gone = if is_grant_open(grant) { &grant.taken_back } else { &grant.selectors };
                     @let how = match grant.state.known() {
                         Some(GrantState::Expired) => "page-serve-expired",
                         _ if grant.given_back => "page-serve-given-back",
                         _ => "page-serve-taken-back",
                     };
-                    (dated_row(mention_theirs(gone), locale().day(&grant.ended_at)))
+                    (dated_row(list_peer_details(gone), locale().day(&grant.ended_at)))
                     p.soft {
                         (purpose(&grant.purpose)) ". " (say(how)) " "
                         @match grant.purge.known() {
@@ -471,7 +476,7 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
             section.part #asked {
                 (subheading("page-serve-asked"))
                 (ledger(&ours, |ask| html! {
-                    @let things = mention_theirs(&ask.selectors.iter().map(|one| &one.selector).collect_vec());
+                    @let things = list_peer_details(&ask.selectors.iter().map(|one| &one.selector).collect_vec());
                     (dated_row(&things, locale().day(&ask.at)))
                     p.soft {
                         (purpose(&ask.purpose)) ". "
@@ -479,9 +484,9 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
                         @if let Some(why) = &ask.declined_because { " " (quoted(&fields::shortened(why))) }
                     }
                     @if ask.state == AskState::Open {
-                        form method="post" action=(context.to(below(peer, "withdraw"))) {
+                        form method="post" action=(context.form_action(below(peer, "withdraw"))) {
                             button.plain name="ask" value=(ask.ask) {
-                                (with_unseen("page-serve-withdraw", things))
+                                (with_screen_reader_text("page-serve-withdraw", things))
                             }
                         }
                     }
@@ -524,7 +529,7 @@ fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
                     p.yours { (bdi(&values)) }
                 }))
                 @if dealings.record_count > dealings.records.len() as u64 {
-                    (aside(msg!("page-serve-records-more", count = dealings.records.len())))
+                    (muted_paragraph(msg!("page-serve-records-more", count = dealings.records.len())))
                 }
             }
         }
@@ -538,8 +543,8 @@ fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
         .iter()
         .filter(|grant| grant.direction == GrantDirection::Given);
     let shown = Vec::from_iter(
-        ours.filter(|grant| is_running(grant) || grant.given_back)
-            .take(LINES),
+        ours.filter(|grant| is_grant_open(grant) || grant.given_back)
+            .take(LINES_PER_PAGE),
     );
     html! {
         @if !shown.is_empty() {
@@ -547,16 +552,16 @@ fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
                 (subheading("page-serve-gives"))
                 (ledger(shown, |grant| html! {
                     @let kinds = grant.selectors.iter().map(|selector| split_path(selector).0).sorted().dedup();
-                    @let kinds = all_names(kinds.map(|kind| kind_label(&locale(), kind)));
+                    @let kinds = join_all_names(kinds.map(|kind| kind_label(&locale(), kind)));
                     div.row {
                         span { (kinds) }
-                        @if is_running(grant) {
-                            a.end href=(take_back_path(&peer.peer, &grant.selectors)) {
-                                (with_unseen("page-serve-stop", kinds))
+                        @if is_grant_open(grant) {
+                            a.end href=(revoke_path(&peer.peer, &grant.selectors)) {
+                                (with_screen_reader_text("page-serve-stop", kinds))
                             }
                         }
                     }
-                    (aside(match grant.mode.known() {
+                    (muted_paragraph(match grant.mode.known() {
                         _ if grant.given_back => "page-serve-refused",
                         Some(Mode::Give) => "page-serve-gift",
                         _ => "page-serve-loan",

@@ -21,16 +21,16 @@ use maud::{Markup, Render, html};
 
 use self::news::{deeds, gone_button, still_reading, why_to_delete};
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{
-        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places,
-        customer_path, go, marked, on_shard, parts::*, timestamp_of,
+        FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab, address_on_shard,
+        bdi, companies_navigation, customer_path, marked, parts::*, redirect, timestamp_of,
     },
 };
 
 /// Loans of one customer in the table, and things of each. The customer's own screen has them all.
 const LOANS_SHOWN: usize = 4;
-const THINGS_SHOWN: usize = 8;
+const DETAILS_SHOWN: usize = 8;
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -42,8 +42,8 @@ pub fn routes() -> Routes {
 
 async fn table(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/companies")?;
-    let search = asked.some("q");
-    let purpose = asked.some("purpose");
+    let search = asked.non_empty("q");
+    let purpose = asked.non_empty("purpose");
     if purpose.is_some() && context.is_refresh() {
         return refresh_values(&context, &asked).await;
     }
@@ -51,10 +51,10 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     let request = ListCustomers::new()
         .search(search)
         .purpose(purpose)
-        .limit(LINES)
-        .after(context.skipped().to_string());
+        .limit(LINES_PER_PAGE)
+        .after(context.page_offset().to_string());
     let table = context
-        .call_or_back(request.so_far(true), "/customers")
+        .call_or_redirect(request.so_far(true), "/customers")
         .await?;
     let count = table.found;
     let title = match (search, purpose) {
@@ -62,24 +62,24 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         (None, Some(_)) => msg!("customers-lending", count),
         (None, None) => msg!("customers-title", count),
     };
-    let title = context.counted(count, title);
+    let title = context.count_title(count, title);
     let is_empty = count == 0
         && search.is_none()
         && purpose.is_none()
-        && context.is_complete()
+        && context.have_all_shards_answered()
         && !table.partial;
     let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
 
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         div.top data-refresh=[refresh.as_ref().map(Url::as_str)] {
             @if table.partial { (still_reading(&context, "starting-table")) } @else { h1 { (title) } }
-            (company_places("/customers"))
+            (companies_navigation("/customers"))
         }
         @if is_empty {
             (lead_line("customers-none-how"))
             div.actions {
                 (button_to("/code", "customers-way-code"))
-                (second_button_to("/import", "customers-way-list"))
+                (secondary_button_to("/import", "customers-way-list"))
             }
         } @else {
             (search_form(&table.purposes, search, purpose))
@@ -119,15 +119,15 @@ fn refresh_url(purpose: &str, rows: &[ListedCustomerJson]) -> Url {
 async fn refresh_values(context: &PageContext, shown: &FormData) -> PageResult {
     // Those who did something last are listed first.
     let latest = context
-        .call(ListCustomers::new().limit(LINES).so_far(true))
+        .call(ListCustomers::new().limit(LINES_PER_PAGE).so_far(true))
         .await?;
     let is_outdated = |row: &ListedCustomerJson| {
         shown
-            .some(&row.who.person)
+            .non_empty(&row.who.person)
             .is_some_and(|at| at != last_activity(row))
     };
     if latest.items.iter().any(is_outdated) {
-        return Ok(go("/customers"));
+        return Ok(redirect("/customers"));
     }
     Ok(StatusCode::NO_CONTENT.into_response())
 }
@@ -168,19 +168,19 @@ fn row(one: &ListedCustomerJson) -> Markup {
             }
             td {
                 @match one.since {
-                    None => (soft("customers-unconnected")),
-                    Some(_) if !one.connected => (soft("customers-closed")),
+                    None => (muted_text("customers-unconnected")),
+                    Some(_) if !one.connected => (muted_text("customers-closed")),
                     Some(since) => (msg!("customers-connected", since = locale().since(since.0))),
                 }
             }
             td { @if let Some(contact) = &one.contact { (own_values(&contact.fields)) } }
             td {
                 @if one.state.is(PeerState::Frozen) {
-                    (late_line("customers-frozen"))
+                    (warning_line("customers-frozen"))
                 } @else if one.paused {
-                    (aside("customers-paused"))
+                    (muted_paragraph("customers-paused"))
                 } @else if one.connected && one.lent.is_empty() {
-                    (aside("customers-nothing"))
+                    (muted_paragraph("customers-nothing"))
                 }
                 @for loan in one.lent.iter().take(LOANS_SHOWN) { (lent(loan)) }
                 @if one.lent.len() > LOANS_SHOWN { p { "…" } }
@@ -208,7 +208,7 @@ fn named(one: &ListedCustomerJson) -> Markup {
     html! {
         @if let Some(contact) = contact {
             @let path = Url::new("/customer-list/row").segment(fields::split_path(&contact.record).1);
-            b { (name_link(on_shard(one.shard, path.as_str()), &fields::shortened(&who.name))) }
+            b { (name_link(address_on_shard(one.shard, path.as_str()), &fields::shortened(&who.name))) }
         } @else if let Some(recorded) = recorded {
             b { (name_link(customer_path(&who.person), &recorded)) }
             @if recorded != who.name { span.hint { (msg!("customers-in-allod", name = name(&locale(), who))) } }
@@ -264,19 +264,19 @@ fn lent(loan: &ListedLoanJson) -> Markup {
 
     html! {
         @if values.is_empty() {
-            p { (some_names(labels(&locale(), &loan.selectors))) }
+            p { (join_short_names(labels(&locale(), &loan.selectors))) }
         } @else {
-            @for thing in things.iter().take(THINGS_SHOWN) {
+            @for thing in things.iter().take(DETAILS_SHOWN) {
                 p {
                     span.soft.small { (bdi(&thing.label)) } " "
                     @if thing.value.is_empty() {
-                        (soft("page-value-none"))
+                        (muted_text("page-value-none"))
                     } @else {
                         span.yours { (marked(bdi(&fields::shortened(&thing.value)))) }
                     }
                 }
             }
-            @if things.len() > THINGS_SHOWN { p { "…" } }
+            @if things.len() > DETAILS_SHOWN { p { "…" } }
         }
         span.hint {
             (bdi(&purpose_name(&locale(), &loan.purpose)))
@@ -293,20 +293,20 @@ fn download_form(
 ) -> Markup {
     let count = table.found - table.unconnected;
     html! {
-        form.note #download method="post" action=(context.to("/downloads")) {
+        form.note #download method="post" action=(context.form_action("/downloads")) {
             (subheading("downloads-form"))
             (paragraph(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" }))
             @if table.unconnected > 0 { (paragraph("downloads-form-connected")) }
-            (aside("downloads-zeros"))
+            (muted_paragraph("downloads-zeros"))
             input type="hidden" name="q" value=[search];
             input type="hidden" name="purpose" value=[purpose];
-            (second_submit(msg!("downloads-form-do", count)))
+            (secondary_submit(msg!("downloads-form-do", count)))
         }
     }
 }
 
 async fn download(context: PageContext, sent: FormData) -> PageResult {
-    let [search, purpose] = ["q", "purpose"].map(|name| sent.some(name).map(str::to_owned));
+    let [search, purpose] = ["q", "purpose"].map(|name| sent.non_empty(name).map(str::to_owned));
     let body = DownloadRequest {
         search,
         purpose,
@@ -314,13 +314,13 @@ async fn download(context: PageContext, sent: FormData) -> PageResult {
         lang: Some(lang().as_str().to_owned()),
     };
     let CustomerFileJson { recorded, csv } = context
-        .call_or_back(DownloadCustomers { body }, "/downloads")
+        .call_or_redirect(DownloadCustomers { body }, "/downloads")
         .await?;
     Ok(attachment(&recorded.file, "text/csv; charset=utf-8", csv))
 }
 
 async fn downloads(context: PageContext) -> PageResult {
-    let all = context.items(ListDownloads::new()).await?;
+    let all = context.list_first_page(ListDownloads::new()).await?;
     let due = all
         .iter()
         .filter(|download| !download.delete_for.is_empty())
@@ -328,12 +328,12 @@ async fn downloads(context: PageContext) -> PageResult {
     let title = msg!("downloads-title", due, count = all.len());
     context.screen(Tab::Customers, "page-place-downloads").show(html! {
         div.top {
-            h1 { (context.counted(due, title)) }
-            (company_places("/downloads"))
+            h1 { (context.count_title(due, title)) }
+            (companies_navigation("/downloads"))
             (lead_line("downloads-lead"))
         }
         ul.ledger {
-            @for one in context.paged(&all) {
+            @for one in context.current_page(&all) {
                 li id=(one.download) {
                     h2.name { (bdi(&one.file)) }
                     p.soft {
@@ -345,9 +345,9 @@ async fn downloads(context: PageContext) -> PageResult {
                         }
                     }
                     @if !one.delete_for.is_empty() {
-                        p { (failed("downloads-due")) " " (why_to_delete(one)) }
+                        p { (failure_text("downloads-due")) " " (why_to_delete(one)) }
                     }
-                    (gone_button(&context.to(format!("/downloads/{}/gone?then=/downloads", one.download)), one))
+                    (gone_button(&context.form_action(format!("/downloads/{}/gone?then=/downloads", one.download)), one))
                 }
             }
         }
@@ -357,20 +357,20 @@ async fn downloads(context: PageContext) -> PageResult {
 
 async fn gone(context: PageContext, id: String) -> PageResult {
     context.call(ForgetDownload::new(&id)).await?;
-    let said = if context.is_complete() {
+    let said = if context.have_all_shards_answered() {
         "downloads-forgotten"
     } else {
         "downloads-forgotten-partly"
     };
-    Ok(context.done(context.query.then(), said))
+    Ok(context.redirect_with_success(context.query.return_path(), said))
 }
 
 async fn activity(context: PageContext) -> PageResult {
     let news = context.call(ShowCustomerNews::new().so_far(true)).await?;
     context.screen(Tab::Today, "customers-deeds").show(html! {
-        (back("/", "page-place-today"))
+        (back_link("/", "page-place-today"))
         (heading("customers-deeds", "customers-deeds-kept"))
-        (deeds(context.paged(&news.deeds)))
+        (deeds(context.current_page(&news.deeds)))
         (context.pager(news.deeds.len()))
     })
 }

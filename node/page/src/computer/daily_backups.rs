@@ -14,8 +14,8 @@ use allod_protocol::model::time::Timestamp;
 use maud::{Markup, Render, html};
 
 use crate::framework::{
-    Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*,
-    timestamp_of,
+    Field, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, parts::*,
+    redirect, timestamp_of,
 };
 
 const HERE: &str = "/settings#copies";
@@ -45,16 +45,16 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
     let field = Field::text("folder", "backups-page-which", backups.folder.as_text()).render();
     let days = backups.keep.unwrap_or(BACKUP_KEEP_DAYS);
     html! {
-        @if let Some(restored) = restored(backups) { (late_line(restored)) }
+        @if let Some(restored) = restored(backups) { (warning_line(restored)) }
         @if backups.holds_lent { (paragraph("backups-lent")) }
         @if let Some(folder) = &backups.folder {
             p { (msg!("backups-daily", folder, days)) }
-            @if let Some(problem) = problem(backups) { (late_line(problem)) }
-            @if backups.same_disk { (aside("backups-same-disk")) }
+            @if let Some(problem) = problem(backups) { (warning_line(problem)) }
+            @if backups.same_disk { (muted_paragraph("backups-same-disk")) }
             (context.folded_form("backups-page-change", "/settings/copies", "backups-page-do", field))
         } @else {
             p { (msg!("backups-page-offer", days)) }
-            (context.drawer("backups-page-choose", "/settings/copies", "backups-page-do", field))
+            (context.drawer_form("backups-page-choose", "/settings/copies", "backups-page-do", field))
         }
         @if backups.folder.is_some() || backups.before_restore.is_some() {
             (context.post_button("", "plain", "/settings/copies/stop", "backups-page-stop"))
@@ -63,15 +63,15 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
-    let Some(typed) = sent.some("folder") else {
-        return Ok(go(HERE));
+    let Some(typed) = sent.non_empty("folder") else {
+        return Ok(redirect(HERE));
     };
     let folder = resolve_typed_path(typed).display().to_string();
     let keep = context.call(ShowBackups::new()).await?.keep;
     context
-        .call_or_back(ScheduleBackups { folder, keep }, "/settings")
+        .call_or_redirect(ScheduleBackups { folder, keep }, "/settings")
         .await?;
-    Ok(context.done("/settings", "backups-page-saved"))
+    Ok(context.redirect_with_success("/settings", "backups-page-saved"))
 }
 
 /// Takes the folder that was typed during setup, if one was, and says what became of it.
@@ -88,7 +88,7 @@ pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
             @if backups.same_disk { " " (say("backups-same-disk")) }
         },
         Err(error) => html! {
-            " " span.late { (context.refusal(&error).unwrap_or_default()) " " (say("backups-first-failed")) }
+            " " span.late { (context.refusal_text(&error).unwrap_or_default()) " " (say("backups-first-failed")) }
         },
     }
 }
@@ -108,7 +108,7 @@ pub async fn reminder(context: &PageContext) -> Markup {
             .is_some_and(|kept| kept.is_healthy())
     };
     let last = backups
-        .filter(|backups| !context.page.host().is_of_shard() && !is_at_market(backups))
+        .filter(|backups| !context.page.host().is_shard() && !is_at_market(backups))
         .map(|backups| timestamp_of(&backups.last));
 
     let said = match last {
@@ -127,7 +127,7 @@ pub fn reminder_note(said: Markup) -> Markup {
 
 async fn stop(context: PageContext) -> PageResult {
     context.call(StopBackups::new()).await?;
-    Ok(context.tell("/settings", "backups-stopped"))
+    Ok(context.redirect_with_message("/settings", "backups-stopped"))
 }
 
 /// Says until when the daily backups may hold what is removed now.
@@ -140,10 +140,11 @@ pub async fn holding(context: &PageContext) -> Option<Markup> {
 }
 
 /// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
     let is_old = timestamp_of(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
-    let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why).lasting();
+    let item =
+        |why| NewsItem::new(Rank::Waits, "backups-page-failing", HERE, why).without_done_button();
     let lasting = if is_old { problem(&backups) } else { None };
     let why = lasting.or_else(|| restored(&backups));
     Ok(Vec::from_iter(why.map(item)))

@@ -1,7 +1,7 @@
 //! Screens that import files, show the result for each, and undo an import.
 
 mod contracts;
-mod list;
+mod number_column;
 mod table;
 mod undo;
 
@@ -27,10 +27,10 @@ use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use crate::{
-    computer::{collect, mailboxes, places::data_places},
+    computer::{collected_folders, mailboxes, tabs::data_places},
     framework::{
-        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, about_peers, bdi, get, go,
-        is_refusal, locked, marked, parts::*,
+        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, bdi, get, is_refusal,
+        locked, marked, parts::*, redirect, say_about_peers,
     },
     server::Upload,
 };
@@ -57,7 +57,7 @@ pub fn routes() -> Routes {
             get(choose).post(read).layer(DefaultBodyLimit::disable()),
         )
         .get("/import/done", done)
-        .post("/import/list/{place}", list::answer)
+        .post("/import/list/{place}", number_column::answer)
         .get_post("/import/table/{place}", table::ask, table::answer)
         .get_post("/import/table/{place}/check", table::check, table::confirm)
         .post("/import/replace/{place}", replace)
@@ -117,9 +117,11 @@ impl Outcome {
 }
 
 async fn choose(context: PageContext) -> PageResult {
-    let mut brought = context.items(ListImports::new().limit(20)).await?;
+    let mut brought = context
+        .list_first_page(ListImports::new().limit(20))
+        .await?;
     brought.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
-    let folders = collect::section(&context).await?;
+    let folders = collected_folders::section(&context).await?;
     let mailboxes = mailboxes::section(&context).await?;
     context.screen(Tab::Data, "page-import-title").show(html! {
         div.top {
@@ -152,7 +154,7 @@ async fn choose(context: PageContext) -> PageResult {
                         span.end.soft {
                             (locale().when(&import.at)) " "
                             @if import.undone.is_none() {
-                                (link_to(undo::path(&import.import), with_unseen("page-undo", files_of(import))))
+                                (link_to(undo::path(&import.import), with_screen_reader_text("page-undo", files_of(import))))
                             } @else {
                                 (say("page-undone"))
                             }
@@ -167,20 +169,20 @@ async fn choose(context: PageContext) -> PageResult {
 /// How to get one export, step by step.
 async fn how(context: PageContext, export: String) -> PageResult {
     if !EXPORTS.contains(&export.as_str()) {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     }
 
     let title = say_text(format!("import-from-{export}"));
     let steps = say_text(format!("import-how-{export}"));
-    context.question(Tab::Data, &title).show(html! {
-        (back("/import", "page-import-title"))
+    context.question_screen(Tab::Data, &title).show(html! {
+        (back_link("/import", "page-import-title"))
         div.top { h1 { (title) } }
         ol.way {
             @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
                 li.ahead { b { (step) } span.soft { (more) } }
             }
         }
-        @if export == "mail" && !context.is_company() { (action_to("/mail", "page-mailbox-add")) }
+        @if export == "mail" && !context.is_company() { (action_row_to("/mail", "page-mailbox-add")) }
         (file_form(&context))
     })
 }
@@ -191,12 +193,12 @@ fn file_form(context: &PageContext) -> Markup {
         .option("", "page-import-kind-self")
         .options(kinds);
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
+        form.part method="post" enctype="multipart/form-data" action=(context.form_action("/import")) {
             div.field {
-                label for="file" { (hinted("page-import-choose", "page-import-several")) }
+                label for="file" { (with_hint("page-import-choose", "page-import-several")) }
                 input type="file" id="file" name="file" multiple required;
             }
-            (folded("page-import-kind", kind))
+            (collapsible("page-import-kind", kind))
             (submit("page-import-read"))
         }
     }
@@ -205,14 +207,14 @@ fn file_form(context: &PageContext) -> Markup {
 async fn read(context: PageContext, form: Request) -> PageResult {
     let outcomes = import_all(&context, Upload::read(form).await)
         .await
-        .map_err(|error| context.trouble(&error))?;
+        .map_err(|error| context.error_screen(&error))?;
     if outcomes.is_empty() {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     }
 
     let is_question = matches!(&outcomes[..], [only] if only.waits());
-    *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
-    Ok(go(if is_question {
+    *locked(&context.page.screen_state::<LastUpload>().outcomes) = outcomes;
+    Ok(redirect(if is_question {
         "/import/table/0"
     } else {
         "/import/done"
@@ -226,7 +228,7 @@ pub(super) async fn import_trial(context: &PageContext, upload: Upload) -> bool 
     let is_done =
         |outcome: &Outcome| outcome.read.is_ok() || (outcome.is_packed && !outcome.waits());
     let is_whole = !outcomes.is_empty() && outcomes.iter().all(is_done);
-    *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
+    *locked(&context.page.screen_state::<LastUpload>().outcomes) = outcomes;
     is_whole
 }
 
@@ -244,7 +246,7 @@ fn next_of(outcomes: &[Outcome]) -> ImportFile {
 
 async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
-    for (name, why) in upload.stopped {
+    for (name, why) in upload.aborted {
         let read = Err(locale().stopped_text(&name, why));
         outcomes.push(Outcome::new(name, read));
     }
@@ -279,7 +281,7 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
         )
         .await?);
         outcomes.push(Outcome::new(name, read));
-        *locked(&context.page.kept::<LastUpload>().people) = survey.people;
+        *locked(&context.page.screen_state::<LastUpload>().people) = survey.people;
     }
     Ok(outcomes)
 }
@@ -333,7 +335,7 @@ async fn send(
                 .clone()
                 .map(|table| allod_client::parse_answer(*table))
                 .transpose()?,
-            Err(context.reason(&error)),
+            Err(context.error_text(&error)),
         ),
         Err(error) => return Err(error),
     };
@@ -352,7 +354,7 @@ async fn replace(context: PageContext, place: String, sent: FormData) -> PageRes
     let place = place.parse().unwrap_or(usize::MAX);
     let outcome = outcomes
         .get(place)
-        .filter(|outcome| outcome.name.trim() == sent.one("file"));
+        .filter(|outcome| outcome.name.trim() == sent.value("file"));
     if let Some(Outcome {
         name,
         contradicting: Some((bytes, request)),
@@ -368,10 +370,12 @@ async fn replace(context: PageContext, place: String, sent: FormData) -> PageRes
         table::keep(
             &context,
             place,
-            sending.await.map_err(|error| context.trouble(&error))?,
+            sending
+                .await
+                .map_err(|error| context.error_screen(&error))?,
         );
     }
-    Ok(go("/import/done"))
+    Ok(redirect("/import/done"))
 }
 
 /// The names of an import's files.
@@ -426,14 +430,14 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
 }
 
 fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
-    locked(&context.page.kept::<LastUpload>().outcomes).clone()
+    locked(&context.page.screen_state::<LastUpload>().outcomes).clone()
 }
 
 async fn held(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
     let all = waiting(&outcomes);
     let Some(first) = all.first() else {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     };
 
     let peers = all
@@ -443,9 +447,9 @@ async fn held(context: PageContext) -> PageResult {
         .sorted()
         .dedup()
         .collect_vec();
-    context.question(Tab::Data, "page-import-title").show(html! {
-        (back("/import/done", "page-import-title"))
-        (heading(about_peers("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
+    context.question_screen(Tab::Data, "page-import-title").show(html! {
+        (back_link("/import/done", "page-import-title"))
+        (heading(say_about_peers("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
         (context.form("/import/held", html! {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
@@ -472,9 +476,9 @@ fn choice(held: &Held<'_>, id: &str, is_now: bool) -> Markup {
         (held.then, "page-held-file", "page-held-get")
     };
     let shown = fields::format_untyped(&locale(), value);
-    Choice::radio(held.path, id, if is_now { "now" } else { "then" }).checked(is_now).item(html! {
+    Choice::radio(held.path, id, if is_now { "now" } else { "then" }).checked(is_now).list_item(html! {
         span.what { span { (msg!(what, file = held.file)) } } " "
-        span.value { @if shown.is_empty() { (soft("page-value-none")) } @else { (marked(&shown)) } } " "
+        span.value { @if shown.is_empty() { (muted_text("page-value-none")) } @else { (marked(&shown)) } } " "
         span.small { (locale().say_about_peers(who, &held.peers)) }
     })
 }
@@ -483,7 +487,7 @@ fn choice(held: &Held<'_>, id: &str, is_now: bool) -> Markup {
 async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
     let outcomes = last_outcomes(&context);
     let mut chosen = waiting(&outcomes);
-    chosen.retain(|held| sent.one(held.path) == "then");
+    chosen.retain(|held| sent.value(held.path) == "then");
     let (gone, new): (Vec<_>, Vec<_>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
         let items = new
@@ -497,26 +501,26 @@ async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
         context.call(RemovePath::new(held.path)).await?;
     }
 
-    for answer in locked(&context.page.kept::<LastUpload>().outcomes)
+    for answer in locked(&context.page.screen_state::<LastUpload>().outcomes)
         .iter_mut()
         .flat_map(|outcome| &mut outcome.read)
     {
         answer.held_back.clear();
     }
-    Ok(context.tell("/import/done", msg!("page-held-kept", count = chosen.len())))
+    Ok(context.redirect_with_message("/import/done", msg!("page-held-kept", count = chosen.len())))
 }
 
 async fn done(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
     if outcomes.is_empty() {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     }
 
     if let Some((place, waiting)) = outcomes
         .iter()
         .find_position(|outcome| outcome.list.is_some())
     {
-        return list::ask(&context, place, waiting);
+        return number_column::ask(&context, place, waiting);
     }
 
     let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
@@ -555,7 +559,7 @@ async fn done(context: PageContext) -> PageResult {
     };
 
     context.screen(Tab::Data, "page-import-title").show(html! {
-        (back("/import", "page-import-title"))
+        (back_link("/import", "page-import-title"))
         (top)
         @for (place, outcome) in &shown { (outcome_section(&context, *place, outcome)) }
         @if !originals.is_empty() { p { (msg!("files-returned", count = originals.len())) } }
@@ -585,7 +589,7 @@ fn outcome_section(context: &PageContext, place: usize, outcome: &Outcome) -> Ma
         section.part {
             h2 { span.yours { (bdi(&outcome.name)) } }
             @match &outcome.read {
-                Err(why) if outcome.waits() => { p { (why) } (action_to(table::path(place), "page-table-answer")) }
+                Err(why) if outcome.waits() => { p { (why) } (action_row_to(table::path(place), "page-table-answer")) }
                 Err(why) if outcome.contradicting.is_some() => {
                     p { (why) }
                     @let replace = value_button("file", &outcome.name, "page-import-replace");
@@ -614,7 +618,7 @@ fn outcome_section(context: &PageContext, place: usize, outcome: &Outcome) -> Ma
 fn file(answer: &ImportedJson) -> Markup {
     let held = unconfirmed(answer).unique_by(|held| &held.path).count();
     html! {
-        (list::numbered(answer))
+        (number_column::numbered(answer))
         @if !locale().for_company {
             @if answer.has_payments() { (link_line("/insights", "page-import-spending")) }
             @if answer.is_health() { (link_line("/insights/health", "insights-health-see")) }
@@ -633,7 +637,7 @@ fn file(answer: &ImportedJson) -> Markup {
                     " "
                     (say("page-import-held-how"))
                 }
-                (action_to("/import/held", "page-import-held-see"))
+                (action_row_to("/import/held", "page-import-held-see"))
             }
         }
         ul.ledger {
@@ -682,7 +686,7 @@ fn count_line(
             li {
                 div.row { h3.name { (title.markup()) } p.end { (locale().amount(&count.to_string())) } }
                 @if !names.is_empty() {
-                    p.yours { (all_of(names)) }
+                    p.yours { (join_full_list(names)) }
                 } @else if let Some((kind, _)) = first.and_then(|first| first.record.split_once('/')) {
                     p.soft { (fields::kind_label(&locale(), kind)) }
                 }

@@ -1,10 +1,10 @@
 //! Screens for the year's spending, contracts, energy use compared with last year, and health.
 
 pub(crate) mod amounts;
-mod cancelled;
+mod cancelled_contracts;
 pub(crate) mod chart;
 pub(crate) mod contracts;
-pub(crate) mod found;
+pub(crate) mod detected_contracts;
 mod health;
 pub(crate) mod news;
 pub(crate) mod readings;
@@ -26,8 +26,8 @@ use self::{
     spending::Spending,
 };
 use crate::{
-    computer::{corrections::unknown_payees, places::data_places},
-    framework::{PageContext, PageResult, Routes, Tab, bdi, indexed, parts::*},
+    computer::{corrections::unknown_payees, tabs::data_places},
+    framework::{PageContext, PageResult, Routes, Tab, bdi, call_with_index, parts::*},
 };
 
 pub fn routes() -> Routes {
@@ -39,11 +39,13 @@ pub fn routes() -> Routes {
 }
 
 async fn year(context: PageContext) -> PageResult {
-    let InsightsJson { skipped, .. } = indexed(&context, ShowInsights::new()).await?;
+    let InsightsJson { skipped, .. } = call_with_index(&context, ShowInsights::new()).await?;
     let spending = Spending::read(&context).await?;
-    let mut measured = context.items(ListSums::new().of("energy")).await?;
-    measured.extend(context.items(ListSums::new().of("steps")).await?);
-    let kinds = context.items(ListKinds::new()).await?;
+    let mut measured = context
+        .list_first_page(ListSums::new().of("energy"))
+        .await?;
+    measured.extend(context.list_first_page(ListSums::new().of("steps")).await?);
+    let kinds = context.list_first_page(ListKinds::new()).await?;
     let has_health = kinds
         .iter()
         .any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
@@ -74,7 +76,7 @@ fn too_many(skipped: u64) -> Markup {
 }
 
 fn nothing_yet(id: &'static str) -> Markup {
-    html! { (paragraph(id)) (action_to("/import", "page-data-import")) }
+    html! { (paragraph(id)) (action_row_to("/import", "page-data-import")) }
 }
 
 fn usage(series: &Series<'_>) -> Markup {
@@ -109,14 +111,16 @@ fn usage(series: &Series<'_>) -> Markup {
 async fn energy(context: PageContext) -> PageResult {
     let InsightsJson {
         meters, skipped, ..
-    } = indexed(&context, ShowInsights::new()).await?;
-    let measured = context.items(ListSums::new().of("energy")).await?;
+    } = call_with_index(&context, ShowInsights::new()).await?;
+    let measured = context
+        .list_first_page(ListSums::new().of("energy"))
+        .await?;
     let days = context
-        .items(ListSums::new().of("energy").by(SumPeriod::Day))
+        .list_first_page(ListSums::new().of("energy").by(SumPeriod::Day))
         .await?;
     let days = Series::by_group(&days);
     context.screen(Tab::Data, "page-kind-consumption").show(html! {
-        (back("/insights", "insights-place"))
+        (back_link("/insights", "insights-place"))
         @if measured.is_empty() {
             (headline("page-kind-consumption")) (nothing_yet("insights-no-readings"))
         }

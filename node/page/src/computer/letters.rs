@@ -1,13 +1,13 @@
 //! Screen that shows the progress of a request by letter, and files its answer.
 
-mod choosing;
+mod channel_choice;
+mod contract_notices;
 mod draft;
+mod letter_screens;
 mod mail;
 pub mod news;
-mod notice;
-mod replying;
+mod reply_screen;
 mod terms;
-mod writing;
 
 use allod_api::{
     ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, LetterStep, Medium, NextStep,
@@ -32,10 +32,10 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go,
-        marked, nothing_there, parts::*,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, marked,
+        not_found_screen, parse_choice, parts::*, redirect,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 /// The limit for all files of one answer together.
@@ -43,21 +43,25 @@ const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .post("/requests", choosing::send)
-        .get("/requests/new", choosing::new)
+        .post("/requests", channel_choice::send)
+        .get("/requests/new", channel_choice::new)
         .get("/terms/letter", terms::by_letter)
-        .post(notice::PATH, notice::send)
-        .get("/requests/{id}/letter/{place}", writing::read)
-        .get_post("/requests/{id}/write", writing::preview, writing::preview)
-        .get("/requests/{id}/sent", writing::sending)
+        .post(contract_notices::PATH, contract_notices::send)
+        .get("/requests/{id}/letter/{place}", letter_screens::read)
+        .get_post(
+            "/requests/{id}/write",
+            letter_screens::preview,
+            letter_screens::preview,
+        )
+        .get("/requests/{id}/sent", letter_screens::sending)
         .post("/requests/{id}/send", mail::send)
         .post("/requests/{id}/aside", mail::set_aside)
-        .get("/requests/{id}/reply", replying::write)
+        .get("/requests/{id}/reply", reply_screen::write)
         .route(
             "/requests/{id}/reply/preview",
-            routing::post(replying::preview).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)),
+            routing::post(reply_screen::preview).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)),
         )
-        .post("/requests/{id}/reply/send", replying::send)
+        .post("/requests/{id}/reply/send", reply_screen::send)
         .post("/requests/{id}/step", step)
         .route(
             "/requests/{id}/answer",
@@ -69,24 +73,27 @@ pub fn routes() -> Routes {
 
 async fn load(context: &PageContext, id: &str) -> Result<LetterJson, PageError> {
     let request = context.call(ShowRight::new(id)).await?;
-    request.letter.ok_or_else(|| go(path(id)).into())
+    request.letter.ok_or_else(|| redirect(path(id)).into())
 }
 
 /// The step that a form describes.
 fn step_of(id: &str, sent: &FormData) -> AddLetterStep {
-    AddLetterStep::new(id, chosen::<StepKind>(sent.one("what")).unwrap_or_default())
-        .by(chosen::<Medium>(sent.one("by")).ok())
-        .found(AnswerContents {
-            covers: to_texts(sent.all("covers")),
-            ..AnswerContents::default()
-        })
-        .named(sent.has("named"))
-        .lang(lang().as_str())
-        .on(sent.one("on"))
-        .received(sent.one("received"))
-        .ends(sent.one("ends"))
-        .ground(sent.one("ground"))
-        .text(sent.one("text"))
+    AddLetterStep::new(
+        id,
+        parse_choice::<StepKind>(sent.value("what")).unwrap_or_default(),
+    )
+    .by(parse_choice::<Medium>(sent.value("by")).ok())
+    .found(AnswerContents {
+        covers: to_texts(sent.values("covers")),
+        ..AnswerContents::default()
+    })
+    .named(sent.has("named"))
+    .lang(lang().as_str())
+    .on(sent.value("on"))
+    .received(sent.value("received"))
+    .ends(sent.value("ends"))
+    .ground(sent.value("ground"))
+    .text(sent.value("text"))
 }
 
 /// The address of one of the request's screens or forms.
@@ -108,7 +115,7 @@ fn step_form(
     fields: Markup,
 ) -> Markup {
     let button = value_button("what", &what.word(), button);
-    context.opened_form(
+    context.unfolded_form(
         below(view, "step"),
         html! { (fields) div.actions { (button) } },
     )
@@ -118,7 +125,7 @@ fn step_form(
 fn file_link(id: &str, name: &str) -> Markup {
     link_to(
         Url::new("/requests/file").segment(id),
-        with_unseen("letter-open-file", name),
+        with_screen_reader_text("letter-open-file", name),
     )
 }
 
@@ -127,15 +134,15 @@ async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let home = path(&id);
     let sending = Url::new(&home)
         .literal_segment("sent")
-        .with_param("by", sent.one("by"));
+        .with_param("by", sent.value("by"));
     let before = if step.what == StepKind::Sent {
         sending.as_str()
     } else {
         &home
     };
-    context.call_or_back(&step, before).await?;
+    context.call_or_redirect(&step, before).await?;
     if !step.what.is_letter() {
-        return Ok(go(&home));
+        return Ok(redirect(&home));
     }
 
     let view = load(&context, &id).await?;
@@ -144,28 +151,28 @@ async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
             .outgoing
             .is_some_and(|outgoing| !outgoing.from.is_empty());
     let letter = format!("{home}/letter/{}", view.proceeding.newest_letter_index());
-    Ok(go(if is_mailed { &letter } else { sending.as_str() }))
+    Ok(redirect(if is_mailed { &letter } else { sending.as_str() }))
 }
 
 async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> PageResult {
     let view = load(&context, &id).await?;
-    let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
-    let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
+    let broken = |_| context.redirect_with_message(path(&id), failure_text("letter-upload-failed"));
+    let (sent, files) = FormData::from_multipart(form).await.map_err(broken)?;
 
     // A mail has its own day, so the form hides that field while one is chosen.
-    let step = match sent.some("reply") {
+    let step = match sent.non_empty("reply") {
         Some(reply) => step_of(&id, &sent).reply(reply).on(""),
         None => step_of(&id, &sent),
     };
     let filed = letters::file_answer(context.page.client(), &view.proceeding, step, files).await;
-    filed.map_err(|error| context.refused(path(&id), &error))?;
-    Ok(go(path(&id)))
+    filed.map_err(|error| context.redirect_with_refusal(path(&id), &error))?;
+    Ok(redirect(path(&id)))
 }
 
 async fn calendar(context: PageContext, id: String) -> PageResult {
     let view = load(&context, &id).await?;
     let Some(event) = wording::calendar_event(&view, lang()) else {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     };
     Ok(attachment(
         &format!("{}.ics", view.proceeding.reference()),
@@ -180,7 +187,7 @@ async fn kept_file(context: PageContext, id: String) -> PageResult {
     let kept =
         letters::download_answer_file(context.page.client(), &format!("{ANSWER_FILE_KIND}/{id}"))
             .await;
-    let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
+    let (name, bytes) = kept.map_err(|error| context.error_screen(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
 
@@ -211,7 +218,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let lang = lang();
     let state = standing.state.clone();
     if state == RequestState::Draft {
-        return writing::stored(context, view, 0);
+        return letter_screens::stored(context, view, 0);
     }
 
     let asked = standing::questions_and_paths(proceeding);
@@ -278,7 +285,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             @if let Some(advice) = wording::advice(view, lang) { li.ahead { b { (advice) } } }
         }
         @if standing.next == NextStep::Send {
-            (action_to(letter_path(view, proceeding.newest_letter_index()), worded("letter-read")))
+            (action_row_to(letter_path(view, proceeding.newest_letter_index()), worded("letter-read")))
         } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
             (follow_ups(&proceeding.request, Some(view)))
         }
@@ -383,7 +390,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                     @if missing.contains(one) {
                         (bold("letter-question-open"))
                     } @else {
-                        (succeeded("letter-question-found"))
+                        (success_text("letter-question-found"))
                     }
                 }
             }
@@ -416,7 +423,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                 @if !missing.is_empty() {
                     (button_to(below(view, "write?what=reminder"), "letter-do-missing"))
                 }
-                (second_button_to(request_path(&proceeding.addressee(), "erase"), "letter-do-erase"))
+                (secondary_button_to(request_path(&proceeding.addressee(), "erase"), "letter-do-erase"))
                 (link_to("/requests", "letter-enough"))
             }
         }
@@ -447,7 +454,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
     };
 
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "answer"))) {
+        form.part method="post" enctype="multipart/form-data" action=(context.form_action(below(view, "answer"))) {
             @if mails.is_empty() { (by_hand) } @else {
                 (choice_group("letter-answer-which", html! {
                     @for (place, mail) in mails.iter().enumerate() {
@@ -458,7 +465,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
                         };
                         (Choice::radio("reply", &format!("mail{place}"), &mail.reply)
                             .checked(likely == Some(place))
-                            .titled(bdi(&wording::reply_title(lang(), mail)), hint))
+                            .label_with_title(bdi(&wording::reply_title(lang(), mail)), hint))
                     }
                     (Choice::radio("reply", "elsewhere", "").required(true).label(bold("letter-answer-elsewhere")))
                     div.part.if-ticked { (by_hand) }
@@ -501,14 +508,14 @@ fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
 
 /// A label with its hint.
 fn hinted_label(id: &'static str) -> Markup {
-    hinted(id, say(format!("{id}-hint")))
+    with_hint(id, say(format!("{id}-hint")))
 }
 
 /// The link back from a request. A letter about a move belongs to its checklist.
 fn way_back(view: &LetterJson) -> Markup {
     if view.proceeding.moving.is_some() {
-        back("/move", "moving-title")
+        back_link("/move", "moving-title")
     } else {
-        back("/requests", "page-requests")
+        back_link("/requests", "page-requests")
     }
 }

@@ -17,8 +17,8 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, TextArea,
-    bdi, go, parts::*, timestamp_of, warning_span,
+    Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab,
+    TextArea, bdi, parts::*, redirect, timestamp_of, warning_span,
 };
 
 const HERE: &str = "/mail";
@@ -29,22 +29,22 @@ const AWAITED: Duration = Duration::from_secs(5);
 pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, list, look_up)
-        .get_post("/mail/connect", |_| async { go(HERE) }, connect)
+        .get_post("/mail/connect", |_| async { redirect(HERE) }, connect)
         .post("/mail/check", check)
         .post("/mail/remove", remove)
 }
 
 /// The entry on the import screen.
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
-    let mailboxes = context.items(ListMailboxes::new()).await?;
+    let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
     Ok(html! {
         section.part {
             (subheading("page-mailbox-title"))
             @if mailboxes.is_empty() {
                 (paragraph("page-mailbox-lead"))
-                (second_action_to(HERE, "page-mailbox-add"))
+                (secondary_action_row_to(HERE, "page-mailbox-add"))
             } @else {
-                p { (msg!("page-mailbox-connected", mailboxes = all_names(mailboxes.iter().map(|one| &one.mailbox)))) }
+                p { (msg!("page-mailbox-connected", mailboxes = join_all_names(mailboxes.iter().map(|one| &one.mailbox)))) }
                 (link_line(HERE, "page-mailbox-see"))
             }
         }
@@ -52,15 +52,15 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
 }
 
 async fn list(context: PageContext, asked: FormData) -> PageResult {
-    listed(&context, asked.one("mailbox"), None).await
+    listed(&context, asked.value("mailbox"), None).await
 }
 
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
 async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> PageResult {
-    let mailboxes = context.items(ListMailboxes::new()).await?;
+    let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
     let address = Field {
-        kind: "email",
-        complete: "email",
+        input_type: "email",
+        autocomplete: "email",
         ..Field::text("mailbox", "page-mailbox-address", typed)
     };
     let (lead, add) = if mailboxes.is_empty() {
@@ -70,14 +70,14 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
     };
 
     context.screen(Tab::Data, "page-mailbox-title").show(html! {
-        (back("/import", "page-data-import"))
+        (back_link("/import", "page-data-import"))
         (heading("page-mailbox-title", lead))
         @if !mailboxes.is_empty() { (ledger(&mailboxes, |one| row(context, one))) }
         (context.part_form(HERE, html! {
             (subheading(add))
             @if let Some(wrong) = &wrong { (wrong) }
-            (address.checked(wrong.is_some()))
-            (aside("page-mailbox-looks-up"))
+            (address.render_invalid_if(wrong.is_some()))
+            (muted_paragraph("page-mailbox-looks-up"))
             (submit("page-mailbox-next"))
         }))
     })
@@ -88,7 +88,7 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
     let button = |to, label| {
         context.actions_form(
             to,
-            value_button("mailbox", address, with_unseen(label, address)),
+            value_button("mailbox", address, with_screen_reader_text(label, address)),
         )
     };
     html! {
@@ -99,7 +99,7 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
         @if one.state.is_failing() { p.late { (why(one)) } }
         @if one.state == MailboxState::Reading { p data-wait { (say("page-mailbox-reading")) } }
         @if let Some(last) = timestamp_of(&one.last) {
-            (aside(msg!("page-mailbox-read", count = one.mails, when = when(last))))
+            (muted_paragraph(msg!("page-mailbox-read", count = one.mails, when = when(last))))
         }
         @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
         // A refused password is not sent again, since providers lock an account for that.
@@ -126,7 +126,7 @@ fn why(one: &MailboxJson) -> Markup {
 
 /// Why the node refused, and what can be done about it on the page.
 fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
-    let why = context.refusal(error)?;
+    let why = context.refusal_text(error)?;
     let has = |code: Code| matches!(error, ClientError::Rejected(error) if error.code == code);
     Ok(html! {
         div.note.bad #said role="alert" {
@@ -141,7 +141,7 @@ fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageErr
 }
 
 async fn look_up(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.one("mailbox");
+    let mailbox = sent.value("mailbox");
     match context
         .try_call_or_none(FindMailServers::new(mailbox))
         .await
@@ -175,7 +175,7 @@ fn ask_password(
         Server::parse(smtp, Service::Smtp),
     ];
     let is_known = named[0].is_some();
-    let hosts = all_of(
+    let hosts = join_full_list(
         named
             .iter()
             .flatten()
@@ -190,7 +190,7 @@ fn ask_password(
         "page-mailbox-password"
     };
     let password = Field {
-        kind: "password",
+        input_type: "password",
         ..Field::text("password", label, "")
     };
     let settings = html! {
@@ -200,8 +200,8 @@ fn ask_password(
     };
     let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
 
-    context.question(Tab::Data, "page-mailbox-add").response(html! {
-        (back(HERE, "page-mailbox-title"))
+    context.question_screen(Tab::Data, "page-mailbox-add").response(html! {
+        (back_link(HERE, "page-mailbox-title"))
         div.top {
             h1 { (msg!("page-mailbox-connect-title", mailbox = &servers.mailbox)) }
             @if is_known {
@@ -219,8 +219,8 @@ fn ask_password(
             @if servers.connected { (hidden_field("connected", format!("{} {smtp}", servers.imap))) }
             @if !is_known { (settings) }
             @if servers.app_password { (paragraph("mailbox-app-password")) }
-            (password.checked(wrong.is_some()))
-            (folded("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
+            (password.render_invalid_if(wrong.is_some()))
+            (collapsible("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
             (paragraph("mailbox-promise"))
             (submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
         }))
@@ -228,15 +228,15 @@ fn ask_password(
 }
 
 async fn connect(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.one("mailbox");
-    let imap = sent.one("imap");
+    let mailbox = sent.value("mailbox");
+    let imap = sent.value("imap");
     // A new password for the same servers keeps the settings that this screen does not show.
-    let connected = sent.exact("connected") == format!("{imap} {}", sent.one("smtp"));
-    let request = AddMailbox::new(mailbox, Secret::new(sent.exact("password")))
+    let connected = sent.untrimmed("connected") == format!("{imap} {}", sent.value("smtp"));
+    let request = AddMailbox::new(mailbox, Secret::new(sent.untrimmed("password")))
         .imap((!connected).then_some(imap))
-        .smtp(sent.some("smtp"))
-        .user(sent.some("user"))
-        .ca(sent.some("ca"));
+        .smtp(sent.non_empty("smtp"))
+        .user(sent.non_empty("user"))
+        .ca(sent.non_empty("ca"));
     let refused = match context.try_call(request).await {
         Ok(saved) => {
             let id = if saved.last.is_some() {
@@ -244,7 +244,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
             } else {
                 "mailbox-added"
             };
-            return Ok(context.done(HERE, msg!(id, mailbox)));
+            return Ok(context.redirect_with_success(HERE, msg!(id, mailbox)));
         }
         Err(error) => refusal(&context, &error)?,
     };
@@ -252,8 +252,8 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
     let typed = MailServersJson {
         mailbox: mailbox.into(),
         imap: imap.into(),
-        smtp: sent.some("smtp").map(str::to_owned),
-        user: sent.one("user").into(),
+        smtp: sent.non_empty("smtp").map(str::to_owned),
+        user: sent.value("user").into(),
         app_password: sent.has("app"),
         connected,
     };
@@ -261,26 +261,26 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
     Ok(ask_password(
         &context,
         &typed,
-        sent.one("ca"),
+        sent.value("ca"),
         Some(refused),
     ))
 }
 
 /// Reads a mailbox at once.
 async fn check(context: PageContext, sent: FormData) -> Response {
-    let mailbox = sent.one("mailbox").to_owned();
-    context.say_next(msg!("page-mailbox-checking", mailbox = &mailbox));
+    let mailbox = sent.value("mailbox").to_owned();
+    context.set_flash(msg!("page-mailbox-checking", mailbox = &mailbox));
     let _ = tokio::time::timeout(
         AWAITED,
         tokio::spawn(locale().scope(read_and_tell(context, mailbox))),
     )
     .await;
-    go(HERE)
+    redirect(HERE)
 }
 
 async fn read_and_tell(context: PageContext, mailbox: String) {
     match context.client.call_within(SyncMail::new().mailbox(mailbox), IMPORT_DEADLINE).await {
-        Ok(synced) => context.say_next(html! {
+        Ok(synced) => context.set_flash(html! {
             @for MailSyncedJson { mailbox, new, skipped } in &synced.items {
                 @let is_nothing = *new == MailNewJson::default();
                 (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mailbox, mails = new.mails))
@@ -288,33 +288,33 @@ async fn read_and_tell(context: PageContext, mailbox: String) {
             }
         }),
         // The next screen says why, so this one is not needed.
-        Err(error) => drop(context.refused(HERE, &error)),
+        Err(error) => drop(context.redirect_with_refusal(HERE, &error)),
     }
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    let mailbox = sent.one("mailbox");
+    let mailbox = sent.value("mailbox");
     context
-        .call_or_back(RemoveMailbox::new(mailbox), HERE)
+        .call_or_redirect(RemoveMailbox::new(mailbox), HERE)
         .await?;
-    Ok(context.done(HERE, msg!("mailbox-removed", mailbox)))
+    Ok(context.redirect_with_success(HERE, msg!("mailbox-removed", mailbox)))
 }
 
 /// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it
 /// is not notified.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let mailboxes = reader.items(ListMailboxes::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let mailboxes = reader.list_first_page(ListMailboxes::new()).await?;
     let item = |one: &MailboxJson| {
         let title = msg!("page-mailbox-fails", mailbox = &one.mailbox);
         let line = html! {
             (why(one))
             @if let Some(at) = timestamp_of(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
         };
-        let item = Item::new(Rank::Mail, title, HERE, line).lasting();
+        let item = NewsItem::new(Rank::Mail, title, HERE, line).without_done_button();
         if one.state == MailboxState::Unreachable {
             return item;
         }
-        item.notice("page-mailbox-notice", "page-mailbox-notice-line")
+        item.notification("page-mailbox-notice", "page-mailbox-notice-line")
     };
 
     Ok(mailboxes

@@ -19,11 +19,11 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-        Tab, bdi, chosen, company, company_path, go, parts::*, take_back_path, timestamp_of,
-        warning_span,
+        Field, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError, PageResult,
+        Rank, Routes, Tab, bdi, company_page_link, company_path, parse_choice, parts::*, redirect,
+        revoke_path, timestamp_of, warning_span,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
     screens::today::address_fields,
 };
 
@@ -34,7 +34,7 @@ pub fn routes() -> Routes {
 }
 
 /// The item that stays on Today until the move is done.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     if matches!(
         reader.call(ShowMove::new().brief(true)).await?.stage,
         MoveStage::Unplanned | MoveStage::Done
@@ -50,7 +50,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let title = moving::title(&view, lang());
     let status = moving::status(&view);
     let only_waits = view.stage == MoveStage::Waiting && view.open_tasks().next().is_none();
-    let mut item = Item::new(
+    let mut item = NewsItem::new(
         if only_waits { Rank::Ends } else { Rank::Waits },
         title.clone(),
         PATH,
@@ -65,7 +65,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         },
     )
     .cause(format!("{:?}", view.stage))
-    .lasting();
+    .without_done_button();
 
     // What is left after moving day has no deadline, and must not stand above a bill that has one.
     if let Some(day) = view
@@ -74,13 +74,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     {
         item = item.deadline(day.0);
         if view.stage != MoveStage::Waiting && !view.stage.has_moved() {
-            item = item.end(msg!("moving-planned-for", date = locale().date_text(day.0)));
+            item = item.trailing_text(msg!("moving-planned-for", date = locale().date_text(day.0)));
         }
     }
 
     let is_news = view.stage.is_on_hold() || view.stage.has_moved();
     Ok(vec![if is_news {
-        item.notice(title, status)
+        item.notification(title, status)
     } else {
         item
     }])
@@ -107,28 +107,30 @@ async fn show(context: PageContext) -> PageResult {
 async fn act(mut context: PageContext, sent: FormData) -> PageResult {
     match change(&context, &sent).await {
         Ok(view) if view.stage == MoveStage::Cancelled && view.items.is_empty() => {
-            Ok(context.done("/", moving::title(&view, lang())))
+            Ok(context.redirect_with_success("/", moving::title(&view, lang())))
         }
-        Ok(view) if sent.has("who") && view.open_tasks().next().is_some() => Ok(go("/move#todo")),
-        Ok(_) => Ok(go(PATH)),
+        Ok(view) if sent.has("who") && view.open_tasks().next().is_some() => {
+            Ok(redirect("/move#todo"))
+        }
+        Ok(_) => Ok(redirect(PATH)),
         Err(error) => {
-            context.said = Some(warning_span(context.refusal(&error)?));
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
             screen(&context, &sent).await
         }
     }
 }
 
 async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, ClientError> {
-    if let Some(who) = sent.some("who") {
-        let tick: Option<MoveTick> = sent.some("tick").map(chosen).transpose()?;
+    if let Some(who) = sent.non_empty("who") {
+        let tick: Option<MoveTick> = sent.non_empty("tick").map(parse_choice).transpose()?;
         return context.try_call(TickMove::new(who).tick(tick)).await;
     }
-    match sent.one("do") {
+    match sent.value("do") {
         "cancel" => context.try_call(CancelMove::new()).await,
         "confirm" => context.try_call(PlanMove::new()).await,
         "add" => {
             let id = context
-                .try_call(AddCompany::new(sent.one("company")))
+                .try_call(AddCompany::new(sent.value("company")))
                 .await?
                 .who
                 .id;
@@ -139,10 +141,10 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
         }
         _ => {
             let lines = chain(MAIN_LINES, FURTHER_LINES)
-                .map(|name| (name.to_owned(), sent.one(name).to_owned()));
+                .map(|name| (name.to_owned(), sent.value(name).to_owned()));
             let plan = PlanMove::new()
                 .address(AddressLines::from_iter(lines))
-                .on(sent.one("on"));
+                .on(sent.value("on"));
             context.try_call(plan.lang(lang().as_str())).await
         }
     }
@@ -153,7 +155,7 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
     let stage = view.stage;
     let followers = followers(context, &view).await?;
-    let contracts = context.items_if_any(ListContracts::new()).await?;
+    let contracts = context.list_optional(ListContracts::new()).await?;
     let current = address_line(&view.current);
     let new_suppliers = new_suppliers(context, &view).await?;
     context.screen(Tab::Today, "moving-title").show(html! {
@@ -164,10 +166,10 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
         @if !current.is_empty() || stage.is_pending() {
             dl.record {
                 @if !current.is_empty() {
-                    (detail("moving-current", html! { span.yours { (current) } }))
+                    (definition_row("moving-current", html! { span.yours { (current) } }))
                 }
                 @if stage.is_pending() {
-                    (detail("moving-new", html! { span.yours { (address_line(&view.pending)) } }))
+                    (definition_row("moving-new", html! { span.yours { (address_line(&view.pending)) } }))
                 }
             }
         }
@@ -223,7 +225,7 @@ fn fields(view: &MoveJson, sent: &FormData) -> Markup {
 
     let value = |name: &str| {
         if is_back(sent) {
-            sent.one(name)
+            sent.value(name)
         } else {
             planned.get(name).map_or("", String::as_str)
         }
@@ -235,8 +237,8 @@ fn fields(view: &MoveJson, sent: &FormData) -> Markup {
                 (Field::text(name, html! { (field_label(&locale(), "contact", name)) }, value(name)))
             }
         }
-        (Field::date("on", hinted("letter-move-day", "moving-day-hint"), value("on"))
-            .checked(is_back(sent) && !sent.has("on")))
+        (Field::date("on", with_hint("letter-move-day", "moving-day-hint"), value("on"))
+            .render_invalid_if(is_back(sent) && !sent.has("on")))
     }
 }
 
@@ -246,7 +248,7 @@ fn changes(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
     let told = view.in_state(&[State::Sent, State::Told, State::Outdated]);
     let consequences = html! {
         @if is_pending && !told.is_empty() {
-            p.note { (msg!("moving-announced", names = some_names(told.iter().map(|task| &task.company)))) }
+            p.note { (msg!("moving-announced", names = join_short_names(told.iter().map(|task| &task.company)))) }
         }
         @if !view.in_state(&[State::Draft]).is_empty() { (paragraph("moving-discards")) }
     };
@@ -254,7 +256,7 @@ fn changes(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
         div.part {
             details open[is_back(sent)] {
                 (summary_line(if is_pending { "moving-change" } else { "moving-again" }))
-                (context.opened_form(PATH, html! {
+                (context.unfolded_form(PATH, html! {
                     (fields(view, sent))
                     (consequences)
                     (submit(if is_pending { "moving-save" } else { "moving-plan" }))
@@ -283,7 +285,7 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
         return Ok(html! {});
     }
 
-    let names = context.paged(&all);
+    let names = context.current_page(&all);
     let has_moved = view.stage.has_moved();
     let peers = if has_moved {
         crate::peers::views(context, names).await?
@@ -297,7 +299,7 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
         .iter()
         .any(|peer| !has_it(peer) && peer.is_within_reach());
     let take_back = if let [peer] = all[..] {
-        take_back_path(peer, &view.paths)
+        revoke_path(peer, &view.paths)
     } else {
         "/companies".to_owned()
     };
@@ -305,11 +307,11 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
         section.part {
             (subheading(if has_moved { "moving-followed" } else { "moving-followers" }))
             ul.ledger.short aria-live="polite" data-wait[is_on_its_way] {
-                @if !has_moved { @for name in names { li { div.row { (company(name)) } } } }
+                @if !has_moved { @for name in names { li { div.row { (company_page_link(name)) } } } }
                 @for peer in &peers {
                     li {
-                        @let state = if has_it(peer) { succeeded("page-moved-has") } else { say("page-moved-waits") };
-                        (dated_row(company(&peer.peer), state))
+                        @let state = if has_it(peer) { success_text("page-moved-has") } else { say("page-moved-waits") };
+                        (dated_row(company_page_link(&peer.peer), state))
                         @if !has_it(peer) && !peer.is_within_reach() {
                             @let since = timestamp_of(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
                             p { (msg!("page-moved-away", since)) }
@@ -329,7 +331,7 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
         return Ok(html! {});
     }
 
-    let mut wishes = context.items(ListWishes::new()).await?;
+    let mut wishes = context.list_first_page(ListWishes::new()).await?;
     wishes.retain(|wish| {
         let is_confirmed = |stage| matches!(stage, SwitchStage::Confirmed | SwitchStage::Done);
         wish.switch.as_ref().is_some_and(|one| {
@@ -354,7 +356,7 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
                 (hidden_field("do", "add"))
                 (hidden_field("company", &choice.from))
                 (paragraph(say_about("moving-new-supplier", &choice.from)))
-                (second_submit("moving-add-do"))
+                (secondary_submit("moving-add-do"))
             }))
         }
     })
@@ -368,7 +370,7 @@ fn checklist(
 ) -> Markup {
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
-    let open = Vec::from_iter(view.open_tasks().take(LINES));
+    let open = Vec::from_iter(view.open_tasks().take(LINES_PER_PAGE));
     let optional = view.in_state(&[State::Optional]);
     let done = view.in_state(&[State::Sent, State::Told, State::Skipped]);
     let rows = |tasks: &[&MoveTaskJson]| {
@@ -393,21 +395,21 @@ fn checklist(
                     @if open.iter().any(|task| task.who.is_some() && task.role != MoveRole::Other) {
                         (footnote("moving-guessed"))
                     }
-                    details open[sent.one("do") == "add"] {
+                    details open[sent.value("do") == "add"] {
                         (summary_line("moving-add"))
-                        (context.opened_form(PATH, html! {
+                        (context.unfolded_form(PATH, html! {
                             (hidden_field("do", "add"))
-                            (Field::text("company", "moving-add-name", sent.one("company")))
-                            (second_submit("moving-add-do"))
+                            (Field::text("company", "moving-add-name", sent.value("company")))
+                            (secondary_submit("moving-add-do"))
                         }))
                     }
                     @if !optional.is_empty() {
-                        (folded(msg!("moving-optional", count = optional.len()), html! {
-                            (rows(&optional[..optional.len().min(LINES)]))
-                            @if optional.len() > LINES { (link_line("/companies?has=address", "moving-optional-all")) }
+                        (collapsible(msg!("moving-optional", count = optional.len()), html! {
+                            (rows(&optional[..optional.len().min(LINES_PER_PAGE)]))
+                            @if optional.len() > LINES_PER_PAGE { (link_line("/companies?has=address", "moving-optional-all")) }
                         }))
                     }
-                    @if !done.is_empty() { (folded(msg!("moving-done", count = done.len()), rows(&done))) }
+                    @if !done.is_empty() { (collapsible(msg!("moving-done", count = done.len()), rows(&done))) }
                 }
             }
         }
@@ -430,7 +432,7 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: b
         task.company.clone()
     };
     let tick = |value: &str, text: &'static str| {
-        html! { button.plain name="tick" value=(value) { (with_unseen(text, name)) } }
+        html! { button.plain name="tick" value=(value) { (with_screen_reader_text(text, name)) } }
     };
 
     html! {
@@ -445,11 +447,11 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: b
         @if task.state != State::Untold { (paragraph(moving::task_state_id(task, view.stage))) }
         @else if let Some(needs) = &task.needs { p { (needs) } }
         @if task.role == MoveRole::Landlord && task.who.is_some() && view.stage != MoveStage::Cancelled {
-            (link_line(request_path(&task.id, "cancel"), with_unseen("moving-give-notice", name)))
+            (link_line(request_path(&task.id, "cancel"), with_screen_reader_text("moving-give-notice", name)))
         }
         (context.actions_form(PATH, html! {
             (hidden_field("who", &task.id))
-            @if let Some((link, text)) = action(view, task) { (second_button_to(link, with_unseen(text, name))) }
+            @if let Some((link, text)) = action(view, task) { (secondary_button_to(link, with_screen_reader_text(text, name))) }
             @match task.state {
                 State::Sent => {}
                 State::Told | State::Skipped => (tick("", "moving-undo")),

@@ -25,7 +25,7 @@ impl Mistake {
 
     /// Why the node refused the form. Any other error gets a screen of its own.
     pub fn refused(context: &PageContext, error: &ClientError) -> Result<Self, PageError> {
-        Ok(Self::at("", bdi(&context.refusal(error)?)))
+        Ok(Self::at("", bdi(&context.refusal_text(error)?)))
     }
 }
 
@@ -45,7 +45,7 @@ pub fn select(
                 aria-describedby=[is_wrong.then_some("said")]
             {
                 @for (value, text) in options {
-                    option value=(value) selected[*value == typed.one(name)] { (text) }
+                    option value=(value) selected[*value == typed.value(name)] { (text) }
                 }
             }
         }

@@ -24,10 +24,10 @@ use crate::{
     computer::{
         corrections::correct_link,
         insights::amounts::unsigned_list,
-        places::{payee_link, payee_path},
+        tabs::{payee_link, payee_path},
     },
     framework::{
-        Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, parts::*,
+        Field, PageContext, PageError, PageResult, Routes, Select, Tab, call_with_index, parts::*,
         warning_span,
     },
 };
@@ -41,16 +41,16 @@ pub fn routes() -> Routes {
 
 async fn payments(context: PageContext) -> PageResult {
     let query = &context.query;
-    let end = |name| query.one(name).parse().ok();
+    let end = |name| query.value(name).parse().ok();
     let period = Period {
         since: end("since"),
         until: end("until"),
     };
 
     // After unlocking, this shows the waiting screen until the books are made.
-    indexed(&context, ListPayments::new().limit(1)).await?;
+    call_with_index(&context, ListPayments::new().limit(1)).await?;
     let [company, payee, contract, category, currency] =
-        CHOICES.map(|name| query.some(name).map(str::to_owned));
+        CHOICES.map(|name| query.non_empty(name).map(str::to_owned));
     let request = ListPayments {
         company,
         payee,
@@ -61,11 +61,11 @@ async fn payments(context: PageContext) -> PageResult {
     };
 
     let (found, refusal) = match context
-        .try_call(request.after(context.skipped()).limit(ROWS))
+        .try_call(request.after(context.page_offset()).limit(ROWS))
         .await
     {
         Ok(found) => (found, None),
-        Err(error) => (PaymentsJson::default(), Some(context.refusal(&error)?)),
+        Err(error) => (PaymentsJson::default(), Some(context.refusal_text(&error)?)),
     };
     let lines = found
         .totals
@@ -73,7 +73,7 @@ async fn payments(context: PageContext) -> PageResult {
         .map(|total| total.count + total.refunds)
         .sum::<u64>();
     let category = if refusal.is_none() {
-        query.some("category")
+        query.non_empty("category")
     } else {
         None
     };
@@ -86,7 +86,7 @@ async fn payments(context: PageContext) -> PageResult {
     };
 
     context.screen(Tab::Data, "insights-column-payments").show(html! {
-        (back(period.insights_url(), "insights-place"))
+        (back_link(period.insights_url(), "insights-place"))
         div.top {
             h1 { (title(&found.totals, flow, period)) }
             @if let Some(why) = &refusal { p role="alert" { (warning_span(why)) } }
@@ -94,7 +94,7 @@ async fn payments(context: PageContext) -> PageResult {
                 p.lead {
                     @if let Some(category) = category { b { (group_name(&locale(), category)) } }
                     @if category.is_some() && !payees.is_empty() { " · " }
-                    span.yours { (some_of(payees.iter().map(|payee| payee_link(payee)))) }
+                    span.yours { (join_short_list(payees.iter().map(|payee| payee_link(payee)))) }
                 }
             }
             @if query.has("contract") && !found.items.is_empty() {
@@ -105,7 +105,7 @@ async fn payments(context: PageContext) -> PageResult {
         @if !found.items.is_empty() {
             div.part {
                 (table(&context, "payments-caption", &found.items, &found.totals))
-                (context.pager_by(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
+                (context.pager_with_size(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
                 (footnote(explanation))
             }
         }
@@ -135,7 +135,7 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
         .filter_map(|steps| period.earlier(steps))
         .filter(has_begun)
         .collect();
-    let chosen = |url: Url, name| url.with_optional_param(name, context.query.some(name));
+    let chosen = |url: Url, name| url.with_optional_param(name, context.query.non_empty(name));
     html! {
         @if near.len() > 1 {
             nav.local aria-label=(say_text("insights-choose")) {
@@ -165,11 +165,11 @@ fn about(payee: &str, category: Option<&str>, has_any: bool) -> Markup {
 /// Renders the form that chooses other payments.
 fn choice(context: &PageContext, is_open: bool) -> Markup {
     let query = &context.query;
-    let day = |name, id| Field::date(name, id, query.one(name));
+    let day = |name, id| Field::date(name, id, query.value(name));
     let category = Select::new("category", "insights-column-category")
         .option("", "payments-all-spending")
         .options(categories().map(|category| (category, group_name(&locale(), category).render())))
-        .selected(query.one("category"));
+        .selected(query.value("category"));
     let who = if query.has("company") {
         "company"
     } else {
@@ -181,7 +181,7 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
             (summary_line("payments-choose"))
             form.opened action="/payments" {
                 div.filters {
-                    (Field::text(who, "payments-column-payee", query.one(who)))
+                    (Field::text(who, "payments-column-payee", query.value(who)))
                     (category)
                 }
                 div.filters { (day("since", "payments-since")) (day("until", "payments-until")) }
@@ -210,7 +210,7 @@ pub async fn of_records(
         until: days.iter().max().and_then(|day| day.tomorrow().ok()),
     };
     let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
-    let known = indexed(context, period.list_payments().record(paths)).await?;
+    let known = call_with_index(context, period.list_payments().record(paths)).await?;
     let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
         let known = known.items.iter().find(|known| known.record == *record);
         let text = |name| text_in(fields, name);
@@ -243,12 +243,12 @@ pub async fn of_search(context: &PageContext, words: &str) -> Markup {
     const AWAITED: Duration = Duration::from_millis(300);
     let request = ListPayments::new().payee(words).limit(1);
     let found = context
-        .within(AWAITED, context.try_call(request))
+        .with_timeout(AWAITED, context.try_call(request))
         .await
         .and_then(Result::ok);
     html! {
         @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
-            (link_line(payee_path(words), msg!("payments-of-search", name = some_names(found.payees))))
+            (link_line(payee_path(words), msg!("payments-of-search", name = join_short_names(found.payees))))
         }
     }
 }

@@ -19,7 +19,7 @@ pub fn choice(ticked: bool) -> Markup {
     let hint = html! { (say("page-keyring-means")) " " (say("agent-keyring-means")) };
     Choice::checkbox("auto", "auto", "yes")
         .checked(ticked)
-        .titled("page-keyring", hint)
+        .label_with_title("page-keyring", hint)
 }
 
 /// Renders its entry in Settings.
@@ -41,8 +41,8 @@ pub fn setting(context: &PageContext) -> Markup {
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
     let page = &context.page;
-    let wanted = sent.one("auto") == "yes";
-    let pass = sent.exact("pass");
+    let wanted = sent.value("auto") == "yes";
+    let pass = sent.untrimmed("pass");
     let wrong = if wanted == page.uses_keyring() {
         None
     } else if wanted {
@@ -55,18 +55,18 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
                     .set_keyring(Some(Zeroizing::new(pass.to_owned())))
                     .await =>
             {
-                page.start_at_login().await;
+                page.enable_autostart().await;
                 None
             }
             Ok(_) => Some("page-keyring-failed"),
             Err(ClientError::Rejected(_)) => Some("page-locked-wrong"),
-            Err(error) => return Err(context.trouble(&error)),
+            Err(error) => return Err(context.error_screen(&error)),
         }
     } else {
         (!page.set_keyring(None).await).then_some("page-keyring-stays")
     };
 
-    Ok(context.tell(
+    Ok(context.redirect_with_message(
         "/settings",
         html! {
             span.late[wrong.is_some()].best[wrong.is_none()] { (say(wrong.unwrap_or("page-saved"))) }

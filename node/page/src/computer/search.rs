@@ -13,8 +13,8 @@ use crate::{
         payments::{self, table::ROWS},
     },
     framework::{
-        LINES, Lent, PageContext, PageResult, Tab, bdi, indexed, marked, own_details, parts::*,
-        record_path, record_summary, search_form,
+        LINES_PER_PAGE, OpenGrants, PageContext, PageResult, Tab, bdi, call_with_index,
+        load_own_details, marked, parts::*, record_path, record_summary, search_form,
     },
     screens::{data::own_screen, holders::holders_among},
 };
@@ -24,9 +24,9 @@ pub fn search_box(value: &str) -> Markup {
 }
 
 pub async fn found(context: &PageContext, words: &str) -> PageResult {
-    let answer = indexed(context, Search::new(words).limit(LINES)).await?;
-    let lent = Lent::all(context).await?;
-    let mine = own_details(context).await?;
+    let answer = call_with_index(context, Search::new(words).limit(LINES_PER_PAGE)).await?;
+    let lent = OpenGrants::load_all(context).await?;
+    let mine = load_own_details(context).await?;
     let others = companies::without_allod(context).await?;
     let elsewhere = |path: &str| {
         mine.iter()
@@ -48,12 +48,12 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
         Markup::default()
     };
     let count = screens.len() + found.len();
-    let is_all = answer.items.len() < LINES;
+    let is_all = answer.items.len() < LINES_PER_PAGE;
 
     context.screen(Tab::Data, words.to_owned()).show(html! {
-        (back("/data", "page-place-data"))
+        (back_link("/data", "page-place-data"))
         (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
-        (context.shard_places("page-shards-records", Url::new("/data").with_param("q", words).as_str()))
+        (context.shard_navigation("page-shards-records", Url::new("/data").with_param("q", words).as_str()))
         (search_box(words))
         (paid)
         ul.ledger {
@@ -88,7 +88,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
                 }
             }
         }
-        (aside("page-found-not"))
+        (muted_paragraph("page-found-not"))
     })
 }
 
@@ -122,9 +122,9 @@ pub async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageR
     let title = kind_label(&locale(), "transaction");
     let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
     context.screen(Tab::Data, &title).show(html! {
-        (back("/data", "page-place-data"))
+        (back_link("/data", "page-place-data"))
         div.top { h1 { (title) } (link_line("/insights", "page-import-spending")) }
         (search_box(""))
-        div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
+        div.part { (table) (context.pager_with_size(context.page_offset() + records.len(), ROWS)) }
     })
 }

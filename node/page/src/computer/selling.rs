@@ -27,8 +27,8 @@ use crate::{
         offer_form::Mistake,
     },
     framework::{
-        Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local,
-        nothing_there, parts::*, timestamp_of,
+        Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        not_found_screen, parts::*, redirect, sub_navigation, timestamp_of,
     },
 };
 
@@ -55,7 +55,7 @@ fn places(here: &str) -> Markup {
         (WISHES, "offers-place-wishes"),
         (ALL, "offers-place-all"),
     ];
-    local("offers-place", here, &all)
+    sub_navigation("offers-place", here, &all)
 }
 
 fn path(offer: &str) -> Url {
@@ -66,7 +66,7 @@ async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
     if context.is_company() {
         context.call(ShowSelling::new()).await
     } else {
-        Err(go("/").into())
+        Err(redirect("/").into())
     }
 }
 
@@ -88,7 +88,7 @@ async fn standing(context: PageContext) -> PageResult {
             h1 { (msg!("offers-title", count = selling.standing.len())) }
             (places(OFFERS))
             (lead_line("offers-lead"))
-            (action_to("/shop/offers/new", "offers-write"))
+            (action_row_to("/shop/offers/new", "offers-write"))
         }
         (ledger(selling.standing.iter().rev(), row))
         section.part {
@@ -103,7 +103,7 @@ async fn standing(context: PageContext) -> PageResult {
 fn markets(selling: &SellingJson) -> Markup {
     html! {
         @if selling.has_domain && !selling.markets.is_empty() {
-            p { (msg!("offers-reach-markets", markets = all_names(&selling.markets))) }
+            p { (msg!("offers-reach-markets", markets = join_all_names(&selling.markets))) }
         } @else {
             (paragraph("offers-reach-needs"))
             ol.terms {
@@ -125,12 +125,12 @@ fn row(offer: &OwnOfferJson) -> Markup {
             }))
         p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
         @match (&offer.peer, &offer.intent) {
-            (Some(peer), _) => (aside(say_about("offers-for-customer", peer))),
-            (None, Some(_)) => (aside("offers-for-stranger")),
+            (Some(peer), _) => (muted_paragraph(say_about("offers-for-customer", peer))),
+            (None, Some(_)) => (muted_paragraph("offers-for-stranger")),
             (None, None) => {},
         }
         @if !offer.chosen_by.is_empty() {
-            p { (succeeded(msg!("offers-chosen-count", count = offer.chosen_by.len()))) }
+            p { (success_text(msg!("offers-chosen-count", count = offer.chosen_by.len()))) }
         }
     }
 }
@@ -153,13 +153,17 @@ pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Markup {
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     let page = context
-        .call(ListOwnOffers::new().limit(LINES).after(asked.some("after")))
+        .call(
+            ListOwnOffers::new()
+                .limit(LINES_PER_PAGE)
+                .after(asked.non_empty("after")),
+        )
         .await?;
     context.screen(Tab::Offers, "offers-place-all").show(html! {
         div.top {
             h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
             (places(ALL))
-            (aside("offers-all-how"))
+            (muted_paragraph("offers-all-how"))
         }
         (ledger(&page.items, row))
         (more(Url::new(ALL), page.next))
@@ -184,8 +188,8 @@ async fn one(context: PageContext, id: String) -> PageResult {
         .iter()
         .any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
     context.screen(Tab::Offers, &offer.name).show(html! {
-        @if is_standing { (back(OFFERS, "offers-place-standing")) }
-        @else { (back(ALL, "offers-place-all")) }
+        @if is_standing { (back_link(OFFERS, "offers-place-standing")) }
+        @else { (back_link(ALL, "offers-place-all")) }
         div.top {
             h1 { (bdi(&offer.name)) }
             p.lead.sentence { (selling::state_text(lang(), &offer)) }
@@ -199,7 +203,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             section.part {
                 h2 { (msg!("offers-chosen-count", count = offer.choices.len())) }
                 ul.happened {
-                    @for choice in context.paged(&offer.choices) {
+                    @for choice in context.current_page(&offer.choices) {
                         li { (time_element(&locale(), choice.at)) p { (link(&choice.who)) } }
                     }
                 }
@@ -225,24 +229,24 @@ fn content(offer: &OwnOfferJson) -> Markup {
     let span = form::span(file.keeps.as_text());
     html! {
         dl.record {
-            (detail("offers-column-price", selling::price(lang(), &offer.file)))
-            (detail("offers-form-areas", file.areas_text()))
-            (detail("offers-form-valid", locale().day(&offer.until)))
+            (definition_row("offers-column-price", selling::price(lang(), &offer.file)))
+            (definition_row("offers-form-areas", file.areas_text()))
+            (definition_row("offers-form-valid", locale().day(&offer.until)))
             @for fact in facts::for_category(category_of(offer)) {
                 @if let Some(value) = file.facts.get(&fact.name) {
-                    (detail(fact.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
+                    (definition_row(fact.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
                 }
             }
-            (detail("offers-who-may", html! {
+            (definition_row("offers-who-may", html! {
                 @if offer.followers.is_none() { (paragraph("offers-only-wisher")) }
                 @else if file.requires.is_empty() { (say("offers-no-criteria")) }
                 @for one in &file.requires { p { (criterion(one)) } }
             }))
-            (detail("offers-you-get", html! {
+            (definition_row("offers-you-get", html! {
                 @if asks.is_empty() { (say("offers-asks-nothing")) }
-                @else { p { (asks.join(", ")) } (aside(msg!("offers-kept-for", purpose, span))) }
+                @else { p { (asks.join(", ")) } (muted_paragraph(msg!("offers-kept-for", purpose, span))) }
             }))
-            (detail("column-agreement", html! {
+            (definition_row("column-agreement", html! {
                 @if offer.takes_terms { (say("offers-terms-theirs")) }
                 @else if file.terms.is_empty() { (link_to("/shop/terms", "offers-terms-none")) }
                 @else { (file.terms.join(", ")) }
@@ -266,7 +270,7 @@ fn criterion(one: &Criterion) -> Markup {
         )
         .map(|(bound, value)| msg!(format!("offers-bound-{bound}"), value));
     let label = answers::label(lang(), answer);
-    let bounds = all_of(bounds);
+    let bounds = join_full_list(bounds);
     let unit = format!("offers-unit-{}", answers::id_suffix(answer));
     html! {
         (msg!("offers-criterion", label, bounds))
@@ -277,23 +281,25 @@ fn criterion(one: &Criterion) -> Markup {
 /// Asks for the category first, since each has a form of its own.
 async fn new(context: PageContext, asked: FormData) -> PageResult {
     let selling = selling(&context).await?;
-    if let Some(category) = Category::parse(asked.one("category")) {
+    if let Some(category) = Category::parse(asked.value("category")) {
         return writing(&context, None, category, &form::empty(&selling, ""), None);
     }
 
-    context.question(Tab::Offers, "offers-write").show(html! {
-        (back(OFFERS, "offers-place-standing"))
-        form.part action="/shop/offers/new" {
-            fieldset {
-                (title_legend("offers-which-category"))
-                @for word in Category::iter().map(Category::as_str) {
-                    (Choice::radio("category", word, word).required(true)
-                        .label(selling::category(lang(), word).render()))
+    context
+        .question_screen(Tab::Offers, "offers-write")
+        .show(html! {
+            (back_link(OFFERS, "offers-place-standing"))
+            form.part action="/shop/offers/new" {
+                fieldset {
+                    (title_legend("offers-which-category"))
+                    @for word in Category::iter().map(Category::as_str) {
+                        (Choice::radio("category", word, word).required(true)
+                            .label(selling::category(lang(), word).render()))
+                    }
                 }
+                (submit("offers-go-on"))
             }
-            (submit("offers-go-on"))
-        }
-    })
+        })
 }
 
 /// The form of a standing offer. `former` is the one that it changes.
@@ -319,11 +325,11 @@ fn writing(
         None => ("offers-write", path("new")),
     };
 
-    context.question(Tab::Offers, title).bad_request_if(wrong.is_some()).show(html! {
-        (back(OFFERS, "offers-place-standing"))
+    context.question_screen(Tab::Offers, title).bad_request_if(wrong.is_some()).show(html! {
+        (back_link(OFFERS, "offers-place-standing"))
         div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
         (form.alert())
-        form.stack method="post" action=(context.to(&action)) data-still {
+        form.stack method="post" action=(context.form_action(&action)) data-still {
             (hidden_field("category", category.as_str()))
             (form.controls())
             div.part {
@@ -341,8 +347,8 @@ fn rest_of(former: Option<&OwnOfferJson>) -> Rest {
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Some(category) = Category::parse(sent.one("category")) else {
-        return Ok(nothing_there(context).await);
+    let Some(category) = Category::parse(sent.value("category")) else {
+        return Ok(not_found_screen(context).await);
     };
     publish(&context, None, category, &sent).await
 }
@@ -364,7 +370,7 @@ async fn publish(
     category: Category,
     sent: &FormData,
 ) -> PageResult {
-    let name = sent.one("name");
+    let name = sent.value("name");
     let again = |wrong| writing(context, former, category, sent, Some(&wrong));
     // The same name would replace another offer, which nobody expects of this form.
     let is_renamed = former.is_none_or(|former| former.name != name);
@@ -392,7 +398,7 @@ async fn publish(
     if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
         context.call(WithdrawOffer::new(&former.offer)).await?;
     }
-    Ok(context.done(path(&offer.offer), "offers-saved"))
+    Ok(context.redirect_with_success(path(&offer.offer), "offers-saved"))
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
@@ -404,14 +410,14 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     } else {
         "offers-withdraw-how"
     };
-    context.question(Tab::Offers, "offers-withdraw").show(html! {
-        (back(&here, bdi(&offer.name)))
+    context.question_screen(Tab::Offers, "offers-withdraw").show(html! {
+        (back_link(&here, bdi(&offer.name)))
         (heading(msg!("offers-withdraw-title", name = &offer.name), how))
-        (context.confirm(path(&offer.offer).literal_segment("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
+        (context.confirmation_form(path(&offer.offer).literal_segment("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
     })
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawOffer::new(&id)).await?;
-    Ok(context.done(path(&id), "offers-withdrawn-said"))
+    Ok(context.redirect_with_success(path(&id), "offers-withdrawn-said"))
 }

@@ -45,7 +45,7 @@ pub fn export_link() -> Markup {
 pub async fn with_originals(context: &PageContext) -> PageResult {
     let archive = Archive::begin(&context.client, None)
         .await
-        .map_err(|error| context.trouble(&error))?;
+        .map_err(|error| context.error_screen(&error))?;
     let pieces = stream::try_unfold(archive, |mut archive| async move {
         match archive.next().await {
             Ok(ArchiveChunk::Bytes(bytes)) => Ok(Some((bytes, archive))),

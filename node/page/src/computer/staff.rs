@@ -18,10 +18,11 @@ use maud::{Markup, html};
 use strum::IntoEnumIterator;
 
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{
-        Choice, Field, FormData, LINES, Page, PageContext, PageError, PageResult, Routes, Tab, bdi,
-        customer_path, mention_theirs, own_detail, own_details, parts::*, set_own_detail,
+        Choice, Field, FormData, LINES_PER_PAGE, Page, PageContext, PageError, PageResult, Routes,
+        Tab, bdi, customer_path, list_peer_details, load_own_details, own_detail, parts::*,
+        set_own_detail_request,
     },
     pairing::drawn,
 };
@@ -44,11 +45,11 @@ pub fn routes() -> Routes {
 
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let logins = context.items(ListStaff::new()).await?;
+    let logins = context.list_first_page(ListStaff::new()).await?;
     let page = context.call(ShowStaffPage::new()).await?;
-    let own = own_details(&context).await?;
+    let own = load_own_details(&context).await?;
     context.screen(Tab::Settings, "staff-title").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         (heading("staff-title", "staff-setting-how"))
         section.part {
             (subheading("staff-page-title"))
@@ -62,7 +63,7 @@ async fn show(context: PageContext) -> PageResult {
                     h3 { (name_link(Url::new(AUDIT).with_param("by", &login.name), &login.name)) }
                     (context.remove_button("/staff/remove", "name", &login.name, "staff-remove"))
                 }
-                (aside(say(format!("staff-role-{}", login.role))))
+                (muted_paragraph(say(format!("staff-role-{}", login.role))))
                 @if login.off { (link_line("/review", "staff-off")) }
             }))
         }
@@ -73,15 +74,15 @@ async fn show(context: PageContext) -> PageResult {
                 @for role in Role::iter().map(Role::as_str) {
                     @let title = say(format!("staff-role-{role}"));
                     @let how = say(format!("staff-role-{role}-how"));
-                    (Choice::radio("role", role, role).required(true).titled(title, how))
+                    (Choice::radio("role", role, role).required(true).label_with_title(title, how))
                 }
             }))
             (submit("staff-add"))
         }))
         (context.part_form(ACCOUNT, html! {
             (subheading("staff-account"))
-            (Field::text("iban", hinted("staff-account-iban", "staff-account-how"), own_detail(&own, "iban")))
-            (second_submit("page-save"))
+            (Field::text("iban", with_hint("staff-account-iban", "staff-account-how"), own_detail(&own, "iban")))
+            (secondary_submit("page-save"))
         }))
     })
 }
@@ -89,11 +90,13 @@ async fn show(context: PageContext) -> PageResult {
 /// Saves the company's bank account, which is the only one that any employee may name.
 async fn set_account(context: PageContext, sent: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let Some(account) = iban::parse(sent.one("iban")) else {
-        return Ok(context.tell(HERE, failed("staff-account-wrong")));
+    let Some(account) = iban::parse(sent.value("iban")) else {
+        return Ok(context.redirect_with_message(HERE, failure_text("staff-account-wrong")));
     };
-    context.call(set_own_detail("iban", &account)).await?;
-    Ok(context.done(HERE, "page-saved"))
+    context
+        .call(set_own_detail_request("iban", &account))
+        .await?;
+    Ok(context.redirect_with_success(HERE, "page-saved"))
 }
 
 /// Says where employees find the page, with the forms that change that.
@@ -105,7 +108,7 @@ fn state(context: &PageContext, page: &StaffPageJson) -> Markup {
                 (context.post_button("actions", "", "/staff/page", "staff-page-open"))
             }
             (Some(url), _) if page.failing => {
-                (late_line(msg!("staff-failing", url)))
+                (warning_line(msg!("staff-failing", url)))
                 (context.post_button("actions", "", "/staff/page", "staff-page-open"))
             }
             (Some(url), None) => { (paragraph(msg!("staff-open-proxy", url))) }
@@ -124,9 +127,9 @@ fn state(context: &PageContext, page: &StaffPageJson) -> Markup {
         }
         @if page.url.is_some() { (context.post_button("actions", "second", "/staff/page/close", "staff-page-close")) }
         (context.folded_form("staff-page-other", "/staff/page", "staff-page-open", html! {
-            (Field::text("address", hinted("staff-page-address", "staff-page-address-how"), ""))
-            (Choice::checkbox("proxy", "proxy", "yes").titled("staff-page-proxy", "staff-page-proxy-how"))
-            (Choice::checkbox("sso", "sso", "yes").titled("staff-page-sso", "staff-page-sso-how"))
+            (Field::text("address", with_hint("staff-page-address", "staff-page-address-how"), ""))
+            (Choice::checkbox("proxy", "proxy", "yes").label_with_title("staff-page-proxy", "staff-page-proxy-how"))
+            (Choice::checkbox("sso", "sso", "yes").label_with_title("staff-page-sso", "staff-page-sso-how"))
         }))
     }
 }
@@ -136,14 +139,14 @@ fn once(context: &PageContext, lead: impl Phrase, secret: &str) -> PageResult {
     context.screen(Tab::Settings, "staff-title").show(html! {
         div.top data-still { h1 { (say("staff-once")) } (lead_line(lead)) }
         pre.code #secret { (secret) }
-        (action_to(HERE, "page-go-on"))
+        (action_row_to(HERE, "page-go-on"))
     })
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
     let added = context
-        .call_or_back(
-            AddLogin::new(sent.one("name"), Word::parse(sent.one("role"))),
+        .call_or_redirect(
+            AddLogin::new(sent.value("name"), Word::parse(sent.value("role"))),
             HERE,
         )
         .await?;
@@ -156,25 +159,25 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let removed = context
-        .call_or_back(RemoveLogin::new(sent.one("name")), HERE)
+        .call_or_redirect(RemoveLogin::new(sent.value("name")), HERE)
         .await?;
-    Ok(context.done(HERE, msg!("staff-removed", name = &removed.name)))
+    Ok(context.redirect_with_success(HERE, msg!("staff-removed", name = &removed.name)))
 }
 
 async fn open(context: PageContext, sent: FormData) -> PageResult {
-    let request = OpenStaffPage::new().address(sent.some("address"));
+    let request = OpenStaffPage::new().address(sent.non_empty("address"));
     let request = request
         .behind_proxy(sent.has("proxy"))
         .single_sign_on(sent.has("sso"));
-    match context.call_or_back(request, HERE).await?.proxy_secret {
+    match context.call_or_redirect(request, HERE).await?.proxy_secret {
         Some(secret) => once(&context, "staff-proxy-secret", &secret),
-        None => Ok(context.done(HERE, "staff-page-opened")),
+        None => Ok(context.redirect_with_success(HERE, "staff-page-opened")),
     }
 }
 
 async fn close(context: PageContext) -> PageResult {
     context.call(CloseStaffPage::new()).await?;
-    Ok(context.done(HERE, "staff-closed"))
+    Ok(context.redirect_with_success(HERE, "staff-closed"))
 }
 
 /// The certificate that a tablet has to trust. It is no secret, and is needed before anybody signs
@@ -198,8 +201,8 @@ async fn certificate(State(page): State<Page>) -> Response {
 
 async fn audit(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let customer = asked.some("customer");
-    let by = asked.some("by");
+    let customer = asked.non_empty("customer");
+    let by = asked.non_empty("by");
     let meant = match customer {
         Some(words) => Some(
             only_match(&context, words)
@@ -212,18 +215,18 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
     let request = ListAudit::new()
         .customer(meant.as_deref())
         .by(by)
-        .limit(LINES)
-        .after(asked.some("after"));
-    let lines = context.call_or_back(request, AUDIT).await?;
+        .limit(LINES_PER_PAGE)
+        .after(asked.non_empty("after"));
+    let lines = context.call_or_redirect(request, AUDIT).await?;
     context.screen(Tab::Settings, "audit-title").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         (heading("audit-title", "audit-lead"))
         form.filters role="search" action=(AUDIT) {
-            (Field::text("customer", "audit-column-customer", asked.one("customer")))
-            (Field::text("by", "audit-by", asked.one("by")))
+            (Field::text("customer", "audit-column-customer", asked.value("customer")))
+            (Field::text("by", "audit-by", asked.value("by")))
             (main_button("page-search"))
         }
-        @if lines.items.is_empty() { (paragraph(context.counted(0, "audit-none"))) }
+        @if lines.items.is_empty() { (paragraph(context.count_title(0, "audit-none"))) }
         (ledger(&lines.items, line))
         @if let Some(next) = &lines.next {
             @let same = Url::new(AUDIT).with_optional_param("customer", customer).with_optional_param("by", by);
@@ -262,7 +265,7 @@ fn line(one: &AuditJson) -> Markup {
             @if !one.paths.is_empty() {
                 @match allod_messages::audit::subjects(lang(), one) {
                     Some(subjects) => (bdi(&subjects.join(", "))),
-                    None => (mention_theirs(&one.paths)),
+                    None => (list_peer_details(&one.paths)),
                 }
                 ". "
             }

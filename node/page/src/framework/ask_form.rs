@@ -1,9 +1,7 @@
-//! The form in which a company says what it asks its customers for: which things, what for, why,
-//! and for how long.
+//! The form in which a company says what it asks its customers for: which details, for what
+//! purpose, why, and for how long.
 //!
-//! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
-
-use allod_protocol::model::time::Timestamp;
+//! A screen puts [`questions`] into its own `form`, and passes what was submitted to [`AskDraft::from_form`].
 
 use allod_formats::import::derive_field_name;
 use allod_messages::{
@@ -14,6 +12,7 @@ use allod_protocol::model::{
     limits::TEXT_MAX_BYTES,
     market::ComputedAnswer,
     path::{ID_FIELD, ONLY_FOR},
+    time::Timestamp,
 };
 use maud::{Markup, html};
 use strum::IntoEnumIterator;
@@ -24,9 +23,9 @@ use super::{
     parts::*,
 };
 
-/// The things that are offered, each with its name in the form and its fields of the person's own
-/// details.
-const THINGS: [(&str, &[&str]); 6] = [
+/// The standard details that can be asked for, each with its name in the form and its fields in the
+/// person's own contact record.
+const STANDARD_DETAILS: [(&str, &[&str]); 6] = [
     ("name", &["name"]),
     ("address", &["street", "postcode", "city"]),
     ("email", &["email"]),
@@ -37,34 +36,38 @@ const THINGS: [(&str, &[&str]); 6] = [
 
 /// Everything that can be asked for, each with its name in the form and its selectors. Computed
 /// answers come last.
-pub fn offered() -> Vec<(String, Vec<String>)> {
-    let selectors = |fields: &[&str]| fields.iter().map(|field| format!("{ME}/{field}")).collect();
-    let things = THINGS
-        .into_iter()
-        .map(|(name, fields)| (name.to_owned(), selectors(fields)));
-    things
-        .chain(
-            ComputedAnswer::iter()
-                .map(|one| (answers::id_suffix(one), vec![one.as_str().to_owned()])),
-        )
-        .collect()
+pub fn askable_details() -> Vec<(String, Vec<String>)> {
+    let mut details = Vec::new();
+    for (name, fields) in STANDARD_DETAILS {
+        let selectors = fields.iter().map(|field| format!("{ME}/{field}")).collect();
+        details.push((name.to_owned(), selectors));
+    }
+    for answer in ComputedAnswer::iter() {
+        details.push((answers::id_suffix(answer), vec![answer.as_str().to_owned()]));
+    }
+    details
 }
 
-/// The inputs in which a company names details of its own, each with the input that says whether it
-/// is required.
-const OWN: [(&str, &str); 2] = [("own1", "own1_is"), ("own2", "own2_is")];
-/// Details of a company's own that are suggested. Each customer reads these in their own language.
-pub const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
+/// The inputs in which a company names custom details, each with the checkbox that makes it
+/// required.
+const CUSTOM_INPUTS: [(&str, &str); 2] = [("own1", "own1_is"), ("own2", "own2_is")];
+/// The custom details that the form suggests. Each customer reads these in their own language.
+pub const SUGGESTED_CUSTOM_FIELDS: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
 
-/// The selector of a detail that a company names in these words.
-fn own_selector(words: &str) -> Result<String, &'static str> {
-    let name = derive_field_name(words);
-    let suggested = SUGGESTED
-        .into_iter()
-        .find(|one| derive_field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
-    if name == ID_FIELD || !words.contains(|letter: char| letter.is_ascii_alphabetic()) {
+/// Derives the selector of a custom detail from the label that the company typed.
+///
+/// # Errors
+/// The id of the message that says that the label can't name a field.
+fn custom_selector(label: &str) -> Result<String, &'static str> {
+    let name = derive_field_name(label);
+    if name == ID_FIELD || !label.contains(|letter: char| letter.is_ascii_alphabetic()) {
         return Err("page-asking-own-unnamed");
     }
+
+    // A suggestion that was typed in any language keeps its standard name.
+    let suggested = SUGGESTED_CUSTOM_FIELDS
+        .into_iter()
+        .find(|field| derive_field_name(&field_label(&locale(), ONLY_FOR, field)) == name);
     Ok(format!("{ONLY_FOR}/*/{}", suggested.unwrap_or(&name)))
 }
 
@@ -83,15 +86,27 @@ pub const PURPOSES: [&str; 11] = [
     "LegalCompliance",
 ];
 
-/// How long a loan may last, in days. 0 means until it is taken back.
-const DAYS: [u32; 4] = [30, 365, 1_095, 0];
-const USUAL_DAYS: &str = "365";
+/// How long a grant may last, in days, with the id of each choice's label. 0 means until it is
+/// revoked.
+const DURATIONS: [(u32, &str); 4] = [
+    (30, "page-asking-days-30"),
+    (365, "page-asking-days-365"),
+    (1_095, "page-asking-days-1095"),
+    (0, "page-asking-days-0"),
+];
+const DEFAULT_DAYS: &str = "365";
+/// The choices for each detail: the value in the form, and the id of its label.
+const DETAIL_CHOICES: [(&str, &str); 3] = [
+    ("no", "page-asking-is-no"),
+    ("needed", "page-asking-is-needed"),
+    ("optional", "page-asking-is-optional"),
+];
 /// The longest reason, in UTF-16 units as a browser counts them. Each takes at most three bytes.
 const REASON_MAX: usize = TEXT_MAX_BYTES / 4;
 
-/// What a company asks for.
+/// An ask as a company has filled it in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wish {
+pub struct AskDraft {
     /// What is needed, such as `contact/me/city`.
     pub selectors: Vec<String>,
     /// What the person may leave out.
@@ -99,156 +114,198 @@ pub struct Wish {
     /// A term such as `DeliveryOfGoods`.
     pub purpose: String,
     pub reason: Option<String>,
-    /// How long the loan lasts. `None` means until it is taken back.
+    /// How long the grant lasts. `None` means until it is revoked.
     pub days: Option<u32>,
 }
 
-impl Wish {
-    /// Reads the form that [`fields`] rendered.
+impl AskDraft {
+    /// Reads the form that [`questions`] rendered.
     ///
     /// # Errors
     /// The id of the sentence that says what is missing.
-    pub fn read(sent: &FormData) -> Result<Self, &'static str> {
-        let chosen = |answer: &str| -> Vec<String> {
-            offered()
-                .into_iter()
-                .filter(|(name, _)| sent.one(name) == answer)
-                .flat_map(|thing| thing.1)
-                .collect()
-        };
-        let mut selectors = chosen("needed");
-        let mut optional = chosen("optional");
-
-        for (name, need) in OWN.into_iter().filter(|(name, _)| sent.has(name)) {
-            let own = own_selector(sent.one(name))?;
-            if !selectors.contains(&own) && !optional.contains(&own) {
-                if sent.one(need) == "needed" {
-                    &mut selectors
-                } else {
-                    &mut optional
-                }
-                .push(own);
+    pub fn from_form(form: &FormData) -> Result<Self, &'static str> {
+        let mut required = Vec::new();
+        let mut optional = Vec::new();
+        for (name, selectors) in askable_details() {
+            match form.value(&name) {
+                "needed" => required.extend(selectors),
+                "optional" => optional.extend(selectors),
+                _ => {}
             }
         }
 
-        if selectors.is_empty() && optional.is_empty() {
+        for (input, checkbox) in CUSTOM_INPUTS {
+            let Some(label) = form.non_empty(input) else {
+                continue;
+            };
+            let selector = custom_selector(label)?;
+            if required.contains(&selector) || optional.contains(&selector) {
+                continue;
+            }
+
+            if form.value(checkbox) == "needed" {
+                required.push(selector);
+            } else {
+                optional.push(selector);
+            }
+        }
+
+        if required.is_empty() && optional.is_empty() {
             return Err("page-asking-no-thing");
         }
 
-        let purpose = sent
-            .some("purpose")
-            .ok_or("page-asking-no-purpose")?
-            .to_owned();
-        let days = DAYS
+        let purpose = form.non_empty("purpose").ok_or("page-asking-no-purpose")?;
+        let (days, _) = DURATIONS
             .into_iter()
-            .find(|days| days.to_string() == sent.one("days"))
+            .find(|(days, _)| days.to_string() == form.value("days"))
             .ok_or("page-asking-no-days")?;
-        let reason = sent.some("reason").map(str::to_owned);
 
         Ok(Self {
-            selectors,
+            selectors: required,
             optional,
-            purpose,
-            reason,
+            purpose: purpose.to_owned(),
+            reason: form.non_empty("reason").map(str::to_owned),
             days: (days > 0).then_some(days),
         })
     }
 
-    /// The end of a loan that is asked for today.
+    /// The end of a grant that is asked for today, or `None` if it has no end.
     #[must_use]
     pub fn until(&self) -> Option<Timestamp> {
-        locale().end_of_day(&locale().day_ahead(self.days?.into()).to_string())
+        let last_day = locale().day_ahead(self.days?.into());
+        locale().end_of_day(&last_day.to_string())
     }
 }
 
-/// Renders the questions, filled in as `sent` says. With an empty `sent` nothing is asked for.
+/// Renders the form's questions, filled in from `form`. If that is empty, nothing is asked for.
 #[must_use]
-pub fn fields(sent: &FormData) -> Markup {
-    let offered = offered();
-    let (things, answers) = offered.split_at(THINGS.len());
+pub fn questions(form: &FormData) -> Markup {
+    html! {
+        (details_question(form))
+        (purpose_question(form))
+        (duration_question(form))
+    }
+}
+
+/// Renders the choice of standard details, computed answers and custom details.
+fn details_question(form: &FormData) -> Markup {
+    let askable = askable_details();
+    let (standard, computed) = askable.split_at(STANDARD_DETAILS.len());
+    let asks_for_computed = computed
+        .iter()
+        .any(|(name, _)| matches!(form.value(name), "needed" | "optional"));
+
     html! {
         fieldset.part {
             (legend("page-asking-what"))
-            (aside("page-asking-what-how"))
-            div.wanted { @for (name, selectors) in things { (thing(sent, name, selectors)) } }
-            details open[answers.iter().any(|(name, _)| matches!(sent.one(name), "needed" | "optional"))] {
+            (muted_paragraph("page-asking-what-how"))
+            div.wanted {
+                @for (name, selectors) in standard { (detail_choice(form, name, selectors)) }
+            }
+            details open[asks_for_computed] {
                 summary { span { (say("answers-asking")) } }
                 div.opened {
-                    (aside("answers-asking-how"))
-                    div.wanted { @for (name, selectors) in answers { (thing(sent, name, selectors)) } }
+                    (muted_paragraph("answers-asking-how"))
+                    div.wanted {
+                        @for (name, selectors) in computed {
+                            (detail_choice(form, name, selectors))
+                        }
+                    }
                 }
             }
-            (own_things(sent))
+            (custom_detail_inputs(form))
         }
-        div.part {
-            (Select::new("purpose", hinted("page-asking-purpose", "page-asking-purpose-how"))
-                .option("", "page-asking-purpose-choose")
-                .options(PURPOSES.map(|purpose| (purpose, say(format!("purpose-{purpose}")))))
-                .selected(sent.one("purpose"))
-                .required())
-            div.field {
-                label for="reason" { (hinted("page-asking-reason", "page-asking-reason-how")) }
-                input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
-                    value=(sent.one("reason"));
-            }
-        }
-        (choice_group("page-asking-days", html! {
-            @for days in DAYS {
-                @let id = format!("days{days}");
-                @let value = days.to_string();
-                (Choice::radio("days", &id, &value)
-                    .checked(sent.one_or("days", USUAL_DAYS) == value)
-                    .label(say(format!("page-asking-days-{days}"))))
-            }
-        }))
     }
 }
 
-fn own_things(sent: &FormData) -> Markup {
+/// Renders the list of purposes, and the field for a reason in the company's own words.
+fn purpose_question(form: &FormData) -> Markup {
+    let purposes = Select::new(
+        "purpose",
+        with_hint("page-asking-purpose", "page-asking-purpose-how"),
+    )
+    .option("", "page-asking-purpose-choose")
+    .options(PURPOSES.map(|purpose| (purpose, say(format!("purpose-{purpose}")))))
+    .selected(form.value("purpose"))
+    .required();
+
     html! {
-        details #own open[OWN.iter().any(|(name, _)| sent.has(name))] {
+        div.part {
+            (purposes)
+            div.field {
+                label for="reason" { (with_hint("page-asking-reason", "page-asking-reason-how")) }
+                input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
+                    value=(form.value("reason"));
+            }
+        }
+    }
+}
+
+fn duration_question(form: &FormData) -> Markup {
+    let choices = html! {
+        @for (days, label_id) in DURATIONS {
+            @let id = format!("days{days}");
+            @let value = days.to_string();
+            (Choice::radio("days", &id, &value)
+                .checked(form.value_or("days", DEFAULT_DAYS) == value)
+                .label(label_id))
+        }
+    };
+    choice_group("page-asking-days", choices)
+}
+
+fn custom_detail_inputs(form: &FormData) -> Markup {
+    let is_filled_in = CUSTOM_INPUTS.iter().any(|(input, _)| form.has(input));
+    html! {
+        details #own open[is_filled_in] {
             (summary_line("page-asking-own"))
             div.opened {
-                (aside("page-asking-own-how"))
-                @for (place, (name, need)) in OWN.into_iter().enumerate() {
+                (muted_paragraph("page-asking-own-how"))
+                @for (index, (input, checkbox)) in CUSTOM_INPUTS.into_iter().enumerate() {
                     div.field {
-                        label for=(name) { (msg!("page-asking-own-name", number = place + 1)) }
-                        input id=(name) type="text" name=(name) list="suggested" autocomplete="off" maxlength="40"
-                            value=(sent.one(name));
+                        label for=(input) { (msg!("page-asking-own-name", number = index + 1)) }
+                        input id=(input) type="text" name=(input) list="suggested"
+                            autocomplete="off" maxlength="40" value=(form.value(input));
                     }
-                    (Choice::checkbox(need, need, "needed").checked(sent.has(need)).label(say("page-asking-is-needed")))
+                    (Choice::checkbox(checkbox, checkbox, "needed")
+                        .checked(form.has(checkbox))
+                        .label("page-asking-is-needed"))
                 }
                 datalist #suggested {
-                    @for one in SUGGESTED { option value=(field_label(&locale(), ONLY_FOR, one)) {} }
+                    @for field in SUGGESTED_CUSTOM_FIELDS {
+                        option value=(field_label(&locale(), ONLY_FOR, field)) {}
+                    }
                 }
             }
         }
     }
 }
 
-fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
+/// Renders the radio buttons that say whether one detail is not asked for, required or optional.
+fn detail_choice(form: &FormData, name: &str, selectors: &[String]) -> Markup {
     html! {
         fieldset {
-            legend.label { @for thing in groups_of_selectors(&locale(), selectors) { (thing.label) } }
+            legend.label {
+                @for group in groups_of_selectors(&locale(), selectors) { (group.label) }
+            }
             div {
-                @for answer in ["no", "needed", "optional"] {
-                    (Choice::radio(name, &format!("{name}_{answer}"), answer)
-                        .checked(sent.one_or(name, "no") == answer)
-                        .label(say(format!("page-asking-is-{answer}"))))
+                @for (value, label_id) in DETAIL_CHOICES {
+                    (Choice::radio(name, &format!("{name}_{value}"), value)
+                        .checked(form.value_or(name, "no") == value)
+                        .label(label_id))
                 }
             }
         }
     }
 }
 
-/// Renders the answers as hidden inputs, for a screen that asks for a confirmation.
+/// Renders the submitted answers as hidden inputs, for a screen that asks for a confirmation.
 #[must_use]
-pub fn hidden(sent: &FormData) -> Markup {
-    let offered = offered();
-    let names = offered
-        .iter()
-        .map(|(name, _)| name.as_str())
-        .chain(["purpose", "reason", "days"]);
-    let names = names.chain(OWN.into_iter().flat_map(|(name, need)| [name, need]));
-    html! { @for name in names { (hidden_field(name, sent.one(name))) } }
+pub fn hidden_answers(form: &FormData) -> Markup {
+    let carry_over = |name: &str| hidden_field(name, form.value(name));
+    html! {
+        @for (name, _) in askable_details() { (carry_over(&name)) }
+        @for name in ["purpose", "reason", "days"] { (carry_over(name)) }
+        @for (input, checkbox) in CUSTOM_INPUTS { (carry_over(input)) (carry_over(checkbox)) }
+    }
 }

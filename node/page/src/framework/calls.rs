@@ -1,5 +1,7 @@
-//! A screen's calls to the control API. An error becomes the screen that explains it, but the
-//! `try_` calls and `call_proved` return it.
+//! A screen's calls to the control API.
+//!
+//! An error becomes the screen that explains it, so that `?` shows it. Only the `try_` calls and
+//! [`PageContext::try_call_with_passphrase`] return the client's own error.
 
 use allod_api::{
     FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant,
@@ -12,27 +14,31 @@ use serde::de::DeserializeOwned;
 use super::{Locale, context::PageContext, frame::PageError, parts::*};
 
 impl PageContext {
+    /// Sends a request in the page's language, and leaves its error to the caller.
     pub fn try_call<R: JsonRequest>(&self, request: R) -> PendingAnswer<'static, R::Answer> {
-        send(self.client.clone().with_lang(lang()), request.to_call())
+        call_with_owned_client(self.client.clone().with_lang(lang()), request.to_call())
     }
 
+    /// Sends a request. If it fails, the error is the screen that says why.
     pub async fn call<R: JsonRequest>(&self, request: R) -> Result<R::Answer, PageError> {
         self.try_call(request)
             .await
-            .map_err(|error| self.trouble(&error))
+            .map_err(|error| self.error_screen(&error))
     }
 
-    /// If the node refuses, the screen at `back` says why.
-    pub async fn call_or_back<R: JsonRequest>(
+    /// Sends a request. If the node refuses it, the error redirects to `return_path`, whose screen
+    /// says why.
+    pub async fn call_or_redirect<R: JsonRequest>(
         &self,
         request: R,
-        back: impl AsRef<str>,
+        return_path: impl AsRef<str>,
     ) -> Result<R::Answer, PageError> {
         self.try_call(request)
             .await
-            .map_err(|error| self.refused(back, &error))
+            .map_err(|error| self.redirect_with_refusal(return_path, &error))
     }
 
+    /// Like [`Self::try_call`], but returns `None` for "not found".
     pub async fn try_call_or_none<R: JsonRequest>(
         &self,
         request: R,
@@ -43,147 +49,143 @@ impl PageContext {
         }
     }
 
-    /// Returns `None` for "not found".
+    /// Like [`Self::call`], but returns `None` for "not found".
     pub async fn call_or_none<R: JsonRequest>(
         &self,
         request: R,
     ) -> Result<Option<R::Answer>, PageError> {
         self.try_call_or_none(request)
             .await
-            .map_err(|error| self.trouble(&error))
+            .map_err(|error| self.error_screen(&error))
     }
 
-    /// Asks for something that the screen can do without. Only an answer that does not fit is an
-    /// error.
-    pub async fn call_if_any<R: JsonRequest>(
+    /// Asks for something that the screen can do without, and returns `None` if the call fails.
+    /// Only an answer that can't be parsed is an error.
+    pub async fn call_optional<R: JsonRequest>(
         &self,
         request: R,
     ) -> Result<Option<R::Answer>, PageError> {
-        self.try_call(request.to_call().untyped())
-            .await
-            .ok()
-            .map(parse_answer)
-            .transpose()
-            .map_err(|error| self.trouble(&error))
+        let Ok(answer) = self.try_call(request.to_call().untyped()).await else {
+            return Ok(None);
+        };
+        parse_answer(answer)
+            .map(Some)
+            .map_err(|error| self.error_screen(&error))
     }
 
     /// Sends a request that requires the passphrase each time.
-    pub fn call_proved<R: JsonRequest>(
+    pub fn try_call_with_passphrase<R: JsonRequest>(
         &self,
         request: R,
         passphrase: &str,
     ) -> PendingAnswer<'static, R::Answer> {
         let client = self.client.clone();
         client.set_passphrase(passphrase);
-        send(client, request.to_call())
+        call_with_owned_client(client, request.to_call())
     }
 
-    /// The items of the first page of a listing.
-    pub async fn items<T: DeserializeOwned + 'static>(
+    /// Fetches the items of the first page of a listing.
+    pub async fn list_first_page<T: DeserializeOwned + 'static>(
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
         Ok(self.call(request).await?.items)
     }
 
-    /// The same for a listing that the screen can do without.
-    pub async fn items_if_any<T: DeserializeOwned + 'static>(
+    /// Fetches the first page of a listing that the screen can do without. It is empty if the call
+    /// fails.
+    pub async fn list_optional<T: DeserializeOwned + 'static>(
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        Ok(self
-            .call_if_any(request)
-            .await?
-            .map(|page| page.items)
-            .unwrap_or_default())
+        let page = self.call_optional(request).await?;
+        Ok(page.map(|page| page.items).unwrap_or_default())
     }
 
-    /// The items of all pages of a listing.
-    pub async fn all<T: DeserializeOwned + 'static>(
+    /// Fetches the items of all pages of a listing.
+    pub async fn list_all<T: DeserializeOwned + 'static>(
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        self.at_least(usize::MAX, request).await
+        self.list_at_least(usize::MAX, request).await
     }
 
-    /// The items of as many pages as it takes to get `count`.
-    pub async fn at_least<T: DeserializeOwned + 'static>(
+    /// Fetches pages of a listing until they hold at least `count` items, or the listing ends.
+    pub async fn list_at_least<T: DeserializeOwned + 'static>(
         &self,
         count: usize,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        all(&self.client, request.to_call(), count)
+        fetch_pages(&self.client, request.to_call(), count)
             .await
-            .map_err(|error| self.trouble(&error))
+            .map_err(|error| self.error_screen(&error))
     }
 
-    pub async fn peer(&self, name: &str) -> Result<PeerJson, PageError> {
+    /// Fetches the relationship with this petname or id.
+    pub async fn load_peer(&self, name: &str) -> Result<PeerJson, PageError> {
         self.call(ShowPeer::new(name)).await
     }
 
-    /// The grants that were given to this peer, or to all, in any state.
-    pub async fn given(&self, peer: Option<&str>) -> Result<Vec<GrantJson>, PageError> {
-        self.all(
-            ListGrants::new()
-                .direction(GrantDirection::Given)
-                .peer(peer),
-        )
-        .await
+    /// Fetches the grants that were given to this peer, or to all, in any state.
+    pub async fn load_given_grants(&self, peer: Option<&str>) -> Result<Vec<GrantJson>, PageError> {
+        let request = ListGrants::new()
+            .direction(GrantDirection::Given)
+            .peer(peer);
+        self.list_all(request).await
     }
 
     /// Adapts the context to a screen about this peer, so that a person is not called "it".
-    pub async fn about(self, peer: &str) -> Self {
-        Locale::set_of_person(
-            self.peer(peer)
-                .await
-                .is_ok_and(|peer| peer.kind.is(NodeKind::Person)),
-        );
+    pub async fn with_wording_for(self, peer: &str) -> Self {
+        let peer = self.load_peer(peer).await;
+        let is_person = peer.is_ok_and(|peer| peer.kind.is(NodeKind::Person));
+        Locale::set_of_person(is_person);
         self
     }
 
-    /// The fields of a record, or none if it does not exist.
-    pub async fn fields_or_none(&self, record: &str) -> Result<Vec<FieldJson>, PageError> {
-        let found = self.call_or_none(ReadFields::new([record])).await?;
-        Ok(found.map(|page| page.items).unwrap_or_default())
+    /// Fetches the fields of a record. There are none if it does not exist.
+    pub async fn load_fields_or_empty(&self, record: &str) -> Result<Vec<FieldJson>, PageError> {
+        let page = self.call_or_none(ReadFields::new([record])).await?;
+        Ok(page.map(|page| page.items).unwrap_or_default())
     }
 
-    /// The values that a peer gets under these selectors.
-    pub async fn preview(
+    /// Fetches the values that a peer would get under these selectors.
+    pub async fn preview_grant(
         &self,
         peer: &str,
         selectors: &[&str],
     ) -> Result<Vec<FieldJson>, PageError> {
-        self.items(
-            PreviewGrant::new(selectors)
-                .peer(peer)
-                .skip_missing(true)
-                .as_lent(true),
-        )
-        .await
+        let request = PreviewGrant::new(selectors)
+            .peer(peer)
+            .skip_missing(true)
+            .as_lent(true);
+        self.list_first_page(request).await
     }
 }
 
-/// Fetches the items of a listing page by page, until it ends or at least `most` are fetched.
-pub async fn all<T: DeserializeOwned + 'static>(
+/// Fetches the items of a listing page by page, until it ends or at least `enough` are fetched.
+pub async fn fetch_pages<T: DeserializeOwned + 'static>(
     client: &Client,
     call: allod_api::Call<Items<T>>,
-    most: usize,
+    enough: usize,
 ) -> Result<Vec<T>, ClientError> {
-    let mut found = Vec::new();
+    let mut items = Vec::new();
     let mut after = None::<String>;
+
     loop {
         let page = client
             .call(call.to_call().page(1_000, after.as_deref()))
             .await?;
-        found.extend(page.items);
+        items.extend(page.items);
         after = page.next;
-        if after.is_none() || found.len() >= most {
-            return Ok(found);
+
+        if after.is_none() || items.len() >= enough {
+            return Ok(items);
         }
     }
 }
 
-fn send<A: DeserializeOwned + 'static>(
+/// Sends a call with a future that owns its client, and so borrows nothing from the screen.
+fn call_with_owned_client<A: DeserializeOwned + 'static>(
     client: Client,
     call: allod_api::Call<A>,
 ) -> PendingAnswer<'static, A> {

@@ -8,34 +8,35 @@ use maud::{Markup, Render};
 use super::parts::*;
 
 /// Renders a company's problems that do not stop the relationship.
-pub fn about(peer: &PeerJson) -> Option<Markup> {
+pub fn describe_concerns(peer: &PeerJson) -> Option<Markup> {
+    if peer.concerns.is_empty() {
+        return None;
+    }
+
     let mut sentences = peer.concerns.iter().filter_map(|concern| {
         locale().terminal_line(msg!(concern.id, count = concern.count, peer = &peer.peer))
     });
-    (!peer.concerns.is_empty()).then(|| sentences.join(" ").render())
+    Some(sentences.join(" ").render())
 }
 
 /// Explains why the company has not confirmed a purge of one of these grants, unless it simply was
 /// not reached.
-pub fn unconfirmed(grants: &[GrantJson]) -> Option<Markup> {
-    let (id, grant) =
-        grants
-            .iter()
-            .find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
-                UnconfirmedPurge::Heard => Some(("purge-unconfirmed-heard", grant)),
-                UnconfirmedPurge::Lost => Some(("purge-unconfirmed-lost", grant)),
-                UnconfirmedPurge::Untold => None,
-            })?;
-    Some(
-        locale()
-            .terminal_line(msg!(id, peer = &grant.peer))?
-            .render(),
-    )
+pub fn describe_unconfirmed_purge(grants: &[GrantJson]) -> Option<Markup> {
+    for grant in grants {
+        let id = match grant.unconfirmed.as_ref().and_then(|reason| reason.known()) {
+            Some(UnconfirmedPurge::Heard) => "purge-unconfirmed-heard",
+            Some(UnconfirmedPurge::Lost) => "purge-unconfirmed-lost",
+            Some(UnconfirmedPurge::Untold) | None => continue,
+        };
+        let sentence = locale().terminal_line(msg!(id, peer = &grant.peer))?;
+        return Some(sentence.render());
+    }
+    None
 }
 
-/// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it
-/// says `otherwise`.
-pub fn standing(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
+/// Describes a relationship that is frozen, paused, ended or not yet confirmed. For any other, it
+/// returns `otherwise`.
+pub fn describe_state(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
     let id = match peer.state.known() {
         Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,
         Some(PeerState::Frozen) => "page-company-frozen",

@@ -14,85 +14,86 @@ use maud::Markup;
 
 use super::{
     Page,
-    document::come_in_first,
+    document::no_session_screen,
     employee::Employee,
     form_data::FormData,
-    host::{PhoneHost, Visit},
+    host::PhoneHost,
     locked,
     parts::*,
-    shards::{OnShard, on_shard},
+    shards::{OnShard, address_on_shard},
 };
 
 /// The page asks for the passphrase after this long without a click.
 pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
 /// The header that the script sets when it refreshes without a click.
-pub const BY_ITSELF: &str = "x-by-itself";
+pub const AUTO_REFRESH_HEADER: &str = "x-by-itself";
 
 /// Request context of a signed-in user, which every screen receives.
 pub struct PageContext {
     pub page: Page,
+    /// The session's token, which each form must carry.
     pub token: String,
     /// The status message that the previous action left.
-    pub said: Option<Markup>,
+    pub flash: Option<Markup>,
     headers: HeaderMap,
     /// The address of this screen. For a submitted form, it is that of Today.
-    pub here: Uri,
+    pub current_uri: Uri,
     pub query: FormData,
     /// The shard that the address names.
     pub shard: Option<u8>,
-    /// This screen's own client. It keeps to that shard, and knows which shards were missing.
+    /// This screen's own client. It is pinned to that shard, and records which shards did not
+    /// answer.
     pub client: Client,
     /// Who has signed in. There is nobody on the page of the computer itself.
     pub employee: Option<Arc<Employee>>,
 }
 
+/// Whether a session may see screens now.
+enum Access {
+    Granted,
+    NeedsPassphrase,
+}
+
 impl PageContext {
-    fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
-        let headers = &parts.headers;
+    /// Builds the context of a request, or returns `None` if it has no session. Also returns
+    /// whether the session needs the passphrase first.
+    fn from_session(page: &Page, parts: &Parts) -> Option<(Self, Access)> {
         let employee = parts.extensions.get::<Arc<Employee>>().cloned();
-        let is_refresh = headers.contains_key(BY_ITSELF);
-        let Visit {
-            token,
-            said,
-            is_asleep,
-        } = match &employee {
-            Some(one) => Visit {
-                token: one.token.clone(),
-                said: locked(&one.said).take_if(|_| !is_refresh),
-                is_asleep: false,
-            },
-            None => page.host().visit(headers, is_refresh)?,
+        let is_refresh = parts.headers.contains_key(AUTO_REFRESH_HEADER);
+        let visit = match &employee {
+            Some(employee) => employee.record_visit(is_refresh),
+            None => page.host().record_visit(&parts.headers, is_refresh)?,
+        };
+        let access = if visit.needs_passphrase {
+            Access::NeedsPassphrase
+        } else {
+            Access::Granted
         };
 
-        let here = if parts.method == Method::GET {
+        let shard = parts.extensions.get().map(|OnShard(shard)| *shard);
+        let login = employee.as_ref().map(|employee| employee.login.clone());
+        let client = page.client().with_fresh_scope().with_login(login);
+        if let Some(shard) = shard {
+            client.pin_to_shard(shard);
+        }
+
+        let uri = if parts.method == Method::GET {
             parts.uri.clone()
         } else {
             Uri::default()
         };
-        let query = FormData::of_query(&parts.uri);
-        let shard = parts.extensions.get().map(|OnShard(shard)| *shard);
-        let client = page.client().with_fresh_scope();
-        let client = client.with_login(employee.as_ref().map(|one| one.login.clone()));
-        shard
-            .into_iter()
-            .for_each(|shard| client.pin_to_shard(shard));
-        let page = page.clone();
-        let headers = headers.clone();
-
-        Some((
-            Self {
-                page,
-                query,
-                token,
-                said,
-                headers,
-                here,
-                shard,
-                client,
-                employee,
-            },
-            is_asleep,
-        ))
+        let context = Self {
+            page: page.clone(),
+            token: visit.token,
+            flash: visit.flash,
+            headers: parts.headers.clone(),
+            current_uri: uri,
+            query: FormData::from_query(&parts.uri),
+            shard,
+            client,
+            employee,
+        };
+        Some((context, access))
     }
 
     /// Whether this is a company's page.
@@ -100,7 +101,8 @@ impl PageContext {
         locale().for_company
     }
 
-    /// Whether this is anybody but an employee who only looks.
+    /// Whether the user may serve customers, which anybody may but an employee with the role
+    /// `View`.
     pub fn may_serve(&self) -> bool {
         self.employee
             .as_ref()
@@ -120,6 +122,9 @@ impl PageContext {
     }
 
     /// The phone's app, for the screens that only it routes.
+    ///
+    /// # Panics
+    /// If the page is not a phone's.
     pub fn phone(&self) -> &dyn PhoneHost {
         self.page
             .host()
@@ -130,39 +135,48 @@ impl PageContext {
     /// Whether locking would protect anything. A shard has no vault of its own, and a phone may
     /// have no passphrase.
     pub fn can_lock(&self) -> bool {
-        !self.page.host().is_of_shard() && (!self.is_phone() || self.page.host().is_protected())
+        let host = self.page.host();
+        if host.is_shard() {
+            return false;
+        }
+        !self.is_phone() || host.has_passphrase()
     }
 
-    /// Whether the script asks, to refresh a screen that is open. Such a request must not count as
-    /// a use.
+    /// Whether the script sent this request to refresh an open screen. Such a request must not
+    /// count as a use.
     pub fn is_refresh(&self) -> bool {
-        self.headers.contains_key(BY_ITSELF)
+        self.headers.contains_key(AUTO_REFRESH_HEADER)
     }
 
     /// Returns the path of the screen that asks for the passphrase and then comes back here.
-    pub fn opening(&self) -> String {
+    pub fn unlock_path(&self) -> String {
+        let return_path = address_on_shard(self.shard, &self.current_uri.to_string());
         Url::new("/open")
-            .with_param("then", &on_shard(self.shard, &self.here.to_string()))
+            .with_param("then", &return_path)
             .as_str()
             .to_owned()
     }
 
-    /// Returns `None` if the work takes longer than a person should wait.
-    pub async fn within<T>(&self, deadline: Duration, work: impl Future<Output = T>) -> Option<T> {
-        self.client.environment().timeout(deadline, work).await
+    /// Awaits `work`, or returns `None` if it takes longer than `timeout`.
+    pub async fn with_timeout<T>(
+        &self,
+        timeout: Duration,
+        work: impl Future<Output = T>,
+    ) -> Option<T> {
+        self.client.environment().timeout(timeout, work).await
     }
 
     /// Stores a status message for the next screen.
-    pub fn say_next(&self, said: impl Phrase) {
+    pub fn set_flash(&self, message: impl Phrase) {
         match &self.employee {
-            Some(employee) => *locked(&employee.said) = Some(said.markup()),
-            None => self.page.host().say_next(&self.headers, said.markup()),
+            Some(employee) => *locked(&employee.flash) = Some(message.markup()),
+            None => self.page.host().set_flash(&self.headers, message.markup()),
         }
     }
 
     /// Unlocks the session after the passphrase was accepted.
-    pub fn wake(&self) {
-        self.page.host().wake(&self.headers);
+    pub fn unlock_session(&self) {
+        self.page.host().unlock_session(&self.headers);
     }
 }
 
@@ -170,24 +184,23 @@ impl FromRequestParts<Page> for PageContext {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        match Self::find(page, parts) {
-            None => Err(come_in_first()),
-            Some((context, true)) => Err(Redirect::to(&context.opening()).into_response()),
-            Some((context, false)) => context.settled(&parts.uri).await,
+        let (context, access) = Self::from_session(page, parts).ok_or_else(no_session_screen)?;
+        match access {
+            Access::Granted => context.redirect_if_on_other_shard(&parts.uri).await,
+            Access::NeedsPassphrase => Err(Redirect::to(&context.unlock_path()).into_response()),
         }
     }
 }
 
 /// Request context of a session that may need the passphrase. Only the screen that asks for it uses
 /// this.
-pub struct Sleeper(pub PageContext);
+pub struct MaybeLockedContext(pub PageContext);
 
-impl FromRequestParts<Page> for Sleeper {
+impl FromRequestParts<Page> for MaybeLockedContext {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        PageContext::find(page, parts)
-            .map(|(context, _)| Self(context))
-            .ok_or_else(come_in_first)
+        let (context, _) = PageContext::from_session(page, parts).ok_or_else(no_session_screen)?;
+        Ok(Self(context))
     }
 }

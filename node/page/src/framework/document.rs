@@ -9,13 +9,16 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::parts::*;
 
+/// Allod's logo, as inline SVG.
 pub const LOGO: &str = concat!(
-    r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/>"#,
-    r#"<path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#,
+    r#"<svg viewBox="0 0 24 24" aria-hidden="true">"#,
+    r#"<path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/>"#,
+    r#"<path class="land" "#,
+    r#"d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#,
 );
 
 /// Wraps `body` in a complete HTML document.
-pub fn document(
+pub fn html_document(
     status: StatusCode,
     title: impl Title,
     body_class: &str,
@@ -27,7 +30,8 @@ pub fn document(
         html lang=(lang().as_str()) {
             head {
                 meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+                meta name="viewport"
+                    content="width=device-width, initial-scale=1, viewport-fit=cover";
                 // Safari would turn the numbers and addresses in a stranger's text into links.
                 meta name="format-detection" content="telephone=no, email=no, address=no";
                 title { @if title != "Allod" { (plain(&title)) " · " } "Allod" }
@@ -42,29 +46,25 @@ pub fn document(
         }
     };
 
-    (
-        status,
-        [(CONTENT_TYPE, "text/html; charset=utf-8")],
-        page.into_string(),
-    )
-        .into_response()
+    let headers = [(CONTENT_TYPE, "text/html; charset=utf-8")];
+    (status, headers, page.into_string()).into_response()
 }
 
 /// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a
 /// session.
-pub fn bare(status: StatusCode, title: impl Title, content: &Markup) -> Response {
+pub fn bare_screen(status: StatusCode, title: impl Title, content: &Markup) -> Response {
     let body = html! {
         header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
         main #page tabindex="-1" { (content) }
     };
-    document(status, title, "frame asking", &body)
+    html_document(status, title, "frame asking", &body)
 }
 
 /// Answers a request without a session. It explains how to sign in, and shows nothing personal.
-pub fn come_in_first() -> Response {
+pub fn no_session_screen() -> Response {
     let content = html! {
         (heading("page-come-in", "page-come-in-how"))
         pre.code { "allod open" }
     };
-    bare(StatusCode::FORBIDDEN, "page-come-in", &content)
+    bare_screen(StatusCode::FORBIDDEN, "page-come-in", &content)
 }

@@ -1,14 +1,17 @@
-//! The employee who has signed in at a company's port for them.
+//! The employee who has signed in at a company's port for employees.
 
 use std::sync::Mutex;
 
 use allod_protocol::sharing::staff::Role;
 use maud::Markup;
 
-/// The address of the form that ends an employee's session.
-pub const SIGN_OUT: &str = "/sign-out";
+use super::{host::Visit, locked};
 
-/// One session. A request has it among its extensions, in an `Arc`, once its login was checked.
+/// The address of the form that ends an employee's session.
+pub const SIGN_OUT_PATH: &str = "/sign-out";
+
+/// The employee of one session. Once a request's login is checked, the request has this among its
+/// extensions, in an `Arc`.
 pub struct Employee {
     /// The id of the login.
     pub login: String,
@@ -17,5 +20,22 @@ pub struct Employee {
     /// The token that each form must carry.
     pub token: String,
     /// The status message for the next screen.
-    pub said: Mutex<Option<Markup>>,
+    pub flash: Mutex<Option<Markup>>,
+}
+
+impl Employee {
+    /// Describes the session for one request. Unless that is a refresh, it takes the status
+    /// message.
+    pub(super) fn record_visit(&self, is_refresh: bool) -> Visit {
+        let message = if is_refresh {
+            None
+        } else {
+            locked(&self.flash).take()
+        };
+        Visit {
+            token: self.token.clone(),
+            flash: message,
+            needs_passphrase: false,
+        }
+    }
 }

@@ -1,4 +1,5 @@
-//! The places where a device adds its own features to the screens that all devices share.
+//! The extension points at which a device adds its own features to the screens that all devices
+//! share.
 
 use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, RequestJson, SortedRecordJson};
 use allod_protocol::model::time::Timestamp;
@@ -9,80 +10,94 @@ use super::{
     Routes,
     context::PageContext,
     frame::{PageError, TabLink},
-    news::{Reader, Source},
+    news::{NewsContext, NewsSource},
 };
 
-/// What a device adds, still to be awaited.
-pub type Added<'c, T> = BoxFuture<'c, Result<T, PageError>>;
+/// The future of what a device adds to a screen.
+pub type FeatureFuture<'c, T> = BoxFuture<'c, Result<T, PageError>>;
 
 /// The features of one kind of device. A method with a default adds nothing.
 pub trait Features: Sync {
     /// All screens, with the shared ones.
     fn routes(&self) -> Routes;
 
+    /// The tabs of the main navigation, for a company or for a person.
     fn tabs(&self, is_company: bool) -> &'static [TabLink];
 
     /// All sources of news. Items of the same rank keep this order.
-    fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>>;
+    fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>>;
 
     /// The handle and the name of each company that can be sent a request or terms.
-    fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>>;
+    fn addressees<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<(String, String)>>;
 
-    fn section<'c>(&self, _: &'c PageContext, _: Section<'c>) -> Added<'c, Markup> {
-        nothing()
+    /// Renders what the device adds at this point of a shared screen.
+    fn section<'c>(&self, _: &'c PageContext, _: Section<'c>) -> FeatureFuture<'c, Markup> {
+        add_nothing()
     }
 
-    fn take_over<'c>(&self, _: &'c PageContext, _: Handover<'c>) -> Added<'c, ()> {
-        nothing()
+    /// Lets the device replace a shared screen. The replacement is returned as the error.
+    fn replace_screen<'c>(
+        &self,
+        _: &'c PageContext,
+        _: ReplaceableScreen<'c>,
+    ) -> FeatureFuture<'c, ()> {
+        add_nothing()
     }
 
-    /// The companies that hold the person's details without a loan.
-    fn other_holders<'c>(&self, _: &'c PageContext) -> Added<'c, Vec<CompanyJson>> {
-        nothing()
+    /// The companies that hold the person's details without a grant.
+    fn other_holders<'c>(&self, _: &'c PageContext) -> FeatureFuture<'c, Vec<CompanyJson>> {
+        add_nothing()
     }
 
+    /// What Companies lists besides the connected companies, filtered by the words of a search.
     fn other_companies<'c>(
         &self,
         _: &'c PageContext,
-        _searched: &'c str,
-    ) -> Added<'c, OtherCompanies> {
-        nothing()
+        _search: &'c str,
+    ) -> FeatureFuture<'c, OtherCompanies> {
+        add_nothing()
     }
 
+    /// The parts that the device adds to this peer's screen.
     fn company_sections<'c>(
         &self,
         _: &'c PageContext,
         _: &'c PeerJson,
-    ) -> Added<'c, CompanySections> {
-        nothing()
+    ) -> FeatureFuture<'c, CompanySections> {
+        add_nothing()
     }
 
     /// When the last backup was made, and the part of Settings for automatic ones.
-    fn backups<'c>(&self, _: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
-        nothing()
+    fn backups<'c>(&self, _: &'c PageContext) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
+        add_nothing()
     }
 }
 
-/// A place in a shared screen.
+/// A point in a shared screen at which a device can add markup.
 pub enum Section<'c> {
-    /// On Today, list items before the way to connect.
-    WaysToBegin,
+    /// On Today, list items before the one that connects a company.
+    GettingStarted,
+    /// On Today, below the list of items.
     BelowNews,
     /// On an ask, about the selectors that have no value and can't be typed in.
     Uncomputed(&'c [&'c str]),
     /// Before the person agrees to the markets of a code that names these hosts.
-    Agreeing(&'c [String]),
+    MarketConsent(&'c [String]),
     /// Above the button that lends to this peer.
-    Lending(&'c PeerJson),
+    BeforeLending(&'c PeerJson),
     /// On the request with this id, if it was refused or is late.
     FollowUps(&'c str),
-    DataPlaces,
+    /// The navigation within My data.
+    DataNavigation,
+    /// In My data, above the kinds of records.
     AboveRecords,
+    /// On the screen of the record at `path`, above its fields.
     AboveFields {
         path: &'c str,
         title: &'c str,
         is_empty: bool,
     },
+    /// On the screen of the record at this path, below its fields.
     BelowFields(&'c str),
     /// List items about what a removal leaves behind.
     Removal,
@@ -90,26 +105,29 @@ pub enum Section<'c> {
     Settings,
     /// In Settings, list items about other ways to unlock.
     Unlocking,
+    /// In Settings, further ways to export.
     Exports,
 }
 
 /// A shared screen that a device may replace.
-pub enum Handover<'c> {
+pub enum ReplaceableScreen<'c> {
     Today,
-    /// The companies that have this thing.
-    Having(&'c str),
+    /// The companies that hold this detail.
+    HoldersOf(&'c str),
+    /// The company with this name.
     Company(&'c str),
     /// A company that is not a peer.
     Unconnected(&'c str),
     Ask(&'c AskDetailJson),
     /// A request that did not go over Allod.
     Request(&'c LetterJson),
-    /// The records with these words.
-    Found(&'c str),
+    /// The records that contain these words.
+    SearchResults(&'c str),
+    /// The list of the records of this kind.
     Kind(&'c str, &'c [SortedRecordJson]),
     /// A screen that relies on the 24 words, such as that of a backup. The address leads back to
     /// it.
-    NeedsWords(&'c str),
+    NeedsRecoveryPhrase(&'c str),
     /// The export in this format.
     Export(&'c str),
 }
@@ -119,19 +137,20 @@ pub enum Handover<'c> {
 pub struct OtherCompanies {
     /// The peers that are listed here, and not among the companies.
     pub peers: Vec<String>,
-    pub known: usize,
+    /// How many companies are known without being connected.
+    pub known_count: usize,
     /// How many of the known ones fit the search.
-    pub found: usize,
+    pub matching_count: usize,
     pub above_pager: Markup,
-    pub last: Markup,
+    pub at_end: Markup,
 }
 
 /// The added parts of a company's screen.
 #[derive(Default)]
 pub struct CompanySections {
     pub notes: Markup,
-    pub above_loans: Markup,
-    pub below_loans: Markup,
+    pub above_grants: Markup,
+    pub below_grants: Markup,
     /// The requests to it, also by letter and to the peers that were merged with it.
     pub requests: Vec<RequestJson>,
     pub below_requests: Markup,
@@ -139,17 +158,17 @@ pub struct CompanySections {
 }
 
 impl PageContext {
-    /// Renders what this device adds in that place.
-    pub fn section<'c>(&'c self, section: Section<'c>) -> Added<'c, Markup> {
+    /// Renders what this device adds at this point of a shared screen.
+    pub fn section<'c>(&'c self, section: Section<'c>) -> FeatureFuture<'c, Markup> {
         self.page.features().section(self, section)
     }
 
     /// Lets this device replace a screen. The replacement comes as the error, so that `?` sends it.
-    pub fn hand_over<'c>(&'c self, screen: Handover<'c>) -> Added<'c, ()> {
-        self.page.features().take_over(self, screen)
+    pub fn allow_replacement<'c>(&'c self, screen: ReplaceableScreen<'c>) -> FeatureFuture<'c, ()> {
+        self.page.features().replace_screen(self, screen)
     }
 }
 
-fn nothing<'c, T: Default>() -> Added<'c, T> {
+fn add_nothing<'c, T: Default>() -> FeatureFuture<'c, T> {
     Box::pin(async { Ok(T::default()) })
 }

@@ -4,7 +4,7 @@ use maud::{Markup, Render, html};
 
 use super::{context::PageContext, parts::*};
 
-/// A form that searches the list at `path`.
+/// Renders a form that searches the list at `path`. `label` and `example` are message ids.
 pub fn search_form(path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
     html! {
         form.search role="search" action=(path) {
@@ -20,9 +20,9 @@ pub struct Field<'f> {
     pub name: &'f str,
     pub label: Markup,
     /// The `type` attribute.
-    pub kind: &'f str,
+    pub input_type: &'f str,
     /// The `autocomplete` attribute.
-    pub complete: &'f str,
+    pub autocomplete: &'f str,
     pub value: &'f str,
 }
 
@@ -32,15 +32,16 @@ impl<'f> Field<'f> {
         Self {
             name,
             label: label.markup(),
-            kind: "text",
-            complete: "off",
+            input_type: "text",
+            autocomplete: "off",
             value,
         }
     }
 
+    /// A field with the browser's date picker.
     pub fn date(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
         Self {
-            kind: "date",
+            input_type: "date",
             ..Self::text(name, label, value)
         }
     }
@@ -48,20 +49,17 @@ impl<'f> Field<'f> {
     /// An empty field for the user's birthday. It is typed, since a calendar would begin decades
     /// away.
     pub fn birthday(name: &'f str) -> Self {
+        let label = with_hint("page-label-contact-birthday", "page-date-example");
         Self {
-            complete: "bday",
-            ..Self::text(
-                name,
-                hinted("page-label-contact-birthday", "page-date-example"),
-                "",
-            )
+            autocomplete: "bday",
+            ..Self::text(name, label, "")
         }
     }
 
     /// An empty field for the user's country.
     pub fn country(label: impl Phrase) -> Self {
         Self {
-            complete: "country-name",
+            autocomplete: "country-name",
             ..Self::text("country", label, "")
         }
     }
@@ -91,8 +89,8 @@ impl<'f> Field<'f> {
             _ => ("text", "off"),
         };
         Self {
-            kind,
-            complete,
+            input_type: kind,
+            autocomplete: complete,
             ..Self::text(path, label, value)
         }
     }
@@ -100,8 +98,8 @@ impl<'f> Field<'f> {
     /// A field for the current passphrase.
     pub fn passphrase(name: &'f str, label: impl Phrase) -> Self {
         Self {
-            kind: "password",
-            complete: "current-password",
+            input_type: "password",
+            autocomplete: "current-password",
             ..Self::text(name, label, "")
         }
     }
@@ -110,24 +108,26 @@ impl<'f> Field<'f> {
     /// [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
     pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Markup {
         let field = |name, label| Field {
-            complete: "new-password",
+            autocomplete: "new-password",
             ..Field::passphrase(name, label)
         };
-        let words = allod_core::passphrase::generate_suggestion();
+        let suggestion = allod_core::passphrase::generate_suggestion();
+
         html! {
-            (field("p1", label.markup()).checked(is_wrong)) (field("p2", say("page-passphrase-again")))
-            p.soft { (say("page-passphrase-suggestion")) " " b lang="en" { (words) } }
+            (field("p1", label.markup()).render_invalid_if(is_wrong))
+            (field("p2", say("page-passphrase-again")))
+            p.soft { (say("page-passphrase-suggestion")) " " b lang="en" { (suggestion) } }
         }
     }
 
     /// Renders the field. If it is wrong, it gets the focus and refers to the error message
     /// `#said`.
-    pub fn checked(&self, is_wrong: bool) -> Markup {
+    pub fn render_invalid_if(&self, is_wrong: bool) -> Markup {
         html! {
             div.field {
                 label for=(self.name) { (self.label) }
-                input type=(self.kind) id=(self.name) name=(self.name) autocomplete=(self.complete) value=(self.value)
-                    autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
+                input type=(self.input_type) id=(self.name) name=(self.name) autocomplete=(self.autocomplete)
+                    value=(self.value) autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
                     aria-describedby=[is_wrong.then_some("said")];
             }
         }
@@ -136,7 +136,7 @@ impl<'f> Field<'f> {
 
 impl Render for Field<'_> {
     fn render(&self) -> Markup {
-        self.checked(false)
+        self.render_invalid_if(false)
     }
 }
 
@@ -156,13 +156,15 @@ impl<'t> TextArea<'t> {
         }
     }
 
-    pub fn max_length(self, letters: u16) -> Self {
+    /// Limits the text's length, in UTF-16 units as a browser counts them.
+    pub fn max_length(self, max_length: u16) -> Self {
         Self {
-            max_length: Some(letters),
+            max_length: Some(max_length),
             ..self
         }
     }
 
+    /// Sets the height, in lines.
     pub fn rows(self, rows: u8) -> Self {
         Self {
             rows: Some(rows),
@@ -176,8 +178,10 @@ impl Render for TextArea<'_> {
         let Field {
             name, label, value, ..
         } = &self.field;
-        let area = html! { textarea id=(name) name=(name) rows=[self.rows] maxlength=[self.max_length] { (value) } };
-        labelled(name, label, area)
+        let area = html! {
+            textarea id=(name) name=(name) rows=[self.rows] maxlength=[self.max_length] { (value) }
+        };
+        labelled_control(name, label, area)
     }
 }
 
@@ -201,24 +205,29 @@ impl<'s> Select<'s> {
         }
     }
 
+    /// Adds an option that sends `value` and shows `text`.
     pub fn option(mut self, value: impl ToString, text: impl Phrase) -> Self {
         self.options.push((value.to_string(), text.markup()));
         self
     }
 
-    pub fn options(self, options: impl IntoIterator<Item = (impl ToString, impl Phrase)>) -> Self {
-        options
-            .into_iter()
-            .fold(self, |select, (value, text)| select.option(value, text))
+    /// Adds an option for each pair of a value and a text.
+    pub fn options(
+        mut self,
+        options: impl IntoIterator<Item = (impl ToString, impl Phrase)>,
+    ) -> Self {
+        for (value, text) in options {
+            self = self.option(value, text);
+        }
+        self
     }
 
     /// Marks the option with this value. An empty value marks none, so that the browser shows the
     /// first.
     pub fn selected(self, value: impl ToString) -> Self {
-        Self {
-            selected: Some(value.to_string()).filter(|value| !value.is_empty()),
-            ..self
-        }
+        let value = value.to_string();
+        let selected = if value.is_empty() { None } else { Some(value) };
+        Self { selected, ..self }
     }
 
     pub fn required(self) -> Self {
@@ -234,21 +243,23 @@ impl Render for Select<'_> {
         let select = html! {
             select id=(self.name) name=(self.name) required[self.is_required] {
                 @for (value, text) in &self.options {
-                    option value=(value) selected[self.selected.as_ref() == Some(value)] { (text) }
+                    option value=(value) selected[self.selected.as_ref() == Some(value)] {
+                        (text)
+                    }
                 }
             }
         };
-        labelled(self.name, &self.label, select)
+        labelled_control(self.name, &self.label, select)
     }
 }
 
-fn labelled(id: &str, label: &Markup, control: Markup) -> Markup {
+fn labelled_control(id: &str, label: &Markup, control: Markup) -> Markup {
     html! { div.field { label for=(id) { (label) } (control) } }
 }
 
 /// A radio button or a checkbox.
 pub struct Choice<'c> {
-    kind: &'c str,
+    input_type: &'c str,
     name: &'c str,
     id: &'c str,
     value: &'c str,
@@ -257,9 +268,10 @@ pub struct Choice<'c> {
 }
 
 impl<'c> Choice<'c> {
-    pub fn new(kind: &'c str, name: &'c str, id: &'c str, value: &'c str) -> Self {
+    /// Creates an input whose `type` attribute is `input_type`.
+    pub fn new(input_type: &'c str, name: &'c str, id: &'c str, value: &'c str) -> Self {
         Self {
-            kind,
+            input_type,
             name,
             id,
             value,
@@ -287,59 +299,65 @@ impl<'c> Choice<'c> {
         }
     }
 
+    /// Renders the input with this label.
     pub fn label(self, label: impl Phrase) -> Markup {
-        self.with_class("choice", label)
+        self.render_with_class("choice", label)
     }
 
     /// Renders it as a line of a `div.asked`.
-    pub fn item(self, label: Markup) -> Markup {
-        self.with_class("item", label)
+    pub fn list_item(self, label: Markup) -> Markup {
+        self.render_with_class("item", label)
     }
 
-    /// Renders it as a thing that can be lent: its name, its value, and what is said while it is
-    /// not ticked.
-    pub fn thing(self, name: impl Render, value: Markup, unticked: impl Phrase) -> Markup {
-        self.item(html! { span.what { (name) } " " span.value { (value) } " " span.stays { (unticked.markup()) } })
+    /// Renders it as a detail that can be lent: its name, its value, and the text that is shown
+    /// while it is not ticked.
+    pub fn lendable_item(self, name: impl Render, value: Markup, unticked: impl Phrase) -> Markup {
+        self.list_item(html! {
+            span.what { (name) } " "
+            span.value { (value) } " "
+            span.stays { (unticked.markup()) }
+        })
     }
 
-    fn with_class(self, class: &str, label: impl Phrase) -> Markup {
+    fn render_with_class(self, class: &str, label: impl Phrase) -> Markup {
         html! {
             div class=(class) {
-                input type=(self.kind) id=(self.id) name=(self.name) value=(self.value) checked[self.is_checked]
-                    required[self.is_required];
+                input type=(self.input_type) id=(self.id) name=(self.name) value=(self.value)
+                    checked[self.is_checked] required[self.is_required];
                 label for=(self.id) { (label.markup()) }
             }
         }
     }
 
-    pub fn titled(self, title: impl Phrase, hint: impl Phrase) -> Markup {
-        self.label(hinted(bold(title), hint))
+    /// Renders the input with a bold title and a hint as its label.
+    pub fn label_with_title(self, title: impl Phrase, hint: impl Phrase) -> Markup {
+        self.label(with_hint(bold(title), hint))
     }
 }
 
 impl PageContext {
     /// Renders a form of several parts.
     pub fn form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
-        self.form_of_class("stack", action.as_ref(), content)
+        self.form_with_class("stack", action.as_ref(), content)
     }
 
     /// Renders a form that is one part of a screen.
     pub fn part_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
-        self.form_of_class("part", action.as_ref(), content)
+        self.form_with_class("part", action.as_ref(), content)
     }
 
     /// Renders a form that is a row of buttons.
     pub fn actions_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
-        self.form_of_class("actions", action.as_ref(), content)
+        self.form_with_class("actions", action.as_ref(), content)
     }
 
     /// Renders a form that a `details` unfolds.
-    pub fn opened_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
-        self.form_of_class("opened", action.as_ref(), content)
+    pub fn unfolded_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        self.form_with_class("opened", action.as_ref(), content)
     }
 
-    fn form_of_class(&self, class: &str, action: &str, content: Markup) -> Markup {
-        html! { form class=(class) method="post" action=(self.to(action)) { (content) } }
+    fn form_with_class(&self, class: &str, action: &str, content: Markup) -> Markup {
+        html! { form class=(class) method="post" action=(self.form_action(action)) { (content) } }
     }
 
     /// Renders a form of one button. An empty class is left out.
@@ -350,9 +368,13 @@ impl PageContext {
         action: impl AsRef<str>,
         text: impl Phrase,
     ) -> Markup {
-        let [form, button] =
-            [form_class, button_class].map(|class| (!class.is_empty()).then_some(class));
-        html! { form class=[form] method="post" action=(self.to(action)) { button class=[button] { (text.markup()) } } }
+        let form_class = Some(form_class).filter(|class| !class.is_empty());
+        let button_class = Some(button_class).filter(|class| !class.is_empty());
+        html! {
+            form class=[form_class] method="post" action=(self.form_action(action)) {
+                button class=[button_class] { (text.markup()) }
+            }
+        }
     }
 
     /// Renders the button at the end of a row that removes it. A screen reader also says which
@@ -365,14 +387,14 @@ impl PageContext {
         text: impl Phrase,
     ) -> Markup {
         html! {
-            form.end method="post" action=(self.to(action)) {
-                button.plain name=(name) value=(value) { (with_unseen(text, value)) }
+            form.end method="post" action=(self.form_action(action)) {
+                button.plain name=(name) value=(value) { (with_screen_reader_text(text, value)) }
             }
         }
     }
 
     /// Renders a button that unfolds a form.
-    pub fn drawer(
+    pub fn drawer_form(
         &self,
         summary: impl Phrase,
         action: impl AsRef<str>,
@@ -382,7 +404,7 @@ impl PageContext {
         html! {
             details {
                 summary.button.second { (summary.markup()) }
-                (self.opened_form(action, html! { (fields) (submit(button)) }))
+                (self.unfolded_form(action, html! { (fields) (submit(button)) }))
             }
         }
     }
@@ -398,26 +420,25 @@ impl PageContext {
         html! {
             details {
                 (summary_line(summary))
-                (self.opened_form(action, html! { (fields) (submit(button)) }))
+                (self.unfolded_form(action, html! { (fields) (submit(button)) }))
             }
         }
     }
 
-    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `back`.
-    pub fn confirm(
+    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `cancel_path`.
+    pub fn confirmation_form(
         &self,
         action: impl AsRef<str>,
         hidden: &[(&str, &str)],
-        yes: impl Phrase,
-        back: impl AsRef<str>,
-        no: impl Phrase,
+        confirm_text: impl Phrase,
+        cancel_path: impl AsRef<str>,
+        cancel_text: impl Phrase,
     ) -> Markup {
-        self.actions_form(
-            action,
-            html! {
-                @for (name, value) in hidden { (hidden_field(name, value)) }
-                (main_button(yes)) (link_to(back, no))
-            },
-        )
+        let content = html! {
+            @for (name, value) in hidden { (hidden_field(name, value)) }
+            (main_button(confirm_text))
+            (link_to(cancel_path, cancel_text))
+        };
+        self.actions_form(action, content)
     }
 }

@@ -15,16 +15,16 @@ use maud::{Markup, PreEscaped, html};
 
 use super::{
     context::{IDLE_MAX, PageContext},
-    document::{LOGO, document},
-    employee::SIGN_OUT,
+    document::{LOGO, html_document},
+    employee::SIGN_OUT_PATH,
+    navigation::company_path,
     parts::*,
-    places::company_path,
-    shards::{AWAY, leading_to},
+    shards::{SHARD_AWAY_ERROR, rewrite_links_for_shard},
     warning_span,
 };
 
 /// How many tabs fit at the bottom of a narrow screen. The stylesheet shows one more at the top.
-const TABS_AT_THE_THUMB: usize = 6;
+const BOTTOM_TABS_MAX: usize = 6;
 
 /// The tabs of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,7 +52,7 @@ impl Tab {
     pub const SETTINGS: TabLink = (Self::Settings, "/settings", "page-place-settings");
 }
 
-/// The response that is sent instead of a screen that failed or was handed over.
+/// The response that is sent instead of a screen that failed or was replaced.
 pub struct PageError(Box<Response>);
 
 impl IntoResponse for PageError {
@@ -71,13 +71,13 @@ impl From<Response> for PageError {
 pub type PageResult = Result<Response, PageError>;
 
 /// Renders the "not found" screen.
-pub async fn nothing_there(context: PageContext) -> Response {
+pub async fn not_found_screen(context: PageContext) -> Response {
     context
         .screen(Tab::Today, "page-nothing-there")
         .status(StatusCode::NOT_FOUND)
         .response(html! {
             (headline("page-nothing-there"))
-            (action_to("/", "page-back-today"))
+            (action_row_to("/", "page-back-today"))
         })
 }
 
@@ -92,6 +92,7 @@ pub struct Screen<'c> {
 }
 
 impl Screen<'_> {
+    /// Sets the HTTP status, which is 200 otherwise.
     pub fn status(self, status: StatusCode) -> Self {
         Self { status, ..self }
     }
@@ -110,57 +111,67 @@ impl Screen<'_> {
         Ok(self.response(content))
     }
 
+    /// Renders the screen: the navigation, the status message, and `content`.
     pub fn response(self, content: Markup) -> Response {
         let context = self.context;
-        let current = match self.tab {
-            tab if !context.is_company() => tab,
-            Tab::Companies if context.here.path().starts_with("/requests") => Tab::Requests,
-            Tab::Companies => Tab::Customers,
-            tab => tab,
-        };
-        let stopped = if locale().in_demo {
+        // The script shows this message when the node no longer answers.
+        let stopped_id = if locale().in_demo {
             "page-demo-ended"
         } else {
             "page-stopped"
         };
-        let tabs = context.page.features().tabs(context.is_company());
 
         let body = html! {
-            header.rail {
-                a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
-                nav.places aria-label=(say_text("page-places")) {
-                    ul {
-                        @for &(tab, path, id) in tabs {
-                            li { (nav_link(path, tab == current, say(id))) }
-                        }
-                    }
-                }
-                @if let Some(&(tab, path, id)) = tabs.get(TABS_AT_THE_THUMB) {
-                    span.spare { (nav_link(path, tab == current, say(id))) }
-                }
-                @if let Some(employee) = &context.employee {
-                    @let text = html! { span { (msg!("page-sign-out", name = &employee.name)) } };
-                    (context.post_button("lock", "plain", SIGN_OUT, text))
-                } @else if context.can_lock() {
-                    (context.post_button("lock", "plain", "/lock", "page-lock"))
-                }
-            }
-            main #page tabindex="-1" data-stopped=(say_text(stopped)) {
-                @if let Some(said) = &context.said { div.said #said role="status" { (said) } }
-                (context.missing_note())
-                (leading_to(context.shard, &content))
+            (self.header())
+            main #page tabindex="-1" data-stopped=(say_text(stopped_id)) {
+                @if let Some(message) = &context.flash { div.said #said role="status" { (message) } }
+                (context.missing_shards_note())
+                (rewrite_links_for_shard(context.shard, &content))
             }
             script src="/page.js" {}
         };
 
         // This makes the browser leave the screen when the session times out, even with scripts
         // off.
-        let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.opening());
-        (
-            [(REFRESH, closes)],
-            document(self.status, self.title, self.class, &body),
-        )
-            .into_response()
+        let refresh = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.unlock_path());
+        let page = html_document(self.status, self.title, self.class, &body);
+        ([(REFRESH, refresh)], page).into_response()
+    }
+
+    /// Renders the logo, the tabs, and the button that signs out or locks.
+    fn header(&self) -> Markup {
+        let context = self.context;
+        let tabs = context.page.features().tabs(context.is_company());
+        let current_tab = self.current_tab();
+        let tab_link = |&(tab, path, id): &TabLink| nav_link(path, tab == current_tab, say(id));
+
+        html! {
+            header.rail {
+                a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
+                nav.places aria-label=(say_text("page-places")) {
+                    ul { @for tab in tabs { li { (tab_link(tab)) } } }
+                }
+                @if let Some(tab) = tabs.get(BOTTOM_TABS_MAX) { span.spare { (tab_link(tab)) } }
+                @if let Some(employee) = &context.employee {
+                    @let text = html! { span { (msg!("page-sign-out", name = &employee.name)) } };
+                    (context.post_button("lock", "plain", SIGN_OUT_PATH, text))
+                } @else if context.can_lock() {
+                    (context.post_button("lock", "plain", "/lock", "page-lock"))
+                }
+            }
+        }
+    }
+
+    /// The tab to highlight. A company has no tab Companies, so the shared screens of that tab
+    /// appear under Requests or Customers.
+    fn current_tab(&self) -> Tab {
+        if self.tab != Tab::Companies || !self.context.is_company() {
+            self.tab
+        } else if self.context.current_uri.path().starts_with("/requests") {
+            Tab::Requests
+        } else {
+            Tab::Customers
+        }
     }
 }
 
@@ -176,8 +187,8 @@ impl PageContext {
         }
     }
 
-    /// Begins a screen that asks one thing. On a phone, the navigation is hidden.
-    pub fn question(&self, tab: Tab, title: impl Title) -> Screen<'_> {
+    /// Begins a screen that asks one question. On a phone, the navigation is hidden.
+    pub fn question_screen(&self, tab: Tab, title: impl Title) -> Screen<'_> {
         Screen {
             class: "frame asking",
             ..self.screen(tab, title)
@@ -186,111 +197,106 @@ impl PageContext {
 
     /// Returns a form's action, with the session's token that every change requires.
     #[must_use]
-    pub fn to(&self, path: impl AsRef<str>) -> String {
+    pub fn form_action(&self, path: impl AsRef<str>) -> String {
         let path = path.as_ref();
-        format!(
-            "{path}{}token={}",
-            if path.contains('?') { '&' } else { '?' },
-            self.token
-        )
+        let separator = if path.contains('?') { '&' } else { '?' };
+        format!("{path}{separator}token={}", self.token)
     }
 
-    /// Redirects to a screen that begins with this sentence.
+    /// Redirects to a screen that begins with this status message.
     ///
-    /// A refresh only has the script load its screen again. That screen may have been left
-    /// meanwhile, and the sentence would then wait for one that it is not about.
-    pub fn tell(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
+    /// For a refresh, it only has the script reload. The person may have left that screen
+    /// meanwhile, and the message would then appear on an unrelated one.
+    pub fn redirect_with_message(&self, path: impl AsRef<str>, message: impl Phrase) -> Response {
         if self.is_refresh() {
             return StatusCode::RESET_CONTENT.into_response();
         }
-        self.say_next(said);
-        go(path)
+
+        self.set_flash(message);
+        redirect(path)
     }
 
-    /// Redirects to the same screen under another address, and takes along what this one would have
-    /// begun with.
-    pub fn forward(&self, path: impl AsRef<str>) -> Response {
-        self.said
-            .iter()
-            .for_each(|said| self.say_next(said.clone()));
-        go(path)
+    /// Redirects to the same screen under another address, and carries its status message along.
+    pub fn redirect_keeping_message(&self, path: impl AsRef<str>) -> Response {
+        if let Some(message) = &self.flash {
+            self.set_flash(message.clone());
+        }
+        redirect(path)
     }
 
     /// Redirects to a screen that begins by saying what succeeded.
-    pub fn done(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
-        self.tell(path, succeeded(said))
+    pub fn redirect_with_success(&self, path: impl AsRef<str>, message: impl Phrase) -> Response {
+        self.redirect_with_message(path, success_text(message))
     }
 
-    /// Renders an error screen that says what went wrong, what is safe, and what to do.
-    pub fn trouble(&self, error: &ClientError) -> PageError {
-        let (id, status, why) = match error {
+    /// Renders an error screen that says what went wrong, what is safe, and what to do. If the node
+    /// is locked or has no home yet, it redirects to the screen that resolves that.
+    pub fn error_screen(&self, error: &ClientError) -> PageError {
+        let (title, status) = match error {
             ClientError::Rejected(error) if error.code == Code::Locked => {
-                return go(self.opening()).into();
+                return redirect(self.unlock_path()).into();
             }
-            ClientError::Rejected(error) if error.id == AWAY => return self.shard_away(error),
+            ClientError::Rejected(error) if error.id == SHARD_AWAY_ERROR => {
+                return self.shard_unavailable_screen(error);
+            }
             ClientError::Rejected(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
-                let id = match code {
-                    _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
-                    _ if error.id == "older-copy" => "page-trouble-refused",
-                    Code::NotFound => "page-trouble-gone",
-                    Code::Unreachable => "page-trouble-away",
-                    Code::Damaged | Code::Forked => "page-trouble-damaged",
-                    _ => "page-trouble-refused",
-                };
-
-                // The title is enough for something that is gone. The terminal's sentence would
-                // only add ids.
                 (
-                    id,
+                    rejection_title(&error.id, code),
                     allod_messages::failure::http_status(code),
-                    (code != Code::NotFound).then(|| self.reason(error)),
                 )
             }
             ClientError::NotRunning if self.page.host().is_first_visit() => {
-                return go("/first").into();
+                return redirect("/first").into();
             }
             ClientError::NotRunning | ClientError::ConnectFailed(_) => {
-                ("page-trouble-stopped", StatusCode::BAD_GATEWAY, None)
+                ("page-trouble-stopped", StatusCode::BAD_GATEWAY)
             }
             ClientError::TimedOut(_) | ClientError::Broken(_) => {
-                ("page-trouble-silent", StatusCode::BAD_GATEWAY, None)
+                ("page-trouble-silent", StatusCode::BAD_GATEWAY)
             }
         };
 
-        let outcome = match error {
-            ClientError::Rejected(error) if error.id == "node-import-cut-short" => None,
-            ClientError::Rejected(error) if may_have_changed(error) => Some("page-trouble-unsure"),
-            ClientError::TimedOut(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
-            _ => Some("page-trouble-safe"),
+        let reason = match error {
+            // The title is enough for something that is gone. The terminal's sentence would only
+            // add ids.
+            ClientError::Rejected(error) if error.code != Code::NotFound => {
+                Some(self.error_text(error))
+            }
+            _ => None,
         };
         let content = html! {
-            (headline(id))
+            (headline(title))
             div.note.bad role="alert" {
-                @if let Some(why) = why { (bold_line(bdi(&why))) }
-                @if let Some(outcome) = outcome { (paragraph(outcome)) }
+                @if let Some(reason) = reason { (bold_line(bdi(&reason))) }
+                @if let Some(outcome) = outcome_message(error) { (paragraph(outcome)) }
             }
-            (action_to("/", "page-back-today"))
+            (action_row_to("/", "page-back-today"))
         };
 
-        self.screen(Tab::Today, id)
+        self.screen(Tab::Today, title)
             .status(status)
             .response(content)
             .into()
     }
 
-    /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
-    fn shard_away(&self, error: &ErrorBody) -> PageError {
-        let shard = error.facts.get("shard").and_then(serde_json::Value::as_u64);
-        let shards = Vec::from_iter(shard.and_then(|shard| u8::try_from(shard).ok()));
+    /// Renders the screen of a customer whose shard does not answer. It refreshes by itself.
+    fn shard_unavailable_screen(&self, error: &ErrorBody) -> PageError {
+        let shard = error
+            .facts
+            .get("shard")
+            .and_then(serde_json::Value::as_u64)
+            .and_then(|shard| u8::try_from(shard).ok());
+        let is_submitted_form = self.current_uri == Uri::default();
+
         let content = html! {
             (headline("page-shards-away"))
             div.note.bad role="alert" {
-                p { (bold("page-shards-away-why")) " " (self.tell_operator(&shards)) }
-                // The shard may have gone in the middle of a form.
-                @if self.here == Uri::default() { (paragraph("page-shards-away-unsure")) }
+                p { (bold("page-shards-away-why")) " " (self.operator_hint(shard.as_slice())) }
+                // The shard may have failed while it handled the form.
+                @if is_submitted_form { (paragraph("page-shards-away-unsure")) }
             }
-            (action_to("/customers", "customers-see"))
+            (action_row_to("/customers", "customers-see"))
         };
 
         self.screen(Tab::Customers, "page-shards-away")
@@ -301,32 +307,58 @@ impl PageContext {
 
     /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
-    pub fn reason(&self, error: &ErrorBody) -> String {
-        let known = locale().terminal_line(msg!(error.id, ..Facts::from_map(&error.facts)));
-        known.unwrap_or_else(|| error.message.clone())
+    pub fn error_text(&self, error: &ErrorBody) -> String {
+        let translated = locale().terminal_line(msg!(error.id, ..Facts::from_map(&error.facts)));
+        translated.unwrap_or_else(|| error.message.clone())
     }
 
-    /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its
-    /// own.
-    pub fn refusal(&self, error: &ClientError) -> Result<String, PageError> {
+    /// Returns why the node refused a form, to be shown beside it.
+    ///
+    /// # Errors
+    /// The screen for any error that is not such a refusal.
+    pub fn refusal_text(&self, error: &ClientError) -> Result<String, PageError> {
         match error {
-            ClientError::Rejected(error) if is_refusal(error) => Ok(self.reason(error)),
-            error => Err(self.trouble(error)),
+            ClientError::Rejected(error) if is_refusal(error) => Ok(self.error_text(error)),
+            error => Err(self.error_screen(error)),
         }
     }
 
     /// Redirects to a screen that begins by saying why the node refused.
-    pub fn refused(&self, path: impl AsRef<str>, error: &ClientError) -> PageError {
-        self.refusal(error).map_or_else(
-            |trouble| trouble,
-            |why| self.tell(path, warning_span(why)).into(),
-        )
+    pub fn redirect_with_refusal(&self, path: impl AsRef<str>, error: &ClientError) -> PageError {
+        match self.refusal_text(error) {
+            Ok(reason) => self
+                .redirect_with_message(path, warning_span(reason))
+                .into(),
+            Err(screen) => screen,
+        }
+    }
+}
+
+/// The id of the title for a request that the node rejected.
+fn rejection_title(error_id: &str, code: Code) -> &'static str {
+    match (error_id, code) {
+        ("node-outcome-unknown", _) => "page-trouble-stopped",
+        ("older-copy", _) => "page-trouble-refused",
+        (_, Code::NotFound) => "page-trouble-gone",
+        (_, Code::Unreachable) => "page-trouble-away",
+        (_, Code::Damaged | Code::Forked) => "page-trouble-damaged",
+        _ => "page-trouble-refused",
+    }
+}
+
+/// The id of the sentence that says whether a failed request may have changed something.
+fn outcome_message(error: &ClientError) -> Option<&'static str> {
+    match error {
+        ClientError::Rejected(error) if error.id == "node-import-cut-short" => None,
+        ClientError::Rejected(error) if may_have_changed(error) => Some("page-trouble-unsure"),
+        ClientError::TimedOut(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
+        _ => Some("page-trouble-safe"),
     }
 }
 
 /// Whether the node turned a request down and changed nothing, so that its form can be shown again.
 pub fn is_refusal(error: &ErrorBody) -> bool {
-    error.code != Code::Locked && error.id != AWAY && !may_have_changed(error)
+    error.code != Code::Locked && error.id != SHARD_AWAY_ERROR && !may_have_changed(error)
 }
 
 /// Whether the node failed in the middle of a request.
@@ -342,7 +374,7 @@ fn may_have_changed(error: &ErrorBody) -> bool {
 }
 
 /// Redirects to a screen.
-pub fn go(path: impl AsRef<str>) -> Response {
+pub fn redirect(path: impl AsRef<str>) -> Response {
     Redirect::to(path.as_ref()).into_response()
 }
 
@@ -351,46 +383,43 @@ pub fn lent_row(label: &str, value: &str) -> Markup {
     html! { div { dt { (bdi(label)) } dd.value { mark { (value) } } } }
 }
 
-/// Renders a tally mark for each thing that a company has, up to eight.
-pub fn tally(count: usize) -> Markup {
+/// Renders a tally mark for each detail that a company holds, up to eight.
+pub fn tally_marks(count: usize) -> Markup {
     html! { span.tally aria-hidden="true" { @for _ in 0..count.min(8) { i {} } } }
 }
 
 /// A company's name as a link to its page.
-pub fn company(peer: &str) -> Markup {
+pub fn company_page_link(peer: &str) -> Markup {
     name_link(company_path(peer), peer)
 }
 
-/// A peer's name within a sentence. It is a link only for a person, since a name does not tell a
-/// customer's shard.
-pub fn mentioned(peer: &str) -> Markup {
+/// A peer's name within a sentence. It is a link only on a person's page, since a name does not
+/// reveal a customer's shard.
+pub fn peer_mention(peer: &str) -> Markup {
     if locale().for_company {
         bdi(peer)
     } else {
-        company(peer)
+        company_page_link(peer)
     }
 }
 
-/// A sentence that mentions several peers.
-pub fn about_peers(id: &str, peers: &[&str]) -> Markup {
-    say(msg!(
-        id,
-        peers = some_of(peers.iter().map(|peer| mentioned(peer))),
-        count = peers.len()
-    ))
+/// Renders the message `id` with the list of these peers and their number.
+pub fn say_about_peers(id: &str, peers: &[&str]) -> Markup {
+    let names = join_short_list(peers.iter().map(|peer| peer_mention(peer)));
+    say(msg!(id, peers = names, count = peers.len()))
 }
 
 /// The link back to a company's page.
 pub fn back_to_company(peer: &str) -> Markup {
-    back(company_path(peer), bdi(peer))
+    back_link(company_path(peer), bdi(peer))
 }
 
 /// Serves the stylesheet, the script and the icon, which contain nothing personal.
-pub async fn asset(uri: Uri) -> Response {
-    let (kind, text) = match uri.path() {
+pub async fn serve_asset(uri: Uri) -> Response {
+    let (content_type, text) = match uri.path() {
         "/style.css" => ("text/css; charset=utf-8", include_str!("style.css")),
         "/page.js" => ("text/javascript; charset=utf-8", include_str!("page.js")),
         _ => ("image/svg+xml", include_str!("icon.svg")),
     };
-    ([(CONTENT_TYPE, kind)], text).into_response()
+    ([(CONTENT_TYPE, content_type)], text).into_response()
 }

@@ -9,18 +9,17 @@ use std::{collections::BTreeMap, sync::Arc};
 use allod_api::{
     AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent,
 };
-use allod_messages::fields::as_strs;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
 use super::{context::PageContext, frame::PageError};
 
 /// How many log entries are cached.
-pub const LATEST: usize = 500;
+pub const CACHED_ENTRIES_MAX: usize = 500;
 
-/// One relationship.
+/// What the overview holds of one relationship.
 #[derive(Clone)]
-pub struct Company {
+pub struct CompanySummary {
     pub id: String,
     pub is_closed: bool,
     /// It is another device of the same person, and no company.
@@ -31,110 +30,72 @@ pub struct Company {
     pub has_other_markets: bool,
     /// It may hold grants that another copy of this home has made.
     pub may_hold_unlisted: bool,
-    /// What it was given, in any state.
+    /// The grants that it was given, in any state.
     pub grants: Vec<Arc<GrantJson>>,
 }
 
-impl Company {
-    fn of(peer: &PeerJson) -> (String, Self) {
-        let company = Self {
+impl CompanySummary {
+    /// Summarises a relationship, still without its grants.
+    fn new(peer: &PeerJson) -> Self {
+        Self {
             id: peer.id.clone(),
             is_closed: peer.state == PeerState::Closed,
             is_device: peer.device,
-            is_doubted: !peer.device && is_news(peer),
+            is_doubted: !peer.device && has_notable_doubts(peer),
             has_other_markets: !peer.other_markets.is_empty(),
             may_hold_unlisted: peer.needs_sweep(),
             grants: Vec::new(),
-        };
-        (peer.peer.clone(), company)
+        }
     }
 }
 
 /// All companies at one moment.
 #[derive(Clone, Default)]
 pub struct Overview {
+    /// The node's revision at which this was read.
     revision: u64,
+    /// The revision of the asks, or `None` before they are read.
     asks_revision: Option<u64>,
-    pub companies: BTreeMap<String, Company>,
+    /// By petname.
+    pub companies: BTreeMap<String, CompanySummary>,
     /// Asks that wait for the person's answer.
     pub asks: Arc<[AskJson]>,
     /// Newest first.
-    pub latest: Vec<Arc<EntryJson>>,
+    pub latest_entries: Vec<Arc<EntryJson>>,
 }
 
 /// The overview that was read last.
 pub type Cache = Mutex<Option<Arc<Overview>>>;
 
 impl PageContext {
-    /// All companies as they are now.
-    pub async fn overview(&self) -> Result<Arc<Overview>, PageError> {
-        let mut own = self.page.0.overview.lock().await;
-        let mut of_a_shard = None;
+    /// Returns the overview as it is now, and reads only what has changed since the cached one.
+    pub async fn load_overview(&self) -> Result<Arc<Overview>, PageError> {
+        let mut cache = self.page.0.overview.lock().await;
+
         // Another shard counts its revisions anew at each start, which this node would not notice.
-        let cached = if self.shard.is_some() {
-            &mut of_a_shard
-        } else {
-            &mut *own
-        };
-        let after = cached.as_ref().map(|known| known.revision);
-        let changes = self.call(ListChanges::new().after(after)).await?;
-        let changed = as_strs(changes.peers.as_deref().unwrap_or_default());
-        let updatable = if changes.peers.is_some() {
-            cached.as_ref()
-        } else {
-            None
-        };
-
-        let updated = match updatable {
-            Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
-                return Ok(Arc::clone(known));
-            }
-            // An erased relationship can't be read. In that case, everything is read again.
-            Some(known) => Overview::clone(known).updated(self, &changed).await.ok(),
-            None => None,
-        };
-
-        let mut overview = match updated {
-            Some(overview) => overview,
-            None => Overview::read(self).await?,
-        };
-        if overview.asks_revision != Some(changes.asks) {
-            overview.asks = self.read_open_asks().await?;
-            overview.asks_revision = Some(changes.asks);
+        // So its overview is never cached.
+        if self.shard.is_some() {
+            return Overview::refresh(self, None).await;
         }
 
-        // Nothing can be lent in a relationship that has ended.
-        let is_over = |ask: &AskJson| {
-            overview
-                .companies
-                .get(&ask.peer)
-                .is_some_and(|company| company.is_closed)
-        };
-        if overview.asks.iter().any(is_over) {
-            overview.asks = overview
-                .asks
-                .iter()
-                .filter(|ask| !is_over(ask))
-                .cloned()
-                .collect();
-        }
-
-        overview.revision = changes.revision;
-        Ok(Arc::clone(cached.insert(Arc::new(overview))))
+        let overview = Overview::refresh(self, cache.as_ref()).await?;
+        *cache = Some(Arc::clone(&overview));
+        Ok(overview)
     }
 
-    /// The asks that wait for an answer. A company has too many relationships for an overview.
-    pub async fn open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
+    /// Returns the asks that wait for an answer. A company has too many relationships for an
+    /// overview, so its asks are not cached.
+    pub async fn load_open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
         if self.is_company() {
-            self.read_open_asks().await
+            self.fetch_open_asks().await
         } else {
-            Ok(Arc::clone(&self.overview().await?.asks))
+            Ok(Arc::clone(&self.load_overview().await?.asks))
         }
     }
 
-    async fn read_open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
+    async fn fetch_open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
         let asks = self
-            .all(ListAsks::new().direction(AskWay::In).open(true))
+            .list_all(ListAsks::new().direction(AskWay::In).open(true))
             .await?;
         Ok(asks
             .into_iter()
@@ -142,15 +103,15 @@ impl PageContext {
             .collect())
     }
 
-    /// The newest entries of all logs, or of one company's. Those behind a flood of entries are
-    /// left out.
-    pub async fn recent(
+    /// Fetches the newest entries of all logs, or of one company's. Those behind a flood of entries
+    /// are left out.
+    pub async fn load_recent_entries(
         &self,
         peer: Option<&str>,
         limit: usize,
     ) -> Result<Vec<Arc<EntryJson>>, PageError> {
         let entries = self
-            .items(ReadRecent::new().peer(peer).limit(limit))
+            .list_first_page(ReadRecent::new().peer(peer).limit(limit))
             .await?;
         Ok(entries.into_iter().map(Arc::new).collect())
     }
@@ -164,50 +125,124 @@ impl Overview {
             .any(|company| company.may_hold_unlisted)
     }
 
-    async fn read(context: &PageContext) -> Result<Self, PageError> {
-        let peers = context.items(ListPeers::new()).await?;
-        let mut overview = Self {
-            companies: peers.iter().map(Company::of).collect(),
-            ..Self::default()
+    /// Brings a cached overview up to date, or reads a new one.
+    async fn refresh(
+        context: &PageContext,
+        cached: Option<&Arc<Self>>,
+    ) -> Result<Arc<Self>, PageError> {
+        let revision = cached.map(|cached| cached.revision);
+        let changes = context.call(ListChanges::new().after(revision)).await?;
+
+        let mut updated = None;
+        if let Some(cached) = cached
+            && let Some(changed_ids) = changes.peers.as_deref()
+        {
+            if changed_ids.is_empty() && cached.asks_revision == Some(changes.asks) {
+                return Ok(Arc::clone(cached));
+            }
+            // An erased relationship can't be read. In that case, everything is read again.
+            updated = Self::clone(cached)
+                .reload_peers(context, changed_ids)
+                .await
+                .ok();
+        }
+        let mut overview = match updated {
+            Some(overview) => overview,
+            None => Self::load(context).await?,
         };
-        overview.add(context, None).await?;
+
+        if overview.asks_revision != Some(changes.asks) {
+            overview.asks = context.fetch_open_asks().await?;
+            overview.asks_revision = Some(changes.asks);
+        }
+        overview.drop_asks_of_closed_peers();
+
+        overview.revision = changes.revision;
+        Ok(Arc::new(overview))
+    }
+
+    /// Reads all relationships, with their grants and newest entries.
+    async fn load(context: &PageContext) -> Result<Self, PageError> {
+        let mut overview = Self::default();
+        for peer in context.list_first_page(ListPeers::new()).await? {
+            overview.insert_peer(&peer);
+        }
+        overview.load_grants_and_entries(context, None).await?;
         Ok(overview)
     }
 
-    async fn updated(mut self, context: &PageContext, changed: &[&str]) -> Result<Self, PageError> {
+    /// Reads the relationships with these ids again.
+    async fn reload_peers(
+        mut self,
+        context: &PageContext,
+        ids: &[String],
+    ) -> Result<Self, PageError> {
         self.companies
-            .retain(|_, company| !changed.contains(&company.id.as_str()));
-        self.latest
+            .retain(|_, company| !ids.contains(&company.id));
+        self.latest_entries
             .retain(|entry| self.companies.contains_key(&entry.peer));
-        for id in changed {
-            self.companies
-                .extend([Company::of(&context.peer(id).await?)]);
-            self.add(context, Some(id)).await?;
+
+        for id in ids {
+            self.insert_peer(&context.load_peer(id).await?);
+            self.load_grants_and_entries(context, Some(id)).await?;
         }
 
         // The sort is stable, so entries of one company with the same time keep their order.
-        self.latest.sort_by_key(|entry| std::cmp::Reverse(entry.at));
-        self.latest.truncate(LATEST);
+        self.latest_entries
+            .sort_by_key(|entry| std::cmp::Reverse(entry.at));
+        self.latest_entries.truncate(CACHED_ENTRIES_MAX);
         Ok(self)
     }
 
+    fn insert_peer(&mut self, peer: &PeerJson) {
+        self.companies
+            .insert(peer.peer.clone(), CompanySummary::new(peer));
+    }
+
     /// Adds the grants and the newest entries of one company, or of all.
-    async fn add(&mut self, context: &PageContext, peer: Option<&str>) -> Result<(), PageError> {
-        for grant in context.given(peer).await? {
+    async fn load_grants_and_entries(
+        &mut self,
+        context: &PageContext,
+        peer: Option<&str>,
+    ) -> Result<(), PageError> {
+        for grant in context.load_given_grants(peer).await? {
             if let Some(company) = self.companies.get_mut(&grant.peer) {
                 company.grants.push(Arc::new(grant));
             }
         }
-        self.latest.extend(context.recent(peer, LATEST).await?);
+        self.latest_entries.extend(
+            context
+                .load_recent_entries(peer, CACHED_ENTRIES_MAX)
+                .await?,
+        );
         Ok(())
+    }
+
+    /// Removes the asks of relationships that have ended, since nothing can be lent in those.
+    fn drop_asks_of_closed_peers(&mut self) {
+        let is_closed = |ask: &AskJson| {
+            self.companies
+                .get(&ask.peer)
+                .is_some_and(|company| company.is_closed)
+        };
+        if self.asks.iter().any(is_closed) {
+            self.asks = self
+                .asks
+                .iter()
+                .filter(|ask| !is_closed(ask))
+                .cloned()
+                .collect();
+        }
     }
 }
 
 /// Whether a company's doubts belong on the first screen. After our own restore every company
 /// pauses, which is no news.
-pub fn is_news(peer: &PeerJson) -> bool {
-    peer.doubts
+pub fn has_notable_doubts(peer: &PeerJson) -> bool {
+    let has_doubts = peer
+        .doubts
         .iter()
-        .any(|doubt| doubt.id != "doubt-we-are-paused")
-        || peer.unrecognised.is_some() && peer.state != PeerState::Closed
+        .any(|doubt| doubt.id != "doubt-we-are-paused");
+    let is_unrecognised = peer.unrecognised.is_some() && peer.state != PeerState::Closed;
+    has_doubts || is_unrecognised
 }

@@ -4,52 +4,58 @@ use maud::{Markup, html};
 
 use super::{context::PageContext, parts::*};
 
-/// Lines of one page: with the longest names they stay below 100 KB.
-pub const LINES: usize = 50;
+/// The lines of one page. With the longest names, they stay below 100 KB.
+pub const LINES_PER_PAGE: usize = 50;
 
 impl PageContext {
     /// How many lines come before this page.
-    pub fn skipped(&self) -> usize {
-        self.query.one("skip").parse::<u32>().unwrap_or(0) as usize
+    pub fn page_offset(&self) -> usize {
+        self.query.value("skip").parse::<u32>().unwrap_or(0) as usize
     }
 
-    /// The lines of this page.
-    pub fn paged<'l, T>(&self, all: &'l [T]) -> &'l [T] {
-        let rest = all.get(self.skipped()..).unwrap_or_default();
-        &rest[..rest.len().min(LINES)]
+    /// Returns the part of a list that this page shows.
+    pub fn current_page<'l, T>(&self, lines: &'l [T]) -> &'l [T] {
+        let rest = lines.get(self.page_offset()..).unwrap_or_default();
+        &rest[..rest.len().min(LINES_PER_PAGE)]
     }
 
-    /// Links to the pages before and after this one, in a list of at least so many lines.
-    pub fn pager(&self, lines: usize) -> Markup {
-        self.pager_by(lines, LINES)
+    /// Renders links to the pages before and after this one, in a list of at least `line_count`
+    /// lines.
+    pub fn pager(&self, line_count: usize) -> Markup {
+        self.pager_with_size(line_count, LINES_PER_PAGE)
     }
 
-    /// The same for pages of `each` lines.
-    pub fn pager_by(&self, lines: usize, each: usize) -> Markup {
-        let skipped = self.skipped();
-        let pairs = self
-            .here
-            .query()
-            .into_iter()
-            .flat_map(|query| query.split('&'));
-        let others: String = pairs
-            .filter(|pair| !pair.starts_with("skip="))
-            .flat_map(|pair| [pair, "&"])
-            .collect();
-
+    /// Works like [`Self::pager`], for pages of `page_size` lines.
+    pub fn pager_with_size(&self, line_count: usize, page_size: usize) -> Markup {
+        let offset = self.page_offset();
         html! {
-            @if skipped > 0 || lines > each {
+            @if offset > 0 || line_count > page_size {
                 p.actions {
-                    @if skipped > 0 {
-                        a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(each)) } {
+                    @if offset > 0 {
+                        @let previous = offset.saturating_sub(page_size);
+                        a rel="prev" href=(self.query_for_offset(previous)) {
                             (say("page-previous"))
                         }
                     }
-                    @if skipped + each < lines {
-                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (say("page-more")) }
+                    @if offset + page_size < line_count {
+                        a rel="next" href=(self.query_for_offset(offset + page_size)) {
+                            (say("page-more"))
+                        }
                     }
                 }
             }
         }
+    }
+
+    /// The query of this screen, with its `?`, changed to skip `offset` lines.
+    fn query_for_offset(&self, offset: usize) -> String {
+        let mut other_pairs = String::new();
+        if let Some(query) = self.current_uri.query() {
+            for pair in query.split('&').filter(|pair| !pair.starts_with("skip=")) {
+                other_pairs.push_str(pair);
+                other_pairs.push('&');
+            }
+        }
+        format!("?{other_pairs}skip={offset}")
     }
 }

@@ -14,6 +14,7 @@ use maud::{Markup, Render, html};
 ///
 /// An id is `'static`, so that nothing which a user or a peer wrote can be taken for one.
 pub trait Phrase {
+    /// Renders the phrase in the request's locale.
     fn markup(self) -> Markup;
 }
 
@@ -37,6 +38,7 @@ impl Phrase for Markup {
 
 /// A window's title: a message, the id of one without arguments, or finished text in a `String`.
 pub trait Title {
+    /// Returns the title as plain text, in the request's locale.
     fn text(self) -> String;
 }
 
@@ -70,6 +72,7 @@ impl Title for &String {
     }
 }
 
+/// Renders a message in the request's locale.
 pub fn say(message: impl Into<Message>) -> Markup {
     locale().say(message)
 }
@@ -79,7 +82,7 @@ pub fn say_text(message: impl Into<Message>) -> String {
     locale().text(message)
 }
 
-/// A sentence about one company.
+/// Renders the message `id`, whose only argument is a peer's name.
 pub fn say_about(id: &str, peer: &str) -> Markup {
     say(msg!(id, peer))
 }
@@ -89,7 +92,7 @@ pub fn paragraph(text: impl Phrase) -> Markup {
 }
 
 /// A paragraph of less importance.
-pub fn aside(text: impl Phrase) -> Markup {
+pub fn muted_paragraph(text: impl Phrase) -> Markup {
     html! { p.soft { (text.markup()) } }
 }
 
@@ -124,12 +127,12 @@ pub fn term_item(text: impl Phrase) -> Markup {
 }
 
 /// A sentence that says what succeeded.
-pub fn succeeded(text: impl Phrase) -> Markup {
+pub fn success_text(text: impl Phrase) -> Markup {
     html! { span.best { (text.markup()) } }
 }
 
 /// A sentence that says what failed.
-pub fn failed(text: impl Phrase) -> Markup {
+pub fn failure_text(text: impl Phrase) -> Markup {
     warning_span(text.markup())
 }
 
@@ -139,7 +142,7 @@ pub fn note(title: impl Phrase, text: impl Phrase) -> Markup {
 }
 
 /// A note of one paragraph, without a title.
-pub fn remark(text: impl Phrase) -> Markup {
+pub fn untitled_note(text: impl Phrase) -> Markup {
     html! { div.note { (paragraph(text)) } }
 }
 
@@ -157,22 +160,23 @@ pub fn button_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
     html! { a.button href=(path.as_ref()) { (text.markup()) } }
 }
 
-pub fn second_button_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+/// A link that looks like a button of less importance.
+pub fn secondary_button_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
     html! { a.button.second href=(path.as_ref()) { (text.markup()) } }
 }
 
 /// A row of actions with only this link, which looks like the main button.
-pub fn action_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+pub fn action_row_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
     html! { div.actions { (button_to(path, text)) } }
 }
 
-/// The same for an action of less importance.
-pub fn second_action_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
-    html! { div.actions { (second_button_to(path, text)) } }
+/// A row of actions with only this link, which looks like a button of less importance.
+pub fn secondary_action_row_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { div.actions { (secondary_button_to(path, text)) } }
 }
 
 /// The link back to the previous screen.
-pub fn back(path: impl AsRef<str>, name: impl Phrase) -> Markup {
+pub fn back_link(path: impl AsRef<str>, name: impl Phrase) -> Markup {
     html! { a.back href=(path.as_ref()) { (name.markup()) } }
 }
 
@@ -199,19 +203,19 @@ pub fn choice_group(question: impl Phrase, choices: Markup) -> Markup {
 /// A value that a company has or would get, or the words for a missing one.
 pub fn marked_value(value: &str) -> Markup {
     if value.is_empty() {
-        soft("page-value-none")
+        muted_text("page-value-none")
     } else {
         marked(value)
     }
 }
 
 /// A row of a `dl.record`.
-pub fn detail(label: impl Phrase, value: impl Render) -> Markup {
+pub fn definition_row(label: impl Phrase, value: impl Render) -> Markup {
     html! { div { dt { (label.markup()) } dd { (value) } } }
 }
 
 /// The text of a field's label, with a hint after it.
-pub fn hinted(label: impl Phrase, hint: impl Phrase) -> Markup {
+pub fn with_hint(label: impl Phrase, hint: impl Phrase) -> Markup {
     html! { (label.markup()) " " span.hint { (hint.markup()) } }
 }
 
@@ -234,7 +238,7 @@ pub fn bold(text: impl Phrase) -> Markup {
 }
 
 /// Words of less importance within a line.
-pub fn soft(text: impl Phrase) -> Markup {
+pub fn muted_text(text: impl Phrase) -> Markup {
     html! { span.soft { (text.markup()) } }
 }
 
@@ -253,7 +257,7 @@ pub fn column_head(text: impl Phrase) -> Markup {
 }
 
 /// Content that is hidden until its summary is clicked.
-pub fn folded(summary: impl Phrase, content: impl Render) -> Markup {
+pub fn collapsible(summary: impl Phrase, content: impl Render) -> Markup {
     html! { details { (summary_line(summary)) div.opened { (content) } } }
 }
 
@@ -263,22 +267,24 @@ pub fn name_link(path: impl AsRef<str>, name: &str) -> Markup {
 }
 
 /// Joins parts as in "a, b and c".
-pub fn all_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
-    locale().list(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
+pub fn join_full_list(parts: impl IntoIterator<Item = impl Render>) -> Markup {
+    let parts: Vec<Markup> = parts.into_iter().map(|part| part.render()).collect();
+    locale().list(&parts)
 }
 
-/// Works like [`all_of`], but a long list ends with the number of the others.
-pub fn some_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
-    locale().short_list(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
+/// Works like [`join_full_list`], but a long list ends with the number of the others.
+pub fn join_short_list(parts: impl IntoIterator<Item = impl Render>) -> Markup {
+    let parts: Vec<Markup> = parts.into_iter().map(|part| part.render()).collect();
+    locale().short_list(&parts)
 }
 
 /// Lists names in a sentence. A long list ends with the number of the others.
-pub fn some_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
-    some_of(names.into_iter().map(|name| bdi(name.as_ref())))
+pub fn join_short_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
+    join_short_list(names.into_iter().map(|name| bdi(name.as_ref())))
 }
 
 /// The text of a control that repeats in a list, with its subject for screen readers.
-pub fn with_unseen(text: impl Phrase, subject: impl Render) -> Markup {
+pub fn with_screen_reader_text(text: impl Phrase, subject: impl Render) -> Markup {
     html! { (text.markup()) span.unseen { " " (subject) } }
 }
 
@@ -296,13 +302,14 @@ pub fn main_button(text: impl Phrase) -> Markup {
     html! { button { (text.markup()) } }
 }
 
-pub fn second_button(text: impl Phrase) -> Markup {
+/// A button of less importance.
+pub fn secondary_button(text: impl Phrase) -> Markup {
     html! { button.second { (text.markup()) } }
 }
 
 /// A form's only button, for an action of less importance.
-pub fn second_submit(button: impl Phrase) -> Markup {
-    html! { div.actions { (second_button(button)) } }
+pub fn secondary_submit(button: impl Phrase) -> Markup {
+    html! { div.actions { (secondary_button(button)) } }
 }
 
 /// A button of less importance that adds a field to what its form sends.
@@ -316,8 +323,8 @@ pub fn lang() -> Lang {
 }
 
 /// Lists names in a sentence, however many they are.
-pub fn all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
-    all_of(names.into_iter().map(|name| bdi(name.as_ref())))
+pub fn join_all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
+    join_full_list(names.into_iter().map(|name| bdi(name.as_ref())))
 }
 
 /// Somebody's own words, in quotation marks.
@@ -330,15 +337,16 @@ pub fn bold_line(text: impl Phrase) -> Markup {
 }
 
 /// A paragraph that says what failed or is overdue.
-pub fn late_line(text: impl Phrase) -> Markup {
+pub fn warning_line(text: impl Phrase) -> Markup {
     html! { p.late { (text.markup()) } }
 }
 
-/// The message `id` as a field's label. Its hint is the message `id-ending`, if there is one.
-pub fn label_with_hint(id: &str, ending: &str) -> Markup {
-    let hint = format!("{id}-{ending}");
-    if locale().has(&hint) {
-        hinted(say(id), say(hint))
+/// Renders the message `id` as a field's label. Its hint is the message `id-suffix`, if there is
+/// one.
+pub fn label_with_hint(id: &str, suffix: &str) -> Markup {
+    let hint_id = format!("{id}-{suffix}");
+    if locale().has(&hint_id) {
+        with_hint(say(id), say(hint_id))
     } else {
         say(id)
     }

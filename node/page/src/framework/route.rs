@@ -16,45 +16,53 @@ use axum::{
 use futures::{FutureExt, future::BoxFuture};
 
 use super::{
-    Locale, Page, context::PageContext, form_data::FormData, frame::go,
-    places::instead_for_a_company,
+    Locale, Page, context::PageContext, form_data::FormData, frame::redirect,
+    navigation::company_redirect_target,
 };
 
 /// A screen does without the labels if the node is too busy to give them.
-const LABELS_AWAITED: Duration = Duration::from_secs(1);
+const LABELS_TIMEOUT: Duration = Duration::from_secs(1);
 
-type Erased =
+/// A screen's function with its type erased. It takes the path's parameters and the form, whether
+/// the screen needs them or not.
+type ErasedScreen =
     Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
 
+/// A function that renders a screen. `Arguments` are the types that it takes after the context.
 pub trait Handler<Arguments> {
-    fn erase(self) -> Erased;
+    fn erase(self) -> ErasedScreen;
 }
 
-macro_rules! screen {
-    (|$named:pat_param, $sent:pat_param| $($argument:ident: $type:ty),*) => {
+/// Implements [`Handler`] for one list of arguments. The two patterns bind or ignore the path's
+/// parameters and the form.
+macro_rules! impl_handler {
+    (|$params:pat_param, $form:pat_param| $($argument:ident: $type:ty),*) => {
         impl<F, R> Handler<($($type,)*)> for F
         where
             F: Fn(PageContext, $($type),*) -> R + Send + Sync + 'static,
             R: Future<Output: IntoResponse> + Send + 'static,
         {
-            fn erase(self) -> Erased {
-                Arc::new(move |context, $named, $sent| respond(Box::pin(self(context, $($argument),*))))
+            fn erase(self) -> ErasedScreen {
+                Arc::new(move |context, $params, $form| {
+                    into_response_future(Box::pin(self(context, $($argument),*)))
+                })
             }
         }
     };
 }
 
-/// It takes a boxed future, so that it is compiled for each type of answer and not for each screen.
-fn respond<A: IntoResponse + 'static>(
-    answer: BoxFuture<'static, A>,
+/// Converts a screen's output. It takes a boxed future, so that it is compiled for each type of
+/// output and not for each screen.
+fn into_response_future<A: IntoResponse + 'static>(
+    output: BoxFuture<'static, A>,
 ) -> BoxFuture<'static, Response> {
-    answer.map(IntoResponse::into_response).boxed()
+    output.map(IntoResponse::into_response).boxed()
 }
 
-screen!(|_, _|);
-screen!(|named, _| named: String);
-screen!(|_, sent| sent: FormData);
-screen!(|named, sent| named: String, sent: FormData);
+impl_handler!(|_, _|);
+impl_handler!(|params, _| params: String);
+impl_handler!(|_, form| form: FormData);
+impl_handler!(|params, form| params: String, form: FormData);
 
 /// The addresses of a feature's screens.
 #[derive(Default)]
@@ -69,17 +77,24 @@ impl Routes {
         Self::default()
     }
 
+    /// Adds a screen.
     pub fn get<A>(self, path: &str, screen: impl Handler<A>) -> Self {
         self.route(path, get(screen))
     }
 
+    /// Adds the function that receives a form.
     pub fn post<A>(self, path: &str, screen: impl Handler<A>) -> Self {
-        self.route(path, route(MethodFilter::POST, screen.erase()))
+        self.route(path, method_router(MethodFilter::POST, screen.erase()))
     }
 
     /// Adds a screen with a form, and the function that receives that form.
-    pub fn get_post<A, B>(self, path: &str, shown: impl Handler<A>, sent: impl Handler<B>) -> Self {
-        self.get(path, shown).post(path, sent)
+    pub fn get_post<A, B>(
+        self,
+        path: &str,
+        screen: impl Handler<A>,
+        on_submit: impl Handler<B>,
+    ) -> Self {
+        self.get(path, screen).post(path, on_submit)
     }
 
     /// Adds handlers that need axum's own extractors or layers.
@@ -92,14 +107,13 @@ impl Routes {
     }
 
     /// Adds the routes of other modules.
-    pub fn merge<const N: usize>(self, others: [fn() -> Self; N]) -> Self {
-        others
-            .iter()
-            .map(|routes| routes())
-            .fold(self, |all, other| Self {
-                router: all.router.merge(other.router),
-                paths: [all.paths, other.paths].concat(),
-            })
+    pub fn merge<const N: usize>(mut self, modules: [fn() -> Self; N]) -> Self {
+        for routes in modules {
+            let routes = routes();
+            self.router = self.router.merge(routes.router);
+            self.paths.extend(routes.paths);
+        }
+        self
     }
 
     /// Sets the largest body that the routes added so far accept.
@@ -117,37 +131,37 @@ impl Routes {
     }
 }
 
+/// Routes `GET` to a screen, for use with [`Routes::route`].
 pub fn get<A>(screen: impl Handler<A>) -> MethodRouter<Page> {
-    route(MethodFilter::GET, screen.erase())
+    method_router(MethodFilter::GET, screen.erase())
 }
 
-fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
-    on(
-        method,
-        move |context: PageContext, path: RawPathParams, sent: FormData| {
-            if let Some(other) = instead_for_a_company(context.here.path())
-                && context.is_company()
-            {
-                return futures::future::ready(go(other)).boxed();
-            }
-            // `company_path` puts a space before some names.
-            let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
-            with_labels(Arc::clone(&screen), context, named.join("/"), sent).boxed()
-        },
-    )
+fn method_router(method: MethodFilter, screen: ErasedScreen) -> MethodRouter<Page> {
+    let handler = move |context: PageContext, params: RawPathParams, form: FormData| {
+        // `company_path` puts a space before some names.
+        let params: Vec<&str> = params.iter().map(|(_, value)| value.trim_start()).collect();
+        run_screen(Arc::clone(&screen), context, params.join("/"), form).boxed()
+    };
+    on(method, handler)
 }
 
-async fn with_labels(
-    screen: Erased,
+/// Runs a screen with the labels of custom fields loaded. A company is redirected from a screen
+/// that is only for a person.
+async fn run_screen(
+    screen: ErasedScreen,
     context: PageContext,
-    named: String,
-    sent: FormData,
+    params: String,
+    form: FormData,
 ) -> Response {
-    if let Some(Ok(labels)) = context
-        .within(LABELS_AWAITED, context.try_call(ListLabels::new()))
-        .await
+    if context.is_company()
+        && let Some(target) = company_redirect_target(context.current_uri.path())
     {
+        return redirect(target);
+    }
+
+    let request = context.try_call(ListLabels::new());
+    if let Some(Ok(labels)) = context.with_timeout(LABELS_TIMEOUT, request).await {
         Locale::add_labels(labels.items);
     }
-    screen(context, named, sent).await
+    screen(context, params, form).await
 }

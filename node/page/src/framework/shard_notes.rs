@@ -12,58 +12,58 @@ use super::{
     context::PageContext,
     frame::PageError,
     parts::*,
-    shards::{id_in, on_shard},
+    shards::{address_on_shard, routing_id},
 };
 
 impl PageContext {
-    /// The shard that has this id, if it is another than this node's.
-    pub async fn shard_of(&self, id: &str) -> Result<Option<u8>, PageError> {
-        let Some((own, _)) = self.page.host().several_shards() else {
+    /// Returns the shard that has this id, unless it is this node's own.
+    pub async fn find_other_shard(&self, id: &str) -> Result<Option<u8>, PageError> {
+        let Some((own, _)) = self.page.host().shard_numbers_if_several() else {
             return Ok(None);
         };
-        let found = self
-            .page
-            .client()
-            .with_fresh_scope()
+
+        let client = self.page.client().with_fresh_scope();
+        let answer = client
             .call(FindShard::new(id))
-            .await;
-        Ok(found
-            .map_err(|error| self.trouble(&error))?
-            .shard
-            .filter(|shard| *shard != own))
+            .await
+            .map_err(|error| self.error_screen(&error))?;
+        Ok(answer.shard.filter(|shard| *shard != own))
     }
 
-    /// Sends a request whose address holds an id on to the shard that has it.
-    pub(super) async fn settled(self, address: &Uri) -> Result<Self, Response> {
-        let Some(id) = id_in(address.path()) else {
+    /// Returns the context, or as the error a redirect if the address holds an id that another
+    /// shard has.
+    pub(super) async fn redirect_if_on_other_shard(self, address: &Uri) -> Result<Self, Response> {
+        let Some(id) = routing_id(address.path()) else {
             return Ok(self);
         };
         if self.shard.is_some() {
             return Ok(self);
         }
 
-        let Some(shard) = self
-            .shard_of(id)
+        let other_shard = self
+            .find_other_shard(id)
             .await
-            .map_err(IntoResponse::into_response)?
-        else {
+            .map_err(IntoResponse::into_response)?;
+        let Some(shard) = other_shard else {
             return Ok(self);
         };
 
-        self.said
-            .iter()
-            .for_each(|said| self.say_next(said.clone()));
-        Err(Redirect::temporary(&on_shard(Some(shard), &address.to_string())).into_response())
+        if let Some(message) = &self.flash {
+            self.set_flash(message.clone());
+        }
+        let target = address_on_shard(Some(shard), &address.to_string());
+        Err(Redirect::temporary(&target).into_response())
     }
 
     /// Whether every shard has answered what this screen asked so far.
-    pub fn is_complete(&self) -> bool {
+    pub fn have_all_shards_answered(&self) -> bool {
         self.client.missing().all().is_empty()
     }
 
-    /// The title that gives a count. That there is nothing is not said while a shard is missing.
-    pub fn counted(&self, count: usize, title: impl Phrase) -> Markup {
-        if count > 0 || self.is_complete() {
+    /// Renders a title that gives a count. While a shard is missing, a count of zero may be wrong,
+    /// so the title says that instead.
+    pub fn count_title(&self, count: usize, title: impl Phrase) -> Markup {
+        if count > 0 || self.have_all_shards_answered() {
             title.markup()
         } else {
             say("page-shards-incomplete")
@@ -71,19 +71,19 @@ impl PageContext {
     }
 
     /// Says that customers are left out, if a shard is missing.
-    pub(super) fn missing_note(&self) -> Markup {
+    pub(super) fn missing_shards_note(&self) -> Markup {
         let missing = self.client.missing().all();
         html! {
             @if !missing.is_empty() {
                 p.note #missing role="status" {
-                    (bold("page-shards-missing")) " " (self.tell_operator(&missing))
+                    (bold("page-shards-missing")) " " (self.operator_hint(&missing))
                 }
             }
         }
     }
 
     /// The sentence that names these shards for whoever can bring them back.
-    pub fn tell_operator(&self, shards: &[u8]) -> Markup {
+    pub fn operator_hint(&self, shards: &[u8]) -> Markup {
         say(msg!(
             "page-shards-operator",
             count = shards.len(),
@@ -94,15 +94,16 @@ impl PageContext {
     /// Says with this message that a screen covers one shard only, if there are others.
     pub fn one_shard_note(&self, id: &str) -> Markup {
         html! {
-            @if let Some((own, _)) = self.page.host().several_shards() {
-                (aside(msg!(id, shard = self.shard.unwrap_or(own))))
+            @if let Some((own, _)) = self.page.host().shard_numbers_if_several() {
+                (muted_paragraph(msg!(id, shard = self.shard.unwrap_or(own))))
             }
         }
     }
 
-    /// The same for a screen that every shard has, with a link to each one's.
-    pub fn shard_places(&self, id: &str, path: &str) -> Markup {
-        let Some((own, all)) = self.page.host().several_shards() else {
+    /// Renders [`Self::one_shard_note`] for a screen that every shard has, with a link to each
+    /// shard's.
+    pub fn shard_navigation(&self, id: &str, path: &str) -> Markup {
+        let Some((own, all)) = self.page.host().shard_numbers_if_several() else {
             return Markup::default();
         };
 
@@ -112,7 +113,8 @@ impl PageContext {
                 (self.one_shard_note(id))
                 nav.local aria-label=(say_text("page-shards-groups")) {
                     @for shard in all {
-                        a href=(on_shard(Some(shard), path)) aria-current=[(shard == current).then_some("true")] {
+                        @let is_current = (shard == current).then_some("true");
+                        a href=(address_on_shard(Some(shard), path)) aria-current=[is_current] {
                             (msg!("page-shards-group", shard))
                         }
                     }

@@ -9,8 +9,8 @@ use allod_protocol::step::command::GrantState;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path, go,
-    mention_theirs, parts::*,
+    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path,
+    list_peer_details, parts::*, redirect,
 };
 
 pub fn routes() -> Routes {
@@ -41,9 +41,9 @@ fn row(grant: &GrantJson) -> Markup {
                 @if grant.is_gift() && kinds.iter().eq([&INVOICE_KIND]) {
                     (kind_label(&locale(), INVOICE_KIND))
                 } @else {
-                    (mention_theirs(&grant.selectors))
+                    (list_peer_details(&grant.selectors))
                 }
-                br; (soft(state))
+                br; (muted_text(state))
                 @if grant.is_gift() {
                     @for kind in kinds {
                         " " (link_to(Url::new("/data").segment(kind), "page-gift-see"))
@@ -58,7 +58,7 @@ fn row(grant: &GrantJson) -> Markup {
 
 async fn confirm(context: PageContext, id: String) -> PageResult {
     let grant = context.call(ShowGrant::new(&id).brief(true)).await?.grant;
-    let context = context.about(&grant.peer).await;
+    let context = context.with_wording_for(&grant.peer).await;
     let peer = &grant.peer;
     let (_, action) = words(&grant);
     let (title, outcome) = match (grant.is_gift(), is_active(&grant)) {
@@ -67,9 +67,9 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
         (false, _) => ("page-give-back-title", "page-give-back-what"),
     };
 
-    context.question(Tab::Companies, action).show(html! {
+    context.question_screen(Tab::Companies, action).show(html! {
         (back_to_company(peer))
-        (heading(say_about(title, peer), mention_theirs(&grant.selectors)))
+        (heading(say_about(title, peer), list_peer_details(&grant.selectors)))
         (paragraph(outcome))
         (context.actions_form(path(&grant), html! {
             @if !grant.is_gift() {
@@ -87,10 +87,10 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
 
 async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
-        .call(GiveBack::new(&id).remove(sent.one("remove") == "yes"))
+        .call(GiveBack::new(&id).remove(sent.value("remove") == "yes"))
         .await?;
     let grant = context.call(ShowGrant::new(id).brief(true)).await?.grant;
-    Ok(go(company_path(&grant.peer)))
+    Ok(redirect(company_path(&grant.peer)))
 }
 
 /// The message ids of a grant's state, and of what can be done about it.

@@ -13,8 +13,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company_path,
-        parts::*,
+        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Tab, bdi,
+        company_path, parts::*,
     },
 };
 
@@ -27,9 +27,9 @@ pub fn question(
     why: impl Phrase,
 ) -> PageResult {
     context
-        .question(Tab::Companies, "page-connect-title")
+        .question_screen(Tab::Companies, "page-connect-title")
         .show(html! {
-            (back("/connect", "page-connect-title"))
+            (back_link("/connect", "page-connect-title"))
             (heading("page-retry-title", why))
             (paragraph("page-retry-how"))
             div.note { (paragraph("page-by-code-sticker")) (paragraph("page-retry-shows")) }
@@ -37,37 +37,40 @@ pub fn question(
                 (hidden_field("text", typed))
                 @for market in markets { (hidden_field("market", market)) }
                 (main_button("page-retry-do"))
-                (second_button_to("/connect", "page-retry-no"))
+                (secondary_button_to("/connect", "page-retry-no"))
             }))
         })
 }
 
 pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
-    let typed = sent.one("text");
-    let markets = sent.all("market");
+    let typed = sent.value("text");
+    let markets = sent.values("market");
     let why = match context
         .try_call(RetryCode::new(typed).markets(&markets[..]))
         .await
     {
-        Ok(_) => return Ok(context.done("/", "page-retry-begun")),
+        Ok(_) => return Ok(context.redirect_with_success("/", "page-retry-begun")),
         Err(ClientError::Rejected(error)) if error.code == Code::Conflict => {
             say("page-retry-too-many")
         }
-        Err(error) => bdi(&context.refusal(&error)?),
+        Err(error) => bdi(&context.refusal_text(&error)?),
     };
-    Ok(context.tell(Url::new("/connect").with_param("text", typed), failed(why)))
+    Ok(context.redirect_with_message(
+        Url::new("/connect").with_param("text", typed),
+        failure_text(why),
+    ))
 }
 
 pub async fn stop(context: PageContext, id: String) -> PageResult {
     Ok(match context.call_or_none(StopRetry::new(id)).await? {
-        Some(_) => context.done("/", "page-retry-stopped"),
-        None => context.tell("/", "page-retry-over"),
+        Some(_) => context.redirect_with_success("/", "page-retry-stopped"),
+        None => context.redirect_with_message("/", "page-retry-over"),
     })
 }
 
 /// Lists the codes that are tried, so that she can stop one that she has put off on Today.
 pub async fn under_way(context: &PageContext) -> Result<Markup, PageError> {
-    let listed = context.items(ListRetries::new()).await?;
+    let listed = context.list_first_page(ListRetries::new()).await?;
     Ok(html! {
         @for retry in listed.iter().filter(|retry| retry.state == RetryState::Trying) {
             section.tight {
@@ -80,9 +83,9 @@ pub async fn under_way(context: &PageContext) -> Result<Markup, PageError> {
 }
 
 /// Returns a news item for each code that is tried or has ended lately.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut news = Vec::new();
-    for retry in reader.items(ListRetries::new()).await? {
+    for retry in reader.list_first_page(ListRetries::new()).await? {
         let item = match (retry.state.known(), &retry.peer) {
             (_, Some(peer)) => reached(reader, &retry, peer).await?,
             (Some(RetryState::Trying), _) => Some(trying(reader, &retry)),
@@ -98,35 +101,37 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(news)
 }
 
-fn trying(reader: &Reader, retry: &RetryJson) -> Item {
-    Item::new(
+fn trying(reader: &NewsContext, retry: &RetryJson) -> NewsItem {
+    NewsItem::new(
         Rank::Ends,
         "page-retry-trying",
         "/connect",
         line(retry, at("page-retry-until", &retry.until)),
     )
-    .action_form(reader.button(stop_path(retry), "page-retry-stop"))
-    .lasting()
+    .action_control(reader.post_button(stop_path(retry), "page-retry-stop"))
+    .without_done_button()
 }
 
-fn not_connected(retry: &RetryJson, why: &'static str) -> Item {
-    Item::new(
+fn not_connected(retry: &RetryJson, why: &'static str) -> NewsItem {
+    NewsItem::new(
         Rank::Waits,
         "page-retry-ended",
         "/connect",
         line(retry, why),
     )
     .action("/connect", "page-by-code-again")
-    .notice("page-retry-ended", why)
+    .notification("page-retry-ended", why)
 }
 
 /// The connection is no longer news once she has answered a request of that company.
 async fn reached(
-    reader: &Reader,
+    reader: &NewsContext,
     retry: &RetryJson,
     peer: &str,
-) -> Result<Option<Item>, ClientError> {
-    let asks = reader.all(ListAsks::new().direction(AskWay::In)).await?;
+) -> Result<Option<NewsItem>, ClientError> {
+    let asks = reader
+        .list_all(ListAsks::new().direction(AskWay::In))
+        .await?;
     if asks.iter().any(|ask| {
         ask.peer == peer && ask.state != AskState::Open && ask.state != AskState::Withdrawn
     }) {
@@ -139,7 +144,7 @@ async fn reached(
     } else {
         "page-retry-connected"
     };
-    Ok(Some(Item::new(
+    Ok(Some(NewsItem::new(
         Rank::NewCompany,
         msg!(title, peer),
         company_path(peer),

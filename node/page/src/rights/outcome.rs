@@ -24,12 +24,12 @@ use allod_protocol::{
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use super::new::request_path;
+use super::new_request::request_path;
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go,
-        marked, parts::*, record_path,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path,
+        marked, parts::*, record_path, redirect,
     },
 };
 
@@ -78,7 +78,7 @@ fn tally_row(
             b { (bdi(&kind_label(&locale(), kind))) @if *lent { " " (say("page-answer-lent")) } }
             span.end { (msg!("page-answer-records", count = *records)) }
         }
-        @if !is_annex(kind) { (aside(bdi(&labels))) }
+        @if !is_annex(kind) { (muted_paragraph(bdi(&labels))) }
     }
 }
 
@@ -143,7 +143,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
                     @if !retain_lendable(values).is_empty() {
                         (button_to(format!("/requests/{}/lend", request.request), "page-answer-lend"))
                     }
-                    (second_button_to(request_path(peer, "erase"), "page-answer-erase"))
+                    (secondary_button_to(request_path(peer, "erase"), "page-answer-erase"))
                     (link_to("/requests", "page-answer-enough"))
                 }
             }
@@ -158,7 +158,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
 }
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, PageError> {
-    let values = context.items(ReadRightValues::new(id)).await?;
+    let values = context.list_first_page(ReadRightValues::new(id)).await?;
     fields::use_company_labels(&values);
     Ok(values)
 }
@@ -209,7 +209,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
             h2 { (msg!("page-answer-has", peer)) }
             p { (msg!("page-answer-yours", peer)) }
             ul.ledger {
-                @for fields in context.paged(&records) {
+                @for fields in context.current_page(&records) {
                     @let kind = kind_of(fields);
                     @let record = record_of(&fields[0]);
                     @let original = by_path
@@ -253,7 +253,7 @@ fn tick(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
     let id = value.replace(' ', "+");
     Choice::checkbox("what", &id, value)
         .checked(is_ticked)
-        .thing(bdi(label), marked(bdi(shown)), "page-ask-stays")
+        .lendable_item(bdi(label), marked(bdi(shown)), "page-ask-stays")
 }
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
@@ -281,7 +281,7 @@ fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
 
 async fn choose_loan(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
-    let mut others = context.items(ListPeers::new()).await?;
+    let mut others = context.list_first_page(ListPeers::new()).await?;
     let here = Url::new("/requests").segment(&id);
     others.retain(|peer| {
         peer.kind.is(NodeKind::Company)
@@ -294,8 +294,8 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
             .into_group_map_by(column_of),
     );
 
-    context.question(Tab::Companies, "page-answer-lend").show(html! {
-        (back(&here, "page-answer-back"))
+    context.question_screen(Tab::Companies, "page-answer-lend").show(html! {
+        (back_link(&here, "page-answer-back"))
         (headline(say_about("page-answer-lend-title", &request.who)))
         @if others.is_empty() {
             (link_line("/connect", "page-answer-lend-nobody"))
@@ -305,7 +305,7 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
                     @for peer in &others {
                         (Choice::radio("peer", &peer.id, &peer.peer)
                             .required(true)
-                            .titled(bdi(&peer.peer), identity(peer)))
+                            .label_with_title(bdi(&peer.peer), identity(peer)))
                     }
                 }))
                 fieldset.part {
@@ -337,43 +337,44 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let all = retain_lendable(values(&context, &id).await?);
-    let ticked = sent.all("what");
-    let peer = sent.one("peer");
+    let ticked = sent.values("what");
+    let peer = sent.value("peer");
     let paths = all
         .iter()
         .filter(|one| ticked.contains(&column_of(one).as_str()))
         .map(|one| &one.path)
         .collect_vec();
     if paths.is_empty() {
-        context.said = Some(say("page-answer-tick-one"));
+        context.flash = Some(say("page-answer-tick-one"));
         return choose_loan(context, id).await;
     }
-    let Some(until) = locale().end_of_day(sent.one("day")) else {
-        context.said = Some(say("page-ask-no-day"));
+    let Some(until) = locale().end_of_day(sent.value("day")) else {
+        context.flash = Some(say("page-ask-no-day"));
         return choose_loan(context, id).await;
     };
 
     for selectors in paths.chunks(SELECTORS_MAX) {
         context
             .call(
-                Lend::new(peer, selectors, sent.one("purpose"))
+                Lend::new(peer, selectors, sent.value("purpose"))
                     .until(until)
                     .mode(Mode::Once),
             )
             .await?;
     }
 
-    Ok(context.tell(
+    Ok(context.redirect_with_message(
         company_path(peer),
         msg!("page-answer-lend-done", peer, count = paths.len()),
     ))
 }
 
 async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult {
-    let who = sent.one("who");
-    let record = sent.one_or("record", ME);
-    let peer = context.peer(who).await?;
-    let mut fields = fields::in_schema_order(&context.items(ReadFields::new([record])).await?);
+    let who = sent.value("who");
+    let record = sent.value_or("record", ME);
+    let peer = context.load_peer(who).await?;
+    let mut fields =
+        fields::in_schema_order(&context.list_first_page(ReadFields::new([record])).await?);
     fields::use_company_labels(&fields);
     fields.retain(|field| {
         !["/their_id", THEIR_LABELS, CONCLUDED]
@@ -382,14 +383,14 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     });
     let all = groups_of_fields(&locale(), &fields);
 
-    context.question(Tab::Companies, "right-rectify").show(html! {
-        (back("/requests", "page-requests"))
+    context.question_screen(Tab::Companies, "right-rectify").show(html! {
+        (back_link("/requests", "page-requests"))
         (context.form("/requests/correct", html! {
             (hidden_field("who", who))
             (hidden_field("record", record))
             fieldset.part {
                 (title_legend(say_about("page-correct-title", who)))
-                (aside(identity(&peer)))
+                (muted_paragraph(identity(&peer)))
                 p {
                     (say_about("page-correct-how", who)) " "
                     (link_to(record_path(record), "page-correct-first"))
@@ -402,7 +403,7 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
                 label for="text" { (say("page-request-text")) }
                 input #text type="text" name="text" maxlength="500";
             }
-            @if allod_api::is_check(record) { (remark("checked-needs-new")) }
+            @if allod_api::is_check(record) { (untitled_note("checked-needs-new")) }
             (note("page-ask-cannot-undo", msg!("page-correct-keeps", peer = who)))
             (submit_or("page-request-send", "/requests", "page-not-now"))
         }))
@@ -410,27 +411,27 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
 }
 
 async fn correct(context: PageContext, sent: FormData) -> PageResult {
-    let paths = sent.words("what");
+    let paths = sent.split_values("what");
     if paths.is_empty() && !sent.has("text") {
-        return Ok(context.tell(
-            correct_path(sent.one("who"), sent.one("record")),
+        return Ok(context.redirect_with_message(
+            correct_path(sent.value("who"), sent.value("record")),
             "page-answer-tick-one",
         ));
     }
 
-    let who = context.peer(sent.one("who")).await?.id;
+    let who = context.load_peer(sent.value("who")).await?.id;
     let new = RequestRight::new(who, RightWord::Rectify)
         .paths(paths)
-        .text(sent.one("text"));
+        .text(sent.value("text"));
     let answer = match context.try_call(&new).await {
         Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
-            context.say_next(say_about("letter-too-old", sent.one("who")));
+            context.set_flash(say_about("letter-too-old", sent.value("who")));
             let letter = WriteLetter::new(new.who, new.right)
                 .paths(new.paths)
                 .text(new.text);
             context.call(letter.lang(lang().as_str())).await?
         }
-        other => other.map_err(|error| context.trouble(&error))?,
+        other => other.map_err(|error| context.error_screen(&error))?,
     };
-    Ok(go(path(&answer.request.request)))
+    Ok(redirect(path(&answer.request.request)))
 }

@@ -17,11 +17,12 @@ use serde_json::Value;
 
 use super::{
     outcome::{outcome, systems, tallies},
-    probable,
+    unlinked_records,
 };
 use crate::framework::{
-    Choice, Field, FormData, Item, NEAR, PageContext, PageError, PageResult, Rank, Reader, Routes,
-    Tab, bdi, chosen, customer_path, go, indexed, mention_theirs, on_shard, parts::*,
+    Choice, Field, FormData, NEAR_DEADLINE, NewsContext, NewsItem, PageContext, PageError,
+    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index, customer_path,
+    list_peer_details, parse_choice, parts::*, redirect,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -45,9 +46,9 @@ fn title(requests: &[RequestJson]) -> Markup {
 
 /// Returns news items for the most urgent incoming request, and for the answers received in the
 /// last days.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let listed = reader
-        .all(ListRights::new().waiting(locale().for_company))
+        .list_all(ListRights::new().waiting(locale().for_company))
         .await?;
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(RequestJson::is_ours);
     let urgent = theirs
@@ -60,9 +61,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             } else {
                 Rank::Due
             };
-            Item::new(rank, title(&theirs), QUEUE, standing(one))
+            NewsItem::new(rank, title(&theirs), QUEUE, standing(one))
                 .deadline(locale().local_date(one.due.0))
-                .lasting()
+                .without_done_button()
         });
 
     let is_new = |one: &&RequestJson| {
@@ -70,14 +71,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         // Only an answer over Allod has a date for its proof. One by post was filed by the person.
         one.outcome.proof_until.is_some()
             && one.state != RequestState::Withdrawn
-            && at.is_some_and(|at| time_text::now().since(at) < NEAR)
+            && at.is_some_and(|at| time_text::now().since(at) < NEAR_DEADLINE)
     };
     let answers = ours.iter().filter(is_new).map(|one| {
         let title = msg!(format!("page-request-is-{}", one.state), peer = &one.who);
         let right = one.right.message("right");
-        Item::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
+        NewsItem::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
             .cause(&one.state)
-            .notice(title, say_text(right))
+            .notification(title, say_text(right))
     });
     Ok(urgent.into_iter().chain(answers).collect())
 }
@@ -99,11 +100,11 @@ pub fn standing(request: &RequestJson) -> Markup {
 /// Lists the requests that wait for the company's answer, the most urgent first.
 pub async fn queue(context: PageContext) -> PageResult {
     let requests = context
-        .at_least(LISTED_MAX, ListRights::new().waiting(true))
+        .list_at_least(LISTED_MAX, ListRights::new().waiting(true))
         .await?;
     context.screen(Tab::Requests, "page-queue").show(html! {
-        (heading(context.counted(requests.len(), title(&requests)), "page-queue-lead"))
-        @if !context.is_owner() { (remark("page-queue-owners")) }
+        (heading(context.count_title(requests.len(), title(&requests)), "page-queue-lead"))
+        @if !context.is_owner() { (untitled_note("page-queue-owners")) }
         (listed(&context, &requests))
         (link_line(EARLIER, "page-queue-earlier"))
     })
@@ -111,7 +112,7 @@ pub async fn queue(context: PageContext) -> PageResult {
 
 async fn earlier(context: PageContext) -> PageResult {
     let mut requests = context
-        .at_least(
+        .list_at_least(
             LISTED_MAX,
             ListRights::new().direction(RequestDirection::In),
         )
@@ -127,8 +128,8 @@ async fn earlier(context: PageContext) -> PageResult {
     context
         .screen(Tab::Requests, "page-queue-earlier")
         .show(html! {
-            (back(QUEUE, "page-queue"))
-            (headline(context.counted(requests.len(), title)))
+            (back_link(QUEUE, "page-queue"))
+            (headline(context.count_title(requests.len(), title)))
             (listed(&context, &requests))
         })
 }
@@ -136,8 +137,8 @@ async fn earlier(context: PageContext) -> PageResult {
 fn listed(context: &PageContext, requests: &[RequestJson]) -> Markup {
     html! {
         ul.ledger {
-            @for request in context.paged(requests) {
-                @let screen = on_shard(request.shard, &path(&request.request));
+            @for request in context.current_page(requests) {
+                @let screen = address_on_shard(request.shard, &path(&request.request));
                 li {
                     div.row {
                         h2.name { (link_to(screen, say(request.right.message("right")))) }
@@ -158,13 +159,13 @@ async fn preview(
     typed: Option<&FormData>,
 ) -> Result<RightPreviewJson, PageError> {
     let Some(sent) = typed else {
-        return indexed(context, PreviewRight::new(id)).await;
+        return call_with_index(context, PreviewRight::new(id)).await;
     };
     context
         .call(
             PreviewRight::new(id)
-                .record(sent.all("include"))
-                .q(sent.some("q")),
+                .record(sent.values("include"))
+                .q(sent.non_empty("q")),
         )
         .await
 }
@@ -184,7 +185,7 @@ pub async fn one(
         )))
     };
     context.screen(Tab::Requests, say_text(request.right.message("right"))).show(html! {
-        (back(QUEUE, "page-queue"))
+        (back_link(QUEUE, "page-queue"))
         div.top {
             h1 { (standing(request)) }
             p.lead { q { (say(request.right.message("right"))) } }
@@ -237,11 +238,11 @@ pub async fn one(
                 (bold_line("rights-mind-invoices"))
             }
         }
-        @if request.corrects_check() { (remark("checked-needs-new")) }
+        @if request.corrects_check() { (untitled_note("checked-needs-new")) }
         @for one in &preview.recipients {
             @let name = &one.name;
             @let site = &one.site;
-            @let things = mention_theirs(&one.passed);
+            @let things = list_peer_details(&one.passed);
             (bold_line(msg!("recipients-to-tell", name, site, things, day = one.passed_at)))
         }
         (systems(&preview.systems, &preview.waiting_for))
@@ -260,12 +261,12 @@ fn form(
     sent: &FormData,
 ) -> Markup {
     let field = |name, kind| Field {
-        kind,
-        ..Field::text(name, say(format!("page-queue-{name}")), sent.one(name))
+        input_type: kind,
+        ..Field::text(name, say(format!("page-queue-{name}")), sent.value(name))
     };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
         let id = format!("{name}-{value}");
-        let is_checked = sent.all(name).contains(&value);
+        let is_checked = sent.values(name).contains(&value);
         Choice::new(kind, name, &id, value)
             .required(kind == "radio")
             .checked(is_checked)
@@ -289,7 +290,7 @@ fn form(
         format!("/requests/{}/reply", request.request),
         html! {
             @if let Some(guesses) = &preview.unlinked {
-                (probable::fieldset(request.right, guesses, sent))
+                (unlinked_records::fieldset(request.right, guesses, sent))
             }
             fieldset.part {
                 (legend("page-queue-answer"))
@@ -324,9 +325,13 @@ fn form(
 async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     if !sent.has("search") {
         match sign(&context, &id, &sent).await? {
-            Ok(0) => return Ok(go(path(&id))),
-            Ok(count) => return Ok(context.tell(path(&id), msg!("page-probable-left", count))),
-            Err(why) => context.said = Some(why),
+            Ok(0) => return Ok(redirect(path(&id))),
+            Ok(count) => {
+                return Ok(
+                    context.redirect_with_message(path(&id), msg!("page-probable-left", count))
+                );
+            }
+            Err(why) => context.flash = Some(why),
         }
     }
     let request = context.call(ShowRight::new(&id)).await?;
@@ -339,18 +344,18 @@ async fn sign(
     id: &str,
     sent: &FormData,
 ) -> Result<Result<u64, Markup>, PageError> {
-    let outcome = match chosen(sent.one("outcome")) {
+    let outcome = match parse_choice(sent.value("outcome")) {
         Ok(outcome) => outcome,
-        Err(error) => return Ok(Err(context.refusal(&error)?.render())),
+        Err(error) => return Ok(Err(context.refusal_text(&error)?.render())),
     };
     let is_yes = matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly);
-    let by_hand = sent.one("by_hand") == "yes";
+    let by_hand = sent.value("by_hand") == "yes";
     if is_yes {
         let guesses = preview(context, id, Some(sent))
             .await?
             .unlinked
             .unwrap_or_default();
-        let seen = sent.all("seen");
+        let seen = sent.values("seen");
         if guesses
             .probable
             .iter()
@@ -361,23 +366,23 @@ async fn sign(
     }
 
     let told = Vec::from_iter(
-        sent.one("told")
+        sent.value("told")
             .split(',')
             .map(str::trim)
             .filter(|name| !name.is_empty()),
     );
     let include = if is_yes && !by_hand {
-        sent.all("include")
+        sent.values("include")
     } else {
         Vec::new()
     };
 
     let answer = AnswerRight::new(id, outcome)
-        .ground(sent.one("ground"))
-        .text(sent.one("text"))
+        .ground(sent.value("ground"))
+        .text(sent.value("text"))
         .told(told)
-        .keep(sent.all("keep"))
-        .until(locale().end_of_day(sent.one("until")))
+        .keep(sent.values("keep"))
+        .until(locale().end_of_day(sent.value("until")))
         .by_hand(by_hand)
         .include(include);
 
@@ -385,7 +390,7 @@ async fn sign(
         Ok(answered) => Ok(Ok(
             answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0)
         )),
-        Err(ClientError::Rejected(error)) => Ok(Err(context.reason(&error).render())),
-        Err(error) => Err(context.trouble(&error)),
+        Err(ClientError::Rejected(error)) => Ok(Err(context.error_text(&error).render())),
+        Err(error) => Err(context.error_screen(&error)),
     }
 }

@@ -17,15 +17,16 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    asks::{needs, things as asked_things},
+    asks::{needs, requested_groups as asked_things},
     framework::{
-        FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab,
-        as_strs, back_to_company, bdi, company, company_path, company_places, concerns, covers, go,
-        happened, lent::is_running, mention_own, nothing_there, parts::*, search_form,
-        take_back_path, tally, timestamp_of,
+        FormData, Holding, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult,
+        ReplaceableScreen, Routes, Tab, as_strs, back_to_company, bdi, companies_navigation,
+        company_page_link, company_path, concerns, history, list_own_details, not_found_screen,
+        open_grants::is_grant_open, parts::*, redirect, revoke_path, search_form, selector_covers,
+        tally_marks, timestamp_of,
     },
     grants::values,
-    peers::{untold, views},
+    peers::{undelivered_revocations, views},
 };
 
 /// How many of one company's values its page shows.
@@ -40,15 +41,15 @@ pub fn routes() -> Routes {
         .get_post("/companies/{peer}/end", end_first, end)
 }
 
-fn count_things(holding: &Holding) -> usize {
+fn count_field_groups(holding: &Holding) -> usize {
     groups_of_selectors(&locale(), &holding.selectors).len()
 }
 
 /// Renders a tally and a text such as "4 things until 3 March".
-pub fn things_until(holding: &Holding) -> Markup {
-    let count = count_things(holding);
+pub fn holding_summary(holding: &Holding) -> Markup {
+    let count = count_field_groups(holding);
     html! {
-        (tally(count))
+        (tally_marks(count))
         (msg!("page-things-until", count, until = locale().until(holding.until)))
     }
 }
@@ -56,14 +57,16 @@ pub fn things_until(holding: &Holding) -> Markup {
 /// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address`
 /// or a path.
 async fn all(context: PageContext, wanted: FormData) -> PageResult {
-    if let Some(what) = wanted.some("has") {
-        context.hand_over(Handover::Having(what)).await?;
+    if let Some(what) = wanted.non_empty("has") {
+        context
+            .allow_replacement(ReplaceableScreen::HoldersOf(what))
+            .await?;
     }
 
-    let overview = context.overview().await?;
-    let lent = Lent::all(&context).await?;
+    let overview = context.load_overview().await?;
+    let lent = OpenGrants::load_all(&context).await?;
     let asks = &overview.asks;
-    let words = wanted.one("q").to_lowercase();
+    let words = wanted.value("q").to_lowercase();
     let holdings = BTreeMap::from_iter(
         lent.by_company()
             .into_iter()
@@ -77,7 +80,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     let others = context
         .page
         .features()
-        .other_companies(&context, wanted.one("q"))
+        .other_companies(&context, wanted.value("q"))
         .await?;
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
 
@@ -87,10 +90,10 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
             .iter()
             .filter(|peer| holdings.contains_key(*peer))
             .count();
-    let known = names.len() + others.known;
+    let known = names.len() + others.known_count;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
-    let peers = views(&context, context.paged(&names)).await?;
+    let peers = views(&context, context.current_page(&names)).await?;
 
     let last_use = |name: &str| {
         overview
@@ -104,10 +107,10 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     let elsewhere = crate::devices::loans_elsewhere(&context).await?;
 
     let title = if !words.is_empty() {
-        let count = names.len() + others.found;
-        msg!("page-companies-found", count, words = wanted.exact("q"))
-    } else if names.is_empty() && others.found > 0 {
-        msg!("page-register-count", count = others.found)
+        let count = names.len() + others.matching_count;
+        msg!("page-companies-found", count, words = wanted.untrimmed("q"))
+    } else if names.is_empty() && others.matching_count > 0 {
+        msg!("page-register-count", count = others.matching_count)
     } else if lent_to == 0 && overview.may_lack_grants() {
         "page-companies-unlisted".into()
     } else if lent_to == 0 && crate::devices::is_ending_elsewhere(&context).await? {
@@ -123,12 +126,12 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         .show(html! {
             div.top {
                 h1 { (title) }
-                (company_places("/companies"))
-                @if known > LINES || !words.is_empty() {
-                    (search_form("/companies", ["page-companies-search"; 2], wanted.exact("q")))
+                (companies_navigation("/companies"))
+                @if known > LINES_PER_PAGE || !words.is_empty() {
+                    (search_form("/companies", ["page-companies-search"; 2], wanted.untrimmed("q")))
                 } @else if known == 0 {
                     (lead_line("page-companies-empty"))
-                    (action_to("/connect", "page-connect-title"))
+                    (action_row_to("/connect", "page-connect-title"))
                 }
             }
             @if !peers.is_empty() {
@@ -137,11 +140,11 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                         @let name = &peer.peer;
                         li {
                             @let holds = match holdings.get(name) {
-                                Some(holding) => things_until(holding),
+                                Some(holding) => holding_summary(holding),
                                 None if peer.needs_sweep() => say("page-has-unlisted"),
                                 None => say("page-has-nothing"),
                             };
-                            (titled_row(company(name), holds))
+                            (titled_row(company_page_link(name), holds))
                             @if let Some(ask) = asks.iter().find(|ask| ask.peer == *name) {
                                 p {
                                     @let count = asked_things(ask, &[]).len();
@@ -150,7 +153,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                                 }
                             }
                             @let state = crate::peers::first(peer)
-                                .or_else(|| untold::short(peer))
+                                .or_else(|| undelivered_revocations::short(peer))
                                 .or_else(|| standing(peer));
                             @if let Some(state) = state {
                                 p { (state) }
@@ -162,38 +165,42 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                 }
             }
             (others.above_pager)
-            (context.pager(names.len().max(others.found)))
-            @if known > 0 { (action_to("/connect", "page-connect-title")) }
+            (context.pager(names.len().max(others.matching_count)))
+            @if known > 0 { (action_row_to("/connect", "page-connect-title")) }
             (elsewhere)
-            (others.last)
+            (others.at_end)
         })
 }
 
 /// Describes a company's state if it is unusual.
 fn standing(peer: &PeerJson) -> Option<Markup> {
     let otherwise = if peer.is_within_reach() {
-        concerns::about(peer)
+        concerns::describe_concerns(peer)
     } else {
         Some(say(msg!(
             "page-company-away",
             since = locale().since(peer.last_seen.unwrap_or(peer.since).0)
         )))
     };
-    concerns::standing(peer, otherwise)
+    concerns::describe_state(peer, otherwise)
 }
 
 async fn one(context: PageContext, name: String) -> PageResult {
-    context.hand_over(Handover::Company(&name)).await?;
-    let context = context.about(&name).await;
+    context
+        .allow_replacement(ReplaceableScreen::Company(&name))
+        .await?;
+    let context = context.with_wording_for(&name).await;
     let Some(peer) = context.call_or_none(ShowPeer::new(&name)).await? else {
-        context.hand_over(Handover::Unconnected(&name)).await?;
-        return Ok(nothing_there(context).await);
+        context
+            .allow_replacement(ReplaceableScreen::Unconnected(&name))
+            .await?;
+        return Ok(not_found_screen(context).await);
     };
     if peer.device {
-        return Ok(context.forward(crate::devices::HERE));
+        return Ok(context.redirect_keeping_message(crate::devices::HERE));
     }
     if peer.peer != name {
-        return Ok(context.forward(company_path(&peer.peer)));
+        return Ok(context.redirect_keeping_message(company_path(&peer.peer)));
     }
 
     let added = context
@@ -202,9 +209,9 @@ async fn one(context: PageContext, name: String) -> PageResult {
         .company_sections(&context, &peer)
         .await?;
     let is_company = peer.kind.is(NodeKind::Company);
-    let lent = Lent::to(&context, &name).await?;
-    let events = happened::of_late(&context, Some(&name), 8).await?;
-    let overview = context.overview().await?;
+    let lent = OpenGrants::load_for_peer(&context, &name).await?;
+    let events = history::load_recent_events(&context, Some(&name), 8).await?;
+    let overview = context.load_overview().await?;
     let given = overview
         .companies
         .get(&name)
@@ -225,7 +232,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     };
 
     let held = context
-        .at_least(
+        .list_at_least(
             1_000,
             ListGrants::new()
                 .direction(GrantDirection::Held)
@@ -235,7 +242,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let told = told_us(&context, &name, &held).await?;
 
     // The overview is not read again when only a status changes.
-    let present = context.given(Some(&name)).await?;
+    let present = context.load_given_grants(Some(&name)).await?;
     let recipients = crate::recipients::reached(&context, &name, &present, &[]);
     let undelivered = if peer.state == PeerState::Paired {
         Progress::from_grants(&present)
@@ -263,7 +270,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     };
 
     context.screen(Tab::Companies, &name).show(html! {
-        (back("/companies", "page-place-companies"))
+        (back_link("/companies", "page-place-companies"))
         div.top {
             h1 { (title) }
             @if let Some(holding) = &holding { p.lead.sentence { (why(&lent, holding)) } }
@@ -275,20 +282,20 @@ async fn one(context: PageContext, name: String) -> PageResult {
             (crate::markets::offer(&context, &peer))
             (crate::peers::notes(&context, &peer))
             (added.notes)
-            @if let Some(note) = untold::note(&peer) { (note) }
+            @if let Some(note) = undelivered_revocations::note(&peer) { (note) }
             @if let Some(progress) = undelivered {
                 p #undelivered {
                     (progress.with_peer_state(&peer).change_message(&name)) " "
                     (link_to(&here, "page-look-again"))
                 }
             }
-            @if let Some(said) = unconfirmed(&name, given) { (remark(said)) }
-            @if let Some(ended) = ended_early(&name, given, holding.as_ref()) { (remark(ended)) }
+            @if let Some(said) = unconfirmed(&name, given) { (untitled_note(said)) }
+            @if let Some(ended) = ended_early(&name, given, holding.as_ref()) { (untitled_note(ended)) }
             @if let Some(state) = state {
                 div.note {
                     p { (state) }
                     @if is_company && peer.last_problem.is_some() && peer.untold.is_none() {
-                        (link_line(untold::moved_path(&name), say_about("page-relocated-link", &name)))
+                        (link_line(undelivered_revocations::moved_path(&name), say_about("page-relocated-link", &name)))
                     }
                     @if peer.state == PeerState::Restored {
                         (context.post_button("actions", "", format!("{here}/resume"), "page-resume"))
@@ -297,30 +304,30 @@ async fn one(context: PageContext, name: String) -> PageResult {
             }
         }
         @if !asks.is_empty() { (needs(&asks)) }
-        (added.above_loans)
+        (added.above_grants)
         @if count > 0 {
             section.part {
-                @if !added.above_loans.0.is_empty() { (subheading("company-page-has")) }
+                @if !added.above_grants.0.is_empty() { (subheading("company-page-has")) }
                 (values_list(&name, &values, &totals))
-                (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
+                (secondary_action_row_to(revoke_path(&name, &[]), "page-take-back-all"))
             }
         } @else if peer.all_taken_back.is_some() {
             // The other copy may be a thief's, and can lend again.
             p.soft {
                 (msg!("loans-all-taken-back", peer = &peer.peer, day = locale().day(&peer.all_taken_back))) " "
-                (link_to(take_back_path(&name, &[]), "page-take-back-since"))
+                (link_to(revoke_path(&name, &[]), "page-take-back-since"))
             }
         } @else if peer.may_hold_unlisted {
-            (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
+            (secondary_action_row_to(revoke_path(&name, &[]), "page-take-back-all"))
         }
         (crate::grants::downloads(&name, &totals, &[]))
         (recipients)
-        (crate::checks::kept_by(&context, &peer).await?)
+        (crate::age_checks::kept_by(&context, &peer).await?)
         @if may_ask && peer.state == PeerState::Paired {
-            (second_action_to(super::lending::path(&peer.id), "page-lend-link"))
+            (secondary_action_row_to(super::lending::path(&peer.id), "page-lend-link"))
         }
         (crate::threads::button(&peer))
-        (added.below_loans)
+        (added.below_grants)
         (crate::pairing::six_words(&peer))
         (uses(&name, &totals))
         (crate::breaches::why_form(&context, &name, &totals))
@@ -329,7 +336,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             // itself.
             section.part data-still {
                 (subheading("page-company-told"))
-                (ledger(told.iter().take(LINES), |thing| html! {
+                (ledger(told.iter().take(LINES_PER_PAGE), |thing| html! {
                     div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&fields::shortened(&thing.value))) } }
                 }))
             }
@@ -340,12 +347,12 @@ async fn one(context: PageContext, name: String) -> PageResult {
         @if !events.is_empty() {
             section.part {
                 (subheading("page-happened-short"))
-                (happened::list(&events))
+                (history::render_events(&events))
                 (link_line(Url::new("/happened").with_param("peer", &name), "page-happened-title"))
             }
         }
         (added.below_events)
-        (context.drawer("page-company-rename", format!("{here}/name"), "page-save", crate::peers::name_field(&peer)))
+        (context.drawer_form("page-company-rename", format!("{here}/name"), "page-save", crate::peers::name_field(&peer)))
         section.note {
             h2 { (say_about("page-end-short", &name)) }
             p { (msg!("page-end-what", peer = &name, count)) }
@@ -364,7 +371,13 @@ fn ended_early(peer: &str, given: &[Arc<GrantJson>], holding: Option<&Holding>) 
     let ended = selectors
         .filter(|selector| !is_renewed(*selector))
         .collect_vec();
-    (!ended.is_empty()).then(|| say(msg!("page-ended-early", peer, things = mention_own(&ended))))
+    (!ended.is_empty()).then(|| {
+        say(msg!(
+            "page-ended-early",
+            peer,
+            things = list_own_details(&ended)
+        ))
+    })
 }
 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are
@@ -374,7 +387,7 @@ fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
         grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard)
     });
     let taken = heard.flat_map(|grant| {
-        let ended: &[_] = if is_running(grant) {
+        let ended: &[_] = if is_grant_open(grant) {
             &[]
         } else {
             &grant.selectors
@@ -387,18 +400,18 @@ fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
         say(msg!(
             "page-company-unconfirmed",
             peer,
-            things = mention_own(&taken)
+            things = list_own_details(&taken)
         ))
     })
 }
 
 /// Renders until when and for what purposes the company has its loans.
-fn why(lent: &Lent, holding: &Holding) -> Markup {
+fn why(lent: &OpenGrants, holding: &Holding) -> Markup {
     let purposes = lent
         .grants
         .iter()
         .map(|grant| fields::purpose(&locale(), &grant.purpose));
-    let purposes = all_of(purposes.unique_by(|purpose| purpose.0.clone()));
+    let purposes = join_full_list(purposes.unique_by(|purpose| purpose.0.clone()));
     say(msg!(
         "page-company-why",
         until = locale().until(holding.until),
@@ -408,8 +421,8 @@ fn why(lent: &Lent, holding: &Holding) -> Markup {
 
 /// Gathers the values, but never joins the current part of an address with a part that was lent
 /// once.
-fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<FieldGroup> {
-    let following = lent.following();
+fn apart_by_age(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> Vec<FieldGroup> {
+    let following = lent.following_changes();
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for (selector, value) in values {
         let is_fixed = fields::is_of_address(selector) && following.holders(selector).is_empty();
@@ -450,10 +463,10 @@ fn values_list(peer: &str, things: &[FieldGroup], totals: &UseTotalsJson) -> Mar
             @for thing in things.iter().take(VALUES_SHOWN) {
                 // The lines of an address are used together, and count once.
                 @let times = thing.selectors.iter().map(|selector| of_month.iter()
-                    .filter(|used| covers(selector, &used.path))
+                    .filter(|used| selector_covers(selector, &used.path))
                     .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 @let is_kept =
-                    totals.kept.iter().any(|kept| thing.selectors.iter().any(|one| covers(one, kept)));
+                    totals.kept.iter().any(|kept| thing.selectors.iter().any(|one| selector_covers(one, kept)));
                 div {
                     dt { (bdi(&thing.label)) }
                     dd.value { (marked_value(&thing.value)) }
@@ -463,8 +476,8 @@ fn values_list(peer: &str, things: &[FieldGroup], totals: &UseTotalsJson) -> Mar
                             @if times > 0 && is_kept { br; }
                             @if is_kept { (say("page-used-kept")) }
                         }
-                        a.end href=(take_back_path(peer, &thing.selectors)) {
-                            (with_unseen("page-take-back", &thing.label))
+                        a.end href=(revoke_path(peer, &thing.selectors)) {
+                            (with_screen_reader_text("page-take-back", &thing.label))
                         }
                     }
                 }
@@ -568,7 +581,7 @@ async fn told_us(
     for path in paths {
         // A value that has not arrived yet is left out.
         let fields = context
-            .items_if_any(ReadFields::new([path]).from(peer))
+            .list_optional(ReadFields::new([path]).from(peer))
             .await?;
         told.extend(groups_of_fields(&locale(), &fields));
     }
@@ -578,27 +591,30 @@ async fn told_us(
 async fn rename(context: PageContext, name: String, sent: FormData) -> PageResult {
     // The field `chosen` starts empty, so even the present name in it was typed. The field `name`
     // starts filled in.
-    let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
-    if to.is_empty() || sent.one("name") == name {
-        return Ok(go(company_path(&name)));
+    let to = sent
+        .non_empty("chosen")
+        .unwrap_or_else(|| sent.value("name"));
+    if to.is_empty() || sent.value("name") == name {
+        return Ok(redirect(company_path(&name)));
     }
     context.call(RenamePeer::new(&name, to)).await?;
-    Ok(context.done(company_path(to), say_about("page-renamed", to)))
+    Ok(context.redirect_with_success(company_path(to), say_about("page-renamed", to)))
 }
 
 async fn resume(context: PageContext, name: String) -> PageResult {
     context.call(ResumePeer::new(&name)).await?;
-    if context.peer(&name).await?.is_paused() {
-        return Ok(context.tell(company_path(&name), say_about("resume-still-paused", &name)));
+    if context.load_peer(&name).await?.is_paused() {
+        return Ok(context
+            .redirect_with_message(company_path(&name), say_about("resume-still-paused", &name)));
     }
-    Ok(context.done(company_path(&name), say_about("page-resumed", &name)))
+    Ok(context.redirect_with_success(company_path(&name), say_about("page-resumed", &name)))
 }
 
 async fn end_first(context: PageContext, name: String) -> PageResult {
-    let context = context.about(&name).await;
-    let lent = Lent::to(&context, &name).await?;
-    let count = lent.by_company().first().map_or(0, count_things);
-    let what_ends = if context.peer(&name).await?.needs_sweep() {
+    let context = context.with_wording_for(&name).await;
+    let lent = OpenGrants::load_for_peer(&context, &name).await?;
+    let count = lent.by_company().first().map_or(0, count_field_groups);
+    let what_ends = if context.load_peer(&name).await?.needs_sweep() {
         "page-end-takes-unlisted".into()
     } else {
         msg!("page-end-takes", peer = &name, count)
@@ -606,7 +622,7 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
     let company = company_path(&name);
     let yes = html! { span { (say_about("page-end-do", &name)) } };
     context
-        .question(Tab::Companies, msg!("page-end-title", peer = &name))
+        .question_screen(Tab::Companies, msg!("page-end-title", peer = &name))
         .show(html! {
             (back_to_company(&name))
             (headline(say_about("page-end-title", &name)))
@@ -616,12 +632,12 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
                 (term_item(say_about("page-end-lent-you", &name)))
                 (term_item("page-may-remember"))
             }
-            (crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]))
-            (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
+            (crate::recipients::reached(&context, &name, &context.load_given_grants(Some(&name)).await?, &[]))
+            (context.confirmation_form(format!("{company}/end"), &[], yes, &company, "page-end-not"))
         })
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {
     context.call(ForgetPeer::new(&name)).await?;
-    Ok(context.done("/companies", say_about("page-ended", &name)))
+    Ok(context.redirect_with_success("/companies", say_about("page-ended", &name)))
 }

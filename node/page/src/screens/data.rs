@@ -17,9 +17,10 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes,
-        Section, Select, Tab, bdi, company, covers, go, indexed, marked, own_details, parts::*,
-        record_path, record_summary, take_back_path, tally, timestamp_of,
+        Field, FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult,
+        ReplaceableScreen, Routes, Section, Select, Tab, bdi, call_with_index, company_page_link,
+        load_own_details, marked, parts::*, record_path, record_summary, redirect, revoke_path,
+        selector_covers, tally_marks, timestamp_of,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -80,13 +81,15 @@ pub fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
-    if let Some(words) = asked.some("q") {
-        context.hand_over(Handover::Found(words)).await?;
+    if let Some(words) = asked.non_empty("q") {
+        context
+            .allow_replacement(ReplaceableScreen::SearchResults(words))
+            .await?;
     }
 
-    let kinds = indexed(&context, ListKinds::new()).await?;
-    let mine = own_details(&context).await?;
-    let lent = Lent::all(&context).await?;
+    let kinds = call_with_index(&context, ListKinds::new()).await?;
+    let mine = load_own_details(&context).await?;
+    let lent = OpenGrants::load_all(&context).await?;
     let others = context.page.features().other_holders(&context).await?;
     let holders = others
         .chunks(1)
@@ -102,17 +105,17 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
 
     context.screen(Tab::Data, "page-place-data").show(html! {
-        div.top { h1 { (say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
-        (context.shard_places("page-shards-records", "/data"))
+        div.top { h1 { (say("page-place-data")) } (context.section(Section::DataNavigation).await?) }
+        (context.shard_navigation("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
         ul.ledger {
             li {
                 div.row {
                     h2.name { (link_to(record_path(ME), "page-about-me")) }
-                    (who_has_some(lent.having(fields::is_own_detail).len() + holders))
+                    (who_has_some(lent.holdings_matching(fields::is_own_detail).len() + holders))
                 }
                 p.yours {
-                    @if mine.is_empty() { (soft("page-value-none")) }
+                    @if mine.is_empty() { (muted_text("page-value-none")) }
                     @for (place, thing) in groups_of_fields(&locale(), &mine).iter().take(4).enumerate() {
                         @if place > 0 { ", " }
                         @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
@@ -129,7 +132,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
                         div.row {
                             h2.name { a href={ "/data/" (name) } { (kind_label(&locale(), name)) } }
                             (who_has_some(
-                                lent.having(|path| {
+                                lent.holdings_matching(|path| {
                                     split_path(path).0 == name && !fields::is_own_detail(path)
                                 })
                                 .len()
@@ -157,41 +160,43 @@ fn who_has_some(count: usize) -> Markup {
     if locale().for_company {
         return Markup::default();
     }
-    html! { p.end.until { (tally(count)) (msg!("page-have-some", count)) } }
+    html! { p.end.until { (tally_marks(count)) (msg!("page-have-some", count)) } }
 }
 
 async fn of_kind(context: PageContext, kind: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&kind) {
-        return Ok(go(screen));
+        return Ok(redirect(screen));
     }
 
-    let records = indexed(
+    let records = call_with_index(
         &context,
         ListOfKind::new(&kind)
-            .skip(context.skipped())
-            .limit(LINES + 1),
+            .skip(context.page_offset())
+            .limit(LINES_PER_PAGE + 1),
     )
     .await?
     .items;
 
     if records.is_empty() {
         context
-            .said
+            .flash
             .iter()
-            .for_each(|said| context.say_next(said.clone()));
-        return Ok(go("/data"));
+            .for_each(|said| context.set_flash(said.clone()));
+        return Ok(redirect("/data"));
     }
 
-    context.hand_over(Handover::Kind(&kind, &records)).await?;
-    let lent = Lent::all(&context).await?;
+    context
+        .allow_replacement(ReplaceableScreen::Kind(&kind, &records))
+        .await?;
+    let lent = OpenGrants::load_all(&context).await?;
     context.screen(Tab::Data, kind_label(&locale(), &kind)).show(html! {
-        (back("/data", "page-place-data"))
+        (back_link("/data", "page-place-data"))
         div.top { h1 { (kind_label(&locale(), &kind)) } (context.one_shard_note("page-shards-records")) }
         (context.section(Section::AboveRecords).await?)
         ul.ledger {
-            @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
+            @for record in records.iter().take(LINES_PER_PAGE).filter(|record| record.record != ME) {
                 @let (name, more) = row_of(record);
-                @let name = lent.filled_in_for(&record.record).unwrap_or(&name);
+                @let name = lent.exclusive_company(&record.record).unwrap_or(&name);
                 li {
                     div.row {
                         h2.name { (name_link(record_path(&record.record), name)) }
@@ -200,7 +205,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
                 }
             }
         }
-        (context.pager(context.skipped() + records.len()))
+        (context.pager(context.page_offset() + records.len()))
     })
 }
 
@@ -288,14 +293,14 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
 
 async fn record(context: PageContext, path: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&path) {
-        return Ok(go(screen));
+        return Ok(redirect(screen));
     }
 
     let kind = split_path(&path).0;
     let fields = if path == ME {
-        own_details(&context).await?
+        load_own_details(&context).await?
     } else {
-        fields::in_schema_order(&context.items(ReadFields::new([&path])).await?)
+        fields::in_schema_order(&context.list_first_page(ReadFields::new([&path])).await?)
     };
     fields::use_company_labels(&fields);
     let lacks_birthday = path == ME
@@ -303,8 +308,8 @@ async fn record(context: PageContext, path: String) -> PageResult {
         && fields
             .iter()
             .all(|one| split_path(&one.path).2 != "birthday");
-    let lent = Lent::all(&context).await?;
-    let following = lent.following();
+    let lent = OpenGrants::load_all(&context).await?;
+    let following = lent.following_changes();
     let others = if path == ME {
         context.page.features().other_holders(&context).await?
     } else {
@@ -313,13 +318,13 @@ async fn record(context: PageContext, path: String) -> PageResult {
 
     let histories = try_join_all(
         context
-            .paged(&fields)
+            .current_page(&fields)
             .iter()
             .map(|field| history(&context, field)),
     )
     .await?;
     let title = lent
-        .filled_in_for(&path)
+        .exclusive_company(&path)
         .map_or_else(|| title_of(&path, &fields), str::to_owned);
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), say_text("page-place-data"))
@@ -330,7 +335,12 @@ async fn record(context: PageContext, path: String) -> PageResult {
     let mut technical = Vec::new();
     let mut is_marked = false;
 
-    for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
+    for (place, (field, versions)) in context
+        .current_page(&fields)
+        .iter()
+        .zip(&histories)
+        .enumerate()
+    {
         let holders = holders_among(&others, &as_changed(field, versions));
         let is_lent = !lent.holders(&field.path).is_empty();
         is_marked |= is_lent || holders.sure > 0;
@@ -352,18 +362,18 @@ async fn record(context: PageContext, path: String) -> PageResult {
     }
 
     context.screen(Tab::Data, &title).show(html! {
-        (back(up, up_name.render()))
+        (back_link(up, up_name.render()))
         div.top { h1 { (bdi(&title)) } @if is_marked || context.is_company() { (paragraph("page-record-marked")) } }
         (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
         dl.record { @for row in &shown { (row) } }
         @if !technical.is_empty() {
-            (folded("page-technical", html! { dl.record { @for row in &technical { (row) } } }))
+            (collapsible("page-technical", html! { dl.record { @for row in &technical { (row) } } }))
         }
         (context.pager(fields.len()))
         (context.section(Section::BelowFields(&path)).await?)
         details open[fields.is_empty()] {
             summary.button.second { (say("page-add-line")) }
-            (context.opened_form("/set", html! {
+            (context.unfolded_form("/set", html! {
                 (hidden_field("record", &path))
                 div.field {
                     label for="what" { (say("page-add-what")) }
@@ -379,7 +389,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
             }))
         }
         @if lacks_birthday {
-            (context.drawer("page-add-birthday", "/set", "page-save", html! {
+            (context.drawer_form("page-add-birthday", "/set", "page-save", html! {
                 (hidden_field("path", format!("{ME}/birthday")))
                 (Field::birthday("value"))
             }))
@@ -470,7 +480,7 @@ async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJs
     }
     // If the history can't be read, the record is still shown.
     let versions = context
-        .call_if_any(ReadHistory::new(&field.path).limit(50))
+        .call_optional(ReadHistory::new(&field.path).limit(50))
         .await?;
     Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
@@ -486,7 +496,7 @@ fn as_changed(field: &FieldJson, versions: &[FieldJson]) -> FieldJson {
 
 fn one_field(
     context: &PageContext,
-    [lent, following]: [&Lent; 2],
+    [lent, following]: [&OpenGrants; 2],
     Holders {
         sure,
         maybe,
@@ -507,7 +517,7 @@ fn one_field(
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = editable(field);
     let count = holders.len() + sure;
-    let recipients = lent.recipients(|selector| covers(selector, path));
+    let recipients = lent.recipients(|selector| selector_covers(selector, path));
     let all_holders = Url::new("/companies").with_param("has", path);
 
     let having = html! {
@@ -527,18 +537,18 @@ fn one_field(
                 } @else if holders.is_empty() && recipients.is_empty() {
                     (paragraph("page-have-nobody"))
                 }
-                @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = all_names(recipients))) } }
+                @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = join_all_names(recipients))) } }
                 ul.tight {
                     @if holders.len() > HOLDERS_SHOWN {
                         li { (link_to(&all_holders, msg!("page-all-companies", count = holders.len()))) }
                     }
                     @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
                         li.row {
-                            (company(peer))
+                            (company_page_link(peer))
                             span.end.until {
                                 (locale().until(*until)) " "
-                                a href=(take_back_path(peer, &[path.to_owned()])) {
-                                    (with_unseen("page-take-back", say_about("page-from", peer)))
+                                a href=(revoke_path(peer, &[path.to_owned()])) {
+                                    (with_screen_reader_text("page-take-back", say_about("page-from", peer)))
                                 }
                             }
                         }
@@ -555,8 +565,8 @@ fn one_field(
             dd.drawers {
                 @if field.r#type != Type::Bytes {
                     details name=(group) {
-                        summary { (with_unseen("page-change", &label)) }
-                        (context.opened_form("/set", html! {
+                        summary { (with_screen_reader_text("page-change", &label)) }
+                        (context.unfolded_form("/set", html! {
                             (hidden_field("path", path))
                             div.field {
                                 label for=(input) {

@@ -8,11 +8,10 @@ use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, about_peers,
-    covers, go,
+    Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, Tab,
+    field_writing::{ambiguous_date_notes, write_fields, write_labelled_fields},
     parts::*,
-    record_path,
-    writing::{dates_read, write, write_labelled},
+    record_path, redirect, say_about_peers, selector_covers,
 };
 
 /// How many companies get a sentence of their own about why a change is withheld.
@@ -36,7 +35,7 @@ fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
             .iter()
             .filter(|told| Progress::from_reply(told).change_id() == id);
         let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
-        html! { @if !peers.is_empty() { " " (about_peers(shown, &peers)) } }
+        html! { @if !peers.is_empty() { " " (say_about_peers(shown, &peers)) } }
     };
 
     let withheld = answer
@@ -44,44 +43,47 @@ fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
         .iter()
         .filter(|told| !GROUPED.contains(&Progress::from_reply(told).change_id()));
     html! {
-        (succeeded("page-saved"))
+        (success_text("page-saved"))
         @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
         @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::from_reply(told).change_message(&told.peer)) }
-        (dates_read(fields))
+        (ambiguous_date_notes(fields))
     }
 }
 
 /// Writes the fields, if there are any, and redirects to a screen that says who got them.
 async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> PageResult {
     if fields.is_empty() {
-        return Ok(go(then));
+        return Ok(redirect(then));
     }
-    Ok(context.tell(then, saved(&write(context, fields, then).await?, fields)))
+    Ok(context.redirect_with_message(
+        then,
+        saved(&write_fields(context, fields, then).await?, fields),
+    ))
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
-    let record = sent.one("record");
-    let (path, value) = match sent.some("path") {
-        Some(path) => (path.to_owned(), sent.one("value")),
+    let record = sent.value("record");
+    let (path, value) = match sent.non_empty("path") {
+        Some(path) => (path.to_owned(), sent.value("value")),
         None => (
             format!(
                 "{record}/{}",
-                field_named(split_path(record).0, sent.one("what"))
+                field_named(split_path(record).0, sent.value("what"))
             ),
-            sent.one("is"),
+            sent.value("is"),
         ),
     };
     let then = record_path(&path);
     let fields = [(path, value)];
-    let answer = write_labelled(&context, &fields, sent.some("what"), &then).await?;
-    Ok(context.tell(&then, saved(&answer, &fields)))
+    let answer = write_labelled_fields(&context, &fields, sent.non_empty("what"), &then).await?;
+    Ok(context.redirect_with_message(&then, saved(&answer, &fields)))
 }
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
-    let fields = sent.filled("");
-    let then = context.query.then();
+    let fields = sent.filled_fields("");
+    let then = context.query.return_path();
     if fields.is_empty() {
-        Ok(go(then))
+        Ok(redirect(then))
     } else {
         save(&context, &fields, &then).await
     }
@@ -110,9 +112,9 @@ fn field_named(kind: &str, words: &str) -> String {
 async fn add(context: PageContext, sent: FormData) -> PageResult {
     let Some((kind, asked)) = ADDED
         .into_iter()
-        .find(|(kind, _)| *kind == sent.one("kind"))
+        .find(|(kind, _)| *kind == sent.value("kind"))
     else {
-        return Ok(go("/data"));
+        return Ok(redirect("/data"));
     };
 
     let schema = fields::find_schema(kind);
@@ -123,8 +125,8 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
             .find(|field| field.name.as_str() == *name)
     });
     let title = say_text(format!("page-add-{kind}"));
-    context.question(Tab::Data, &title).show(html! {
-        (back("/data", "page-place-data"))
+    context.question_screen(Tab::Data, &title).show(html! {
+        (back_link("/data", "page-place-data"))
         (context.form("/add", html! {
             (hidden_field("kind", kind))
             div.part {
@@ -133,7 +135,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
                     @let name = field.name.as_str();
                     @let label = field_label(&locale(), kind, name).render();
                     @let is_date = field.value_type == Type::Date;
-                    (Field::text(name, if is_date { hinted(label, "page-date-example") } else { label }, ""))
+                    (Field::text(name, if is_date { with_hint(label, "page-date-example") } else { label }, ""))
                 }
             }
             (submit_or("page-save", "/data", "page-not-now"))
@@ -142,11 +144,11 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn added(context: PageContext, sent: FormData) -> PageResult {
-    let kind = sent.one("kind");
-    let mut typed = sent.filled("");
+    let kind = sent.value("kind");
+    let mut typed = sent.filled_fields("");
     typed.retain(|(name, _)| name != "kind");
     let Some((_, first)) = typed.first() else {
-        return Ok(context.tell(format!("/add?kind={kind}"), "page-add-nothing"));
+        return Ok(context.redirect_with_message(format!("/add?kind={kind}"), "page-add-nothing"));
     };
 
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
@@ -177,30 +179,33 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
             return Ok(id);
         }
     }
-    Ok(format!("{base}-{}", &crate::framework::letters()[..8]))
+    Ok(format!("{base}-{}", &crate::framework::random_token()[..8]))
 }
 
 async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
-    let Some(path) = sent.some("path") else {
-        return Ok(go("/data"));
+    let Some(path) = sent.non_empty("path") else {
+        return Ok(redirect("/data"));
     };
 
-    let lent = Lent::all(&context).await?;
+    let lent = OpenGrants::load_all(&context).await?;
     let (kind, id, name) = split_path(path);
     let what = if name.is_empty() {
-        title_of(path, &context.items(ReadFields::new([path])).await?)
+        title_of(
+            path,
+            &context.list_first_page(ReadFields::new([path])).await?,
+        )
     } else {
         field_label(&locale(), kind, name)
     };
     let record = format!("{kind}/{id}/");
-    let holders = lent.having(|selector| {
-        covers(selector, path) || (name.is_empty() && selector.starts_with(&record))
+    let holders = lent.holdings_matching(|selector| {
+        selector_covers(selector, path) || (name.is_empty() && selector.starts_with(&record))
     });
     let holders = holders.iter().map(|holding| holding.peer.as_str());
-    let holders = Vec::from_iter(holders.filter(|peer| lent.may_reach(peer, path)));
+    let holders = Vec::from_iter(holders.filter(|peer| lent.may_cover(peer, path)));
 
-    context.question(Tab::Data, &what).show(html! {
-        (back(record_path(path), "page-place-data"))
+    context.question_screen(Tab::Data, &what).show(html! {
+        (back_link(record_path(path), "page-place-data"))
         (headline(msg!("page-remove-title", thing = &what)))
         ul.terms {
             (term_item("page-remove-gone"))
@@ -208,23 +213,23 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
             (crate::market_backup::holding(&context).await)
             (crate::devices::keeping(&context, path).await?)
             @if context.is_company() { (term_item("page-remove-customers")) }
-            @if !holders.is_empty() { (term_item(about_peers("page-remove-told", &holders))) }
+            @if !holders.is_empty() { (term_item(say_about_peers("page-remove-told", &holders))) }
         }
         (crate::devices::also_lent(&context, &[path]).await?)
-        (context.confirm("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
+        (context.confirmation_form("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
     })
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    let path = sent.one("path");
+    let path = sent.value("path");
     context.call(RemovePath::new(path)).await?;
-    context.say_next(succeeded("page-removed"));
+    context.set_flash(success_text("page-removed"));
     let (kind, id, name) = split_path(path);
     let is_gone = context
         .try_call(ReadFields::new([&format!("{kind}/{id}")]))
         .await
         .is_err();
-    Ok(go(if name.is_empty() || is_gone {
+    Ok(redirect(if name.is_empty() || is_gone {
         format!("/data/{kind}")
     } else {
         record_path(path)
@@ -233,18 +238,18 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 
 /// Saves the person's own details from any form that asks for them.
 async fn me(context: PageContext, sent: FormData) -> PageResult {
-    let fields = sent.filled(&format!("{ME}/"));
-    let then = context.query.then();
+    let fields = sent.filled_fields(&format!("{ME}/"));
+    let then = context.query.return_path();
     if fields.is_empty() {
-        return Ok(go(&then));
+        return Ok(redirect(&then));
     }
 
-    let answer = write(&context, &fields, &then).await?;
+    let answer = write_fields(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
-        [] => context.tell(
+        [] => context.redirect_with_message(
             &then,
-            html! { (succeeded("page-details-kept")) (dates_read(&fields)) },
+            html! { (success_text("page-details-kept")) (ambiguous_date_notes(&fields)) },
         ),
-        _ => context.tell(&then, saved(&answer, &fields)),
+        _ => context.redirect_with_message(&then, saved(&answer, &fields)),
     })
 }

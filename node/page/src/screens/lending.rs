@@ -17,10 +17,10 @@ use crate::{
     domain::{checked, identity},
     framework::{
         Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab,
-        ask_form::PURPOSES, back_to_company, bdi, company_path, marked, mention_own, own_details,
-        parts::*, record_path, warning_span,
+        ask_form::PURPOSES, back_to_company, bdi, company_path, list_own_details, load_own_details,
+        marked, parts::*, record_path, warning_span,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
     terms,
 };
 
@@ -57,9 +57,9 @@ pub async fn requests(
             (crate::rights::sent(&all))
             h2 { (say_about("page-lend-requests", &peer.peer)) }
             div.actions {
-                (second_button_to(request_path(&peer.id, "access"), "page-lend-see"))
-                (second_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
-                (second_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
+                (secondary_button_to(request_path(&peer.id, "access"), "page-lend-see"))
+                (secondary_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
+                (secondary_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
             }
             (link_line(Url::new("/requests/new").with_param("who", &peer.id), "page-register-other"))
         }
@@ -68,17 +68,17 @@ pub async fn requests(
 
 async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResult {
     let peer = checked(&context, &id).await?;
-    if PURPOSES.contains(&wanted.one("purpose")) {
+    if PURPOSES.contains(&wanted.value("purpose")) {
         return form(&context, &peer, &wanted, &[]).await;
     }
 
-    context.question(Tab::Companies, "page-lend-link").show(html! {
+    context.question_screen(Tab::Companies, "page-lend-link").show(html! {
         (back_to_company(&peer.peer))
         form.stack action=(path(&peer.id)) {
             fieldset.part {
                 (title_legend(say_about("page-lend-for", &peer.peer)))
                 p { (say_about("page-lend-for-only", &peer.peer)) }
-                (aside(identity(&peer)))
+                (muted_paragraph(identity(&peer)))
                 div.choices {
                     @for one in PURPOSES {
                         (Choice::radio("purpose", one, one).required(true).label(say(format!("purpose-{one}"))))
@@ -96,11 +96,11 @@ async fn offered(
     peer: &PeerJson,
     purpose: &str,
 ) -> Result<(Vec<FieldGroup>, Vec<FieldGroup>), PageError> {
-    let mut loans = context.given(Some(&peer.id)).await?;
+    let mut loans = context.load_given_grants(Some(&peer.id)).await?;
     loans.retain(|loan| {
         loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
     });
-    let details = own_details(context).await?;
+    let details = load_own_details(context).await?;
     let (lent, new): (Vec<_>, Vec<_>) = details.iter().partition(|field| {
         loans
             .iter()
@@ -120,17 +120,17 @@ async fn form(
     ticked: &[&str],
 ) -> PageResult {
     let name = &peer.peer;
-    let wanted = sent.one("purpose");
+    let wanted = sent.value("purpose");
     let (things, lent) = offered(context, peer, wanted).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
-    context.question(Tab::Companies, "page-lend-link").show(html! {
-        (back(path(&peer.id), "page-lend-other-purpose"))
+    context.question_screen(Tab::Companies, "page-lend-link").show(html! {
+        (back_link(path(&peer.id), "page-lend-other-purpose"))
         div.top {
             h1 { (say_about("page-lend-title", name)) }
             (lead_line(msg!("page-lend-purpose", purpose = purpose(&locale(), wanted))))
-            (aside(identity(peer)))
+            (muted_paragraph(identity(peer)))
             @if !lent.is_empty() {
-                p { (msg!("page-lend-has", things = mention_own(&selectors_of(&lent)))) }
+                p { (msg!("page-lend-has", things = list_own_details(&selectors_of(&lent)))) }
             }
         }
         @if things.is_empty() {
@@ -152,7 +152,7 @@ async fn form(
                         (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
                     }
                 }
-                (context.section(Section::Lending(peer)).await?)
+                (context.section(Section::BeforeLending(peer)).await?)
                 (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
                 div.actions {
                     button.counts { (say("page-ask-lend")) }
@@ -168,7 +168,7 @@ fn item(place: usize, thing: &FieldGroup, ticked: &[&str]) -> Markup {
     let value = thing.selectors.join(" ");
     let unticked = html! { (say("page-ask-stays")) @if thing.is_sensitive() { " " (say("page-ask-delicate")) } };
     let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
-    choice.thing(
+    choice.lendable_item(
         bdi(&thing.label),
         marked(bdi(&shortened(&thing.value))),
         unticked,
@@ -178,7 +178,7 @@ fn item(place: usize, thing: &FieldGroup, ticked: &[&str]) -> Markup {
 fn until(name: &str, sent: &FormData) -> Markup {
     let days = DAYS.map(|days| locale().day_ahead(days));
     let first = days[0].to_string();
-    let chosen = sent.one_or("until", &first);
+    let chosen = sent.value_or("until", &first);
     html! {
         fieldset.part {
             (legend("page-ask-until"))
@@ -196,7 +196,7 @@ fn until(name: &str, sent: &FormData) -> Markup {
                     input #other type="radio" name="until" value="day" checked[chosen == "day"];
                     div.field {
                         label for="other" { (bold("page-ask-until-other")) }
-                        input type="date" name="day" min=(locale().day_ahead(0)) value=(sent.one("day"))
+                        input type="date" name="day" min=(locale().day_ahead(0)) value=(sent.value("day"))
                             aria-label=(say_text("page-ask-until-which"));
                     }
                 }
@@ -207,43 +207,43 @@ fn until(name: &str, sent: &FormData) -> Markup {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = context.peer(&id).await?;
-    let selectors = sent.words("lend");
+    let peer = context.load_peer(&id).await?;
+    let selectors = sent.split_values("lend");
     // A day that was typed counts, also if its radio button was forgotten.
-    let day = sent.one_or("day", sent.one("until"));
+    let day = sent.value_or("day", sent.value("until"));
     let until = if day == "never" {
         None
     } else {
         locale().end_of_day(day)
     };
     let why = if selectors.is_empty() {
-        failed("page-lend-nothing-ticked")
+        failure_text("page-lend-nothing-ticked")
     } else if until.is_none() && day != "never" {
-        failed("page-ask-no-day")
+        failure_text("page-ask-no-day")
     } else {
         let mode = if sent.has("follow") {
             Mode::Follow
         } else {
             Mode::Once
         };
-        let loan = Lend::new(&peer.id, selectors, sent.one("purpose"))
+        let loan = Lend::new(&peer.id, selectors, sent.value("purpose"))
             .until(until)
             .mode(mode);
-        match context.try_call(loan.terms(sent.some("terms"))).await {
-            Err(error) => warning_span(context.refusal(&error)?),
+        match context.try_call(loan.terms(sent.non_empty("terms"))).await {
+            Err(error) => warning_span(context.refusal_text(&error)?),
             Ok(lent) => {
-                let things = mention_own(&lent.selectors);
+                let things = list_own_details(&lent.selectors);
                 let said = html! {
-                    (succeeded(msg!("page-lend-done", peer = &peer.peer, things)))
+                    (success_text(msg!("page-lend-done", peer = &peer.peer, things)))
                     // A person's next screen shows the status as it is then.
                     @if let Some(told) = lent.told.first() {
                         @if context.is_company() { " " (Progress::from_reply(told).change_message(&peer.peer)) }
                     }
                 };
-                return Ok(context.tell(company_path(&peer.peer), said));
+                return Ok(context.redirect_with_message(company_path(&peer.peer), said));
             }
         }
     };
-    context.said = Some(why);
-    form(&context, &peer, &sent, &sent.all("lend")).await
+    context.flash = Some(why);
+    form(&context, &peer, &sent, &sent.values("lend")).await
 }

@@ -4,16 +4,16 @@ use futures::FutureExt;
 
 use crate::{
     breaches, devices, domain,
-    framework::{Reader, news::Source},
+    framework::{NewsContext, news::NewsSource},
     gifts, market_backup, pairing, peers, rights, rules, threads,
 };
 
-pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
+pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
     vec![
         rights::queue::news(reader).boxed(),
         rules::news(reader).boxed(),
         breaches::news(reader).boxed(),
-        peers::untold::news(reader).boxed(),
+        peers::undelivered_revocations::news(reader).boxed(),
         domain::news(reader).boxed(),
         pairing::retries::news(reader).boxed(),
         threads::news(reader).boxed(),

@@ -22,8 +22,9 @@ use serde_json::json;
 
 use crate::{
     framework::{
-        Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen,
-        context::Sleeper, document::bare, go, parts::*, timestamp_of, warning_span,
+        Field, FormData, PageContext, PageResult, ReplaceableScreen, Routes, Section, Tab,
+        context::MaybeLockedContext, document::bare_screen, parse_choice, parts::*, redirect,
+        timestamp_of, warning_span,
     },
     market_backup,
     recovery::words_field,
@@ -70,7 +71,11 @@ async fn settings(context: PageContext) -> PageResult {
         Some(at) => say(msg!("page-settings-reached", at)),
         None => say("page-settings-not-reached"),
     };
-    let has_devices = !context.is_company() && !context.items(ListDevices::new()).await?.is_empty();
+    let has_devices = !context.is_company()
+        && !context
+            .list_first_page(ListDevices::new())
+            .await?
+            .is_empty();
     let reached = if has_devices {
         "devices-page-reached"
     } else {
@@ -96,9 +101,9 @@ async fn settings(context: PageContext) -> PageResult {
                     None => (lead_line("page-copy-never")),
                 }
                 @if context.is_phone() {
-                    (action_to(market_backup::HERE, "page-copy-do"))
+                    (action_row_to(market_backup::HERE, "page-copy-do"))
                 } @else {
-                    form.actions method="post" action=(context.to("/settings/copy")) data-download {
+                    form.actions method="post" action=(context.form_action("/settings/copy")) data-download {
                         (main_button("page-copy-do"))
                     }
                 }
@@ -107,7 +112,7 @@ async fn settings(context: PageContext) -> PageResult {
         section.part {
             (subheading("page-settings-doing"))
             ul.ledger {
-                (status_row("page-settings-runs", succeeded(locale().since(began).render()), false))
+                (status_row("page-settings-runs", success_text(locale().since(began).render()), false))
                 (status_row(reached, reach, is_out_of_reach))
                 (status_row("page-settings-copied", copied, is_old))
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
@@ -122,15 +127,15 @@ async fn settings(context: PageContext) -> PageResult {
             (subheading("page-settings-in"))
             ul.ledger {
                 @if context.is_phone() {
-                    @if context.page.host().is_protected() {
+                    @if context.page.host().has_passphrase() {
                         (setting("page-passphrase", "phone-passphrase-what", removal_form(&context)))
                     }
-                } @else if !context.page.host().is_of_shard() {
+                } @else if !context.page.host().is_shard() {
                     (setting("page-passphrase", "page-passphrase-what", passphrase_form(&context)))
                 }
                 @let words_what = if context.is_phone() { "phone-words-why" } else { "page-words-what" };
                 (setting("page-words-word", words_what, words_form(&context).await))
-                @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
+                @if context.page.host().has_passphrase() { (context.section(Section::Unlocking).await?) }
                 @if context.can_lock() {
                     @let button = context.post_button("", "second", "/lock", "page-lock-now");
                     @let what = if context.is_phone() { "phone-lock-what" } else { "page-lock-what" };
@@ -151,13 +156,13 @@ async fn settings(context: PageContext) -> PageResult {
                     }
                 }
             }
-            (second_submit("page-language-use"))
+            (secondary_submit("page-language-use"))
         }))
         section.part #copies {
             (subheading("page-copy-title"))
             (paragraph("page-copy-what"))
             (context.one_shard_note("page-shards-copy"))
-            form method="post" action=(context.to("/settings/copy")) data-download {
+            form method="post" action=(context.form_action("/settings/copy")) data-download {
                 button.plain { (say(if context.is_phone() { "market-backup-file" } else { "page-copy-do" })) }
             }
             (automatic_backups)
@@ -194,7 +199,7 @@ pub fn setting(title: impl Phrase, explanation: impl Phrase, control: Markup) ->
 }
 
 fn passphrase_form(context: &PageContext) -> Markup {
-    let is_protected = context.page.host().is_protected();
+    let is_protected = context.page.host().has_passphrase();
     let fields = html! {
         @if is_protected { (Field::passphrase("old", "page-passphrase-now")) }
         (Field::new_passphrase("page-passphrase-new", false))
@@ -220,7 +225,7 @@ fn removal_form(context: &PageContext) -> Markup {
 
 async fn words_form(context: &PageContext) -> Markup {
     if context
-        .hand_over(Handover::NeedsWords("/settings"))
+        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase("/settings"))
         .await
         .is_err()
     {
@@ -241,11 +246,11 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     let mut request = ChangePassphrase::new().old(sent.secret("old"));
     let mut done = "phone-passphrase-removed";
     if !context.is_phone() {
-        let new = sent
-            .new_passphrase()
-            .map_err(|wrong| context.tell("/settings", warning_span(say(wrong))))?;
+        let new = sent.new_passphrase().map_err(|wrong| {
+            context.redirect_with_message("/settings", warning_span(say(wrong)))
+        })?;
         request = request.next(Secret::new(new));
-        done = if context.page.host().is_protected() {
+        done = if context.page.host().has_passphrase() {
             "page-passphrase-changed"
         } else {
             "page-passphrase-is-set"
@@ -253,25 +258,25 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     }
 
     match context.try_call(request).await {
-        Ok(_) => Ok(context.done("/settings", done)),
-        Err(ClientError::Rejected(error)) => {
-            Ok(context.tell("/settings", warning_span(context.reason(&error))))
-        }
-        Err(error) => Err(context.trouble(&error)),
+        Ok(_) => Ok(context.redirect_with_success("/settings", done)),
+        Err(ClientError::Rejected(error)) => Ok(
+            context.redirect_with_message("/settings", warning_span(context.error_text(&error)))
+        ),
+        Err(error) => Err(context.error_screen(&error)),
     }
 }
 
 /// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
 async fn words(context: PageContext, sent: FormData) -> PageResult {
     match context
-        .try_call(Unlock::new().phrase(Secret::new(sent.one("words"))))
+        .try_call(Unlock::new().phrase(Secret::new(sent.value("words"))))
         .await
     {
-        Ok(_) => Ok(context.done("/settings", "page-words-right")),
+        Ok(_) => Ok(context.redirect_with_success("/settings", "page-words-right")),
         Err(ClientError::Rejected(_)) => {
-            Ok(context.tell("/settings", failed("page-locked-wrong-words")))
+            Ok(context.redirect_with_message("/settings", failure_text("page-locked-wrong-words")))
         }
-        Err(error) => Err(context.trouble(&error)),
+        Err(error) => Err(context.error_screen(&error)),
     }
 }
 
@@ -281,8 +286,8 @@ async fn language(context: PageContext, sent: FormData) -> PageResult {
             .call(allod_api::AuditAttempt::new("set_language"))
             .await?;
     }
-    context.page.host().speak(sent.lang());
-    Ok(go("/settings"))
+    context.page.host().set_lang(sent.lang());
+    Ok(redirect("/settings"))
 }
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
@@ -303,7 +308,7 @@ async fn check(context: PageContext) -> PageResult {
     };
 
     context.screen(Tab::Settings, "page-place-settings").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         div.top data-still { h1 { (msg!(title, count = bad)) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| check.needs_action()) {
@@ -311,7 +316,7 @@ async fn check(context: PageContext) -> PageResult {
             }
             @let count = checks.len() - bad - gaps.len();
             @if !context.is_phone() {
-                (status_row(msg!("page-checked-others", count), succeeded("page-checked-well"), false))
+                (status_row(msg!("page-checked-others", count), success_text("page-checked-well"), false))
             }
         }
         @if !gaps.is_empty() {
@@ -332,13 +337,13 @@ pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 /// A backup, which the 24 words open.
 async fn copy(context: PageContext) -> PageResult {
     context
-        .hand_over(Handover::NeedsWords("/settings#copies"))
+        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase("/settings#copies"))
         .await?;
     let download = context
         .client
         .download(DownloadBackup::new())
         .await
-        .map_err(|error| context.trouble(&error))?;
+        .map_err(|error| context.error_screen(&error))?;
 
     // With the length, the browser shows the progress and notices a download that was cut short.
     let length = download
@@ -354,17 +359,17 @@ async fn copy(context: PageContext) -> PageResult {
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     context
-        .hand_over(Handover::Export(wanted.one("format")))
+        .allow_replacement(ReplaceableScreen::Export(wanted.value("format")))
         .await?;
-    let format: ExportFormat = chosen(wanted.one_or("format", "json"))
+    let format: ExportFormat = parse_choice(wanted.value_or("format", "json"))
         .map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let request = || {
         ExportRecords::new()
             .limit(500)
-            .kind(wanted.some("kind").or(format.kind()))
+            .kind(wanted.non_empty("kind").or(format.kind()))
     };
     let ExportPageJson { exported, mut page } = context.call(request()).await?;
-    let broken = |_| context.trouble(&ClientError::Broken(String::new()));
+    let broken = |_| context.error_screen(&ClientError::Broken(String::new()));
     let mut document =
         ExportWriter::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
 
@@ -383,12 +388,12 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
 
 async fn lock(context: PageContext) -> PageResult {
     context.call(Lock::new()).await?;
-    Ok(go("/open"))
+    Ok(redirect("/open"))
 }
 
-async fn ask_first(Sleeper(context): Sleeper) -> PageResult {
+async fn ask_first(MaybeLockedContext(context): MaybeLockedContext) -> PageResult {
     if context.page.host().is_first_visit() {
-        return Ok(go("/first"));
+        return Ok(redirect("/first"));
     }
     Ok(ask(&context, "", None).await)
 }
@@ -398,16 +403,17 @@ async fn ask_first(Sleeper(context): Sleeper) -> PageResult {
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let status = context.try_call(ShowStatus::new().brief(true)).await;
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
-    let (title, lead) = match (sealed, context.page.host().is_guarded()) {
+    let (title, lead) = match (sealed, context.page.host().is_assistant_connected()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let action = context.to(Url::new("/open").with_param("then", &context.query.then()));
+    let action =
+        context.form_action(Url::new("/open").with_param("then", &context.query.return_path()));
     let by_words = !words.is_empty();
     let wrong_pass = if by_words { None } else { wrong };
     let wrong_words = if by_words { wrong } else { None };
-    let is_protected = context.page.host().is_protected();
+    let is_protected = context.page.host().has_passphrase();
 
     let content = html! {
         (heading(title, lead))
@@ -429,16 +435,16 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
                     @if let Some(wrong) = wrong_words { p.late #said { (say(wrong)) } }
                     (words_field(words, by_words))
                     @if !context.is_phone() { (Field::new_passphrase("page-passphrase-new", false)) }
-                    (second_submit("page-open"))
+                    (secondary_submit("page-open"))
                 }
             }
         }
     };
-    bare(StatusCode::OK, title, &content)
+    bare_screen(StatusCode::OK, title, &content)
 }
 
-async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
-    let words = sent.one("words");
+async fn open(MaybeLockedContext(context): MaybeLockedContext, sent: FormData) -> PageResult {
+    let words = sent.value("words");
     let (unlock, wrong) = match sent.new_passphrase() {
         _ if words.is_empty() => (
             Unlock::new().passphrase(sent.secret("pass")),
@@ -452,7 +458,7 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
     };
 
     match context.try_call(unlock).await {
-        Ok(_) => context.wake(),
+        Ok(_) => context.unlock_session(),
         Err(ClientError::Rejected(error))
             if matches!(
                 error.code.known(),
@@ -461,20 +467,20 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
         {
             return Ok(ask(&context, words, Some(wrong)).await);
         }
-        Err(error) => return Err(context.trouble(&error)),
+        Err(error) => return Err(context.error_screen(&error)),
     }
 
     if !words.is_empty() {
         let request = ChangePassphrase::new().phrase(Secret::new(words));
         if context.is_phone() {
             context.call(request).await?;
-            context.say_next(succeeded("phone-passphrase-removed"));
+            context.set_flash(success_text("phone-passphrase-removed"));
         } else {
             context
-                .call(request.next(Secret::new(sent.exact("p1"))))
+                .call(request.next(Secret::new(sent.untrimmed("p1"))))
                 .await?;
-            context.say_next(succeeded("page-passphrase-changed"));
+            context.set_flash(success_text("page-passphrase-changed"));
         }
     }
-    Ok(go(context.query.then()))
+    Ok(redirect(context.query.return_path()))
 }

@@ -6,32 +6,33 @@ use axum::routing;
 use futures::future::join_all;
 use maud::{Markup, html};
 
-use super::companies::things_until;
+use super::companies::holding_summary;
 use crate::{
     asks::{ITEMS_MAX, all_asks, ask_items},
     framework::{
-        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section,
-        Tab, agenda::Agenda, bdi, company, frame, happened, own_details, parts::*,
+        Field, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
+        ReplaceableScreen, Routes, Section, Tab, agenda::Agenda, bdi, company_page_link, frame,
+        history, load_own_details, parts::*,
     },
 };
 
 /// How long Today waits for a source of news. After unlocking, the search index may take a minute
 /// to fill.
 const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
-const HAPPENED_SHOWN: usize = 5;
+const EVENTS_SHOWN: usize = 5;
 const HOLDERS_SHOWN: usize = 8;
 
 pub fn routes() -> Routes {
     Routes::new()
         .get("/", today)
-        .route("/style.css", routing::get(frame::asset))
-        .route("/page.js", routing::get(frame::asset))
-        .route("/icon.svg", routing::get(frame::asset))
+        .route("/style.css", routing::get(frame::serve_asset))
+        .route("/page.js", routing::get(frame::serve_asset))
+        .route("/icon.svg", routing::get(frame::serve_asset))
 }
 
 async fn today(context: PageContext) -> PageResult {
-    context.hand_over(Handover::Today).await?;
-    let mine = own_details(&context).await?;
+    context.allow_replacement(ReplaceableScreen::Today).await?;
+    let mine = load_own_details(&context).await?;
     let find = |name: &str| {
         mine.iter()
             .find(|field| field.path == format!("{ME}/{name}"))
@@ -47,18 +48,19 @@ async fn today(context: PageContext) -> PageResult {
     };
     let name = status.as_ref().map_or(name, |status| &status.name);
     let first_name = name.split_whitespace().next().unwrap_or_default();
-    let overview = context.overview().await?;
+    let overview = context.load_overview().await?;
     let asks = overview.asks.clone();
-    let lent = Lent::all(&context).await?;
-    let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;
+    let lent = OpenGrants::load_all(&context).await?;
+    let events = history::load_recent_events(&context, None, EVENTS_SHOWN).await?;
     let doubts = crate::peers::of_all(&context).await?;
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&context).await;
     news.extend(ask_items(&asks));
     news.extend(crate::markets::offers(&context).await?);
-    let agenda = Agenda::of(&Reader::of(&context), news).await;
-    let pressing =
-        usize::from(!doubts.0.is_empty()) + agenda.needs() + asks.len().saturating_sub(ITEMS_MAX);
+    let agenda = Agenda::build(&NewsContext::for_screen(&context), news).await;
+    let pressing = usize::from(!doubts.0.is_empty())
+        + agenda.urgent_count()
+        + asks.len().saturating_sub(ITEMS_MAX);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone {
         ways(&context).await?
@@ -109,7 +111,7 @@ async fn today(context: PageContext) -> PageResult {
         div.top { p.soft { (locale().today()) } h1 { (greeting) } }
         @if is_alone {
             (first)
-            @if is_complete && !agenda.has_put_off() { (aside("page-today-nothing-else")) }
+            @if is_complete && !agenda.has_postponed() { (muted_paragraph("page-today-nothing-else")) }
             (ways)
             (moving)
         } @else {
@@ -119,7 +121,7 @@ async fn today(context: PageContext) -> PageResult {
                     section.part {
                         (subheading("page-happened-short"))
                         @if events.is_empty() { (paragraph("page-happened-nothing")) }
-                        (happened::list(&events))
+                        (history::render_events(&events))
                         (link_line("/happened", "page-happened-title"))
                     }
                 }
@@ -133,7 +135,7 @@ async fn today(context: PageContext) -> PageResult {
                         (paragraph("page-companies-none"))
                     }
                     (ledger(holdings.iter().take(HOLDERS_SHOWN), |holding| html! {
-                        (company(&holding.peer)) span.small.soft { (things_until(holding)) }
+                        (company_page_link(&holding.peer)) span.small.soft { (holding_summary(holding)) }
                     }))
                     @if holdings.len() > HOLDERS_SHOWN {
                         (link_line("/companies", msg!("page-all-companies", count = holdings.len())))
@@ -146,11 +148,11 @@ async fn today(context: PageContext) -> PageResult {
 }
 
 /// The news of all sources that answer in time, and whether all did.
-async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
-    let reader = Reader::of(context);
+async fn gather(context: &PageContext) -> (Vec<NewsItem>, bool) {
+    let reader = NewsContext::for_screen(context);
     let mut awaited = Vec::new();
-    for source in context.page.features().news(&reader) {
-        awaited.push(context.within(NEWS_AWAITED, source));
+    for source in context.page.features().news_sources(&reader) {
+        awaited.push(context.with_timeout(NEWS_AWAITED, source));
     }
 
     let answers = join_all(awaited).await;
@@ -186,11 +188,11 @@ pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
         Field {
             name,
             label: say(id),
-            kind: "text",
-            complete,
+            input_type: "text",
+            autocomplete: complete,
             value,
         }
-        .checked(is_back && value.is_empty())
+        .render_invalid_if(is_back && value.is_empty())
     };
 
     html! {
@@ -206,14 +208,14 @@ fn what_now(name: &str, ways: &Markup) -> Markup {
     html! {
         (headline(msg!("page-now-title", name, named = u64::from(!name.is_empty()))))
         (ways)
-        (aside("page-now-no-hurry"))
+        (muted_paragraph("page-now-no-hurry"))
     }
 }
 
 async fn ways(context: &PageContext) -> Result<Markup, PageError> {
     Ok(html! {
         ul.ledger {
-            (context.section(Section::WaysToBegin).await?)
+            (context.section(Section::GettingStarted).await?)
             (way("/connect", "page-now-connect", "page-now-connect-how"))
         }
     })

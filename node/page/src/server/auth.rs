@@ -37,13 +37,14 @@ use super::first_visit::FirstVisit;
 use crate::framework::{
     FormData, Page, Visit,
     context::IDLE_MAX,
-    document::{bare, come_in_first},
-    letters, locked,
+    document::{bare_screen, no_session_screen},
+    locked,
     parts::*,
+    random_token,
 };
 
-/// The form that connects an assistant.
-pub const ASSISTANTS: &str = "/assistants";
+/// The path of the form that connects an assistant.
+pub const ASSISTANTS_PATH: &str = "/assistants";
 
 /// How long a link is valid.
 const TICKET_LIFETIME: Duration = Duration::from_secs(60);
@@ -56,43 +57,79 @@ const COOKIE_NAME: &str = "allod";
 /// Says whether a request comes from our own origin. No script can set it.
 pub(super) const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
-const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
-                      form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+const CONTENT_POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; \
+    img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; \
+    frame-ancestors 'none'";
 
 /// Paths served without a session: the landing page for a company's link, and its stylesheet.
-const PUBLIC: [&str; 2] = ["/link", "/style.css"];
+const PUBLIC_PATHS: [&str; 2] = ["/link", "/style.css"];
 
 /// Links and sessions. They are kept in memory, so a restart needs a new `allod open`.
 #[derive(Default)]
 pub struct Auth {
+    /// Closed while an assistant is connected. It is set once the node has started.
     pub gate: OnceLock<Arc<Gate>>,
+    /// The node's lease on its shard. It is set once the node has started.
     pub lease: OnceLock<Lease>,
-    tickets: Mutex<VecDeque<(String, Instant)>>,
+    tickets: Mutex<VecDeque<Ticket>>,
     /// The ticket that never expires, if this is a demo.
     demo_ticket: Option<String>,
     sessions: Mutex<VecDeque<Session>>,
-    /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall
-    /// clock can be set back.
-    clicked: Mutex<Option<(Instant, SystemTime)>>,
+    /// The last click in any session.
+    last_click: Mutex<Option<Moment>>,
+}
+
+/// The secret of a single-use link.
+struct Ticket {
+    secret: String,
+    issued_at: Instant,
 }
 
 struct Session {
+    /// The value of the cookie.
     id: String,
+    /// The token that each form must carry, against cross-site requests.
     token: String,
     /// The passphrase was typed in this session while an assistant was connected.
-    proved: bool,
+    gave_passphrase: bool,
     /// The status message for the next screen.
-    said: Option<Markup>,
+    flash: Option<Markup>,
 }
 
-pub(super) fn same(one: &str, other: &str) -> bool {
-    one.as_bytes().ct_eq(other.as_bytes()).into()
+/// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can
+/// be set back.
+#[derive(Clone, Copy)]
+pub(super) struct Moment {
+    monotonic: Instant,
+    wall: SystemTime,
+}
+
+impl Moment {
+    pub(super) fn now() -> Self {
+        Self {
+            monotonic: Instant::now(),
+            wall: SystemTime::now(),
+        }
+    }
+
+    /// The time since this moment, by whichever clock has advanced more.
+    pub(super) fn elapsed(self) -> Duration {
+        let monotonic = self.monotonic.elapsed();
+        let wall = self.wall.elapsed().unwrap_or_default();
+        monotonic.max(wall)
+    }
+}
+
+/// Compares two secrets without revealing where they differ.
+pub(super) fn constant_time_eq(left: &str, right: &str) -> bool {
+    left.as_bytes().ct_eq(right.as_bytes()).into()
 }
 
 impl Auth {
-    pub fn of_demo() -> Self {
+    /// Creates the state of a demo's page, which also has a ticket that can be used again.
+    pub fn for_demo() -> Self {
         Self {
-            demo_ticket: Some(letters()),
+            demo_ticket: Some(random_token()),
             ..Self::default()
         }
     }
@@ -101,237 +138,271 @@ impl Auth {
         self.demo_ticket.as_deref()
     }
 
-    /// Creates a single-use ticket for a link.
-    pub fn ticket(&self) -> String {
-        let ticket = letters();
+    /// Creates a single-use ticket for a link. If there are too many, the oldest is dropped.
+    pub fn issue_ticket(&self) -> String {
+        let secret = random_token();
+
         let mut tickets = locked(&self.tickets);
         if tickets.len() == TICKETS_MAX {
             tickets.pop_front();
         }
-        tickets.push_back((ticket.clone(), Instant::now()));
-        ticket
+        tickets.push_back(Ticket {
+            secret: secret.clone(),
+            issued_at: Instant::now(),
+        });
+        secret
     }
 
-    fn take(&self, ticket: &str) -> bool {
+    /// Uses up a ticket, and returns whether it was valid.
+    fn redeem_ticket(&self, secret: &str) -> bool {
         if self
             .demo_ticket()
-            .is_some_and(|lasting| same(lasting, ticket))
+            .is_some_and(|demo| constant_time_eq(demo, secret))
         {
             return true;
         }
 
         let mut tickets = locked(&self.tickets);
-        let Some(place) = tickets.iter().position(|(known, _)| same(known, ticket)) else {
+        let Some(index) = tickets
+            .iter()
+            .position(|ticket| constant_time_eq(&ticket.secret, secret))
+        else {
             return false;
         };
 
         tickets
-            .remove(place)
-            .is_some_and(|(_, made)| made.elapsed() < TICKET_LIFETIME)
+            .remove(index)
+            .is_some_and(|ticket| ticket.issued_at.elapsed() < TICKET_LIFETIME)
     }
 
-    fn is_closed(&self) -> bool {
-        let clicked = *locked(&self.clicked);
-        clicked.is_some_and(|(running, wall)| {
-            running.elapsed().max(wall.elapsed().unwrap_or_default()) > IDLE_MAX
-        })
+    /// Whether nobody has clicked for so long that every session needs the passphrase.
+    fn is_idle(&self) -> bool {
+        let last_click = *locked(&self.last_click);
+        last_click.is_some_and(|click| click.elapsed() > IDLE_MAX)
     }
 
-    /// Whether an assistant is connected.
-    pub fn is_guarded(&self) -> bool {
+    pub fn is_assistant_connected(&self) -> bool {
         self.gate.get().is_some_and(|gate| gate.is_closed())
     }
 
-    fn lacks_proof(&self, headers: &HeaderMap) -> bool {
-        self.is_guarded() && self.with(headers, |session| session.proved) != Some(true)
+    /// Whether an assistant is connected, and the request's session has not given the passphrase.
+    fn lacks_passphrase(&self, headers: &HeaderMap) -> bool {
+        self.is_assistant_connected()
+            && self.with_session(headers, |session| session.gave_passphrase) != Some(true)
     }
 
     /// Makes every session give the passphrase again.
-    pub fn forget_proofs(&self) {
-        locked(&self.sessions)
-            .iter_mut()
-            .for_each(|session| session.proved = false);
+    pub fn require_passphrase_again(&self) {
+        for session in locked(&self.sessions).iter_mut() {
+            session.gave_passphrase = false;
+        }
     }
 
-    fn click(&self) {
-        *locked(&self.clicked) = Some((Instant::now(), SystemTime::now()));
+    fn record_click(&self) {
+        *locked(&self.last_click) = Some(Moment::now());
     }
 
     /// Drops the pending status messages.
-    pub fn forget_said(&self) {
-        locked(&self.sessions)
-            .iter_mut()
-            .for_each(|session| session.said = None);
+    pub fn clear_flashes(&self) {
+        for session in locked(&self.sessions).iter_mut() {
+            session.flash = None;
+        }
     }
 
-    pub fn visit(
+    /// Finds a request's session. Unless the request is a refresh or the session needs the
+    /// passphrase, it counts as a click and takes the status message.
+    pub fn record_visit(
         &self,
         headers: &HeaderMap,
         is_refresh: bool,
-        first: &FirstVisit,
+        first_visit: &FirstVisit,
     ) -> Option<Visit> {
         // Writing down the 24 words may take long, and no node could check a passphrase yet.
-        let is_asleep = self.is_closed() && !first.is_under_way() || self.lacks_proof(headers);
-        let is_click = !is_asleep && !is_refresh;
-        let (token, said) = self.with(headers, |session| {
-            (session.token.clone(), session.said.take_if(|_| is_click))
+        let has_timed_out = self.is_idle() && !first_visit.is_in_progress();
+        let needs_passphrase = has_timed_out || self.lacks_passphrase(headers);
+        let is_click = !needs_passphrase && !is_refresh;
+
+        let visit = self.with_session(headers, |session| Visit {
+            token: session.token.clone(),
+            flash: if is_click { session.flash.take() } else { None },
+            needs_passphrase,
         })?;
         if is_click {
-            self.click();
+            self.record_click();
+        }
+        Some(visit)
+    }
+
+    /// Whether the request has a session that needs no passphrase now.
+    pub fn has_unlocked_session(&self, headers: &HeaderMap) -> bool {
+        self.has_session(headers) && !self.is_idle() && !self.lacks_passphrase(headers)
+    }
+
+    /// Stores a status message for the next screen of the request's session.
+    pub fn set_flash(&self, headers: &HeaderMap, message: Markup) {
+        self.with_session(headers, |session| session.flash = Some(message));
+    }
+
+    /// Unlocks the request's session after its passphrase was accepted.
+    pub fn unlock_session(&self, headers: &HeaderMap) {
+        // The click below ends the idle time of all sessions, which must not unlock the others.
+        if self.is_idle() {
+            self.require_passphrase_again();
         }
 
-        Some(Visit {
-            token,
-            said,
-            is_asleep,
-        })
+        self.with_session(headers, |session| {
+            session.gave_passphrase = self.is_assistant_connected()
+        });
+        self.record_click();
     }
 
-    pub fn is_known(&self, headers: &HeaderMap) -> bool {
-        self.with(headers, |_| ()).is_some() && !self.is_closed() && !self.lacks_proof(headers)
-    }
-
-    pub fn say_next(&self, headers: &HeaderMap, said: Markup) {
-        self.with(headers, |session| session.said = Some(said));
-    }
-
-    pub fn wake(&self, headers: &HeaderMap) {
-        if self.is_closed() {
-            self.forget_proofs();
-        }
-        self.with(headers, |session| session.proved = self.is_guarded());
-        self.click();
-    }
-
-    fn begin(&self) -> String {
+    /// Starts a session and returns its id. If there are too many, the oldest ends.
+    fn start_session(&self) -> String {
         let session = Session {
-            id: letters(),
-            token: letters(),
-            proved: false,
-            said: None,
+            id: random_token(),
+            token: random_token(),
+            gave_passphrase: false,
+            flash: None,
         };
         let id = session.id.clone();
+
         let mut sessions = locked(&self.sessions);
         if sessions.len() == SESSIONS_MAX {
             sessions.pop_front();
         }
-
         sessions.push_back(session);
         id
     }
 
-    fn with<T>(&self, headers: &HeaderMap, work: impl FnOnce(&mut Session) -> T) -> Option<T> {
-        let id = cookie(headers, COOKIE_NAME)?;
+    fn has_session(&self, headers: &HeaderMap) -> bool {
+        self.with_session(headers, |_| ()).is_some()
+    }
+
+    /// Runs `action` on the session of the request's cookie, if there is one.
+    fn with_session<T>(
+        &self,
+        headers: &HeaderMap,
+        action: impl FnOnce(&mut Session) -> T,
+    ) -> Option<T> {
+        let id = find_cookie(headers, COOKIE_NAME)?;
         locked(&self.sessions)
             .iter_mut()
-            .find(|session| same(&session.id, id))
-            .map(work)
+            .find(|session| constant_time_eq(&session.id, id))
+            .map(action)
     }
 }
 
-pub(super) fn cookie<'h>(headers: &'h HeaderMap, wanted: &str) -> Option<&'h str> {
-    let cookies = headers
+/// Returns the value of the first cookie with this name.
+pub(super) fn find_cookie<'h>(headers: &'h HeaderMap, cookie_name: &str) -> Option<&'h str> {
+    let lines = headers
         .get_all(COOKIE)
         .iter()
         .filter_map(|value| value.to_str().ok());
-    let mut pairs = cookies
+    let (_, value) = lines
         .flat_map(|line| line.split(';'))
-        .filter_map(|pair| pair.trim().split_once('='));
-    pairs.find_map(|(name, value)| (name == wanted).then_some(value))
+        .filter_map(|pair| pair.trim().split_once('='))
+        .find(|(name, _)| *name == cookie_name)?;
+    Some(value)
 }
 
-/// The token in a form's address.
-pub(super) fn token_of(uri: &Uri) -> Option<&str> {
+/// Returns the token in the query of a form's address.
+pub(super) fn form_token(uri: &Uri) -> Option<&str> {
     uri.query()?
         .split('&')
         .find_map(|pair| pair.strip_prefix("token="))
 }
 
-/// Where a request comes from.
+/// What access control decides about a request.
 enum Verdict {
     /// It names another host.
-    Elsewhere,
+    WrongHost,
     /// It is a valid link to `localhost`, the form that is passed on a browser's command line.
-    Launched,
+    LaunchLink,
     /// It has no session, or would change something and does not come from our own page.
-    Foreign,
-    Ours,
+    Denied,
+    Allowed,
 }
 
-fn judge(page: &Page, request: &Request) -> Verdict {
-    let host = page.place().host();
-    let is = |name: HeaderName, expected: &str| {
-        request
-            .headers()
-            .get(name)
-            .and_then(|value: &HeaderValue| value.to_str().ok())
-            == Some(expected)
-    };
-    let path = request.uri().path();
+/// Decides about a request. A valid link to `localhost` is used up by this.
+fn check_request(page: &Page, request: &Request) -> Verdict {
+    let host = page.settings().host_header();
     let auth = page.auth();
+    let headers = request.headers();
+    let path = request.uri().path();
     let ticket = path.strip_prefix("/in/");
 
-    if !is(HOST, &host) {
-        let is_local = is(HOST, &format!("localhost:{}", page.place().port));
-        let is_launched = is_local && ticket.is_some_and(|ticket| auth.take(ticket));
-        return if is_launched {
-            Verdict::Launched
-        } else {
-            Verdict::Elsewhere
-        };
+    if !header_equals(headers, HOST, &host) {
+        let localhost = format!("localhost:{}", page.settings().port);
+        if header_equals(headers, HOST, &localhost)
+            && ticket.is_some_and(|ticket| auth.redeem_ticket(ticket))
+        {
+            return Verdict::LaunchLink;
+        }
+        return Verdict::WrongHost;
     }
 
-    if matches!(*request.method(), Method::GET | Method::HEAD) {
-        let may = ticket.is_some()
-            || PUBLIC.contains(&path)
-            || auth.with(request.headers(), |_| ()).is_some();
-        return if may { Verdict::Ours } else { Verdict::Foreign };
+    let is_allowed = if matches!(*request.method(), Method::GET | Method::HEAD) {
+        ticket.is_some() || PUBLIC_PATHS.contains(&path) || auth.has_session(headers)
+    } else {
+        has_session_token(auth, request) && is_same_origin(headers, &host)
+    };
+    if is_allowed {
+        Verdict::Allowed
+    } else {
+        Verdict::Denied
     }
+}
 
-    let token = page
-        .auth()
-        .with(request.headers(), |session| session.token.clone());
-    let is_sent = token
-        .zip(token_of(request.uri()))
-        .is_some_and(|(token, sent)| same(&token, sent));
+/// Whether the request's address carries the token of its session.
+fn has_session_token(auth: &Auth, request: &Request) -> bool {
+    let Some(token) = form_token(request.uri()) else {
+        return false;
+    };
+    auth.with_session(request.headers(), |session| {
+        constant_time_eq(&session.token, token)
+    }) == Some(true)
+}
 
+/// Whether the browser says that a page of this host sent the request.
+fn is_same_origin(headers: &HeaderMap, host: &str) -> bool {
     // Under our own referrer policy a browser says `null` for the origin of a form, so
     // `Sec-Fetch-Site` decides.
-    let is_ours = is(ORIGIN, &format!("http://{host}"))
-        || is(ORIGIN, "null") && is(SEC_FETCH_SITE, "same-origin");
-    if is_sent && is_ours {
-        Verdict::Ours
+    if header_equals(headers, ORIGIN, "null") {
+        header_equals(headers, SEC_FETCH_SITE, "same-origin")
     } else {
-        Verdict::Foreign
+        header_equals(headers, ORIGIN, &format!("http://{host}"))
     }
 }
 
-/// Checks a request, and adds the security headers to each answer.
-pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
-    let verdict = judge(&page, &request);
-    let response = match verdict {
-        // A stray request must not learn what runs here.
-        Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
-        Verdict::Launched => {
-            let host = page.place().host();
-            let query = request.uri().query().unwrap_or_default();
-            Redirect::to(&format!(
-                "http://{host}/in/{}?launched=true&{query}",
-                page.auth().ticket()
-            ))
-            .into_response()
-        }
-        Verdict::Foreign => come_in_first(),
-        Verdict::Ours => while_leased(&page, request, next).await,
-    };
-    with_policy(response)
+fn header_equals(headers: &HeaderMap, name: HeaderName, expected: &str) -> bool {
+    headers.get(name).and_then(|value| value.to_str().ok()) == Some(expected)
 }
 
-/// Adds the security headers.
-pub(super) fn with_policy(mut response: Response) -> Response {
+/// The middleware that checks each request, and adds the security headers to its response.
+pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
+    let response = match check_request(&page, &request) {
+        // A stray request must not learn what runs here.
+        Verdict::WrongHost => StatusCode::NOT_FOUND.into_response(),
+        Verdict::LaunchLink => redirect_to_own_host(&page, request.uri()),
+        Verdict::Denied => no_session_screen(),
+        Verdict::Allowed => run_while_leased(&page, request, next).await,
+    };
+    with_security_headers(response)
+}
+
+/// Redirects a link to `localhost` to the page's secret host name, with a new ticket.
+fn redirect_to_own_host(page: &Page, uri: &Uri) -> Response {
+    let host = page.settings().host_header();
+    let ticket = page.auth().issue_ticket();
+    let query = uri.query().unwrap_or_default();
+    Redirect::to(&format!("http://{host}/in/{ticket}?launched=true&{query}")).into_response()
+}
+
+/// Forbids the browser to load foreign content, send a referrer, guess content types or cache.
+pub(super) fn with_security_headers(mut response: Response) -> Response {
     let headers = response.headers_mut();
     for (name, value) in [
-        (CONTENT_SECURITY_POLICY, POLICY),
+        (CONTENT_SECURITY_POLICY, CONTENT_POLICY),
         (REFERRER_POLICY, "no-referrer"),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (CACHE_CONTROL, "no-store"),
@@ -341,38 +412,39 @@ pub(super) fn with_policy(mut response: Response) -> Response {
     response
 }
 
-/// Shows one screen in place of all others while the node is without its shard's lease. The page
-/// has caches of its own.
-async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
+/// Runs the request only while the node holds its shard's lease, and otherwise shows why it does
+/// not serve. The node's own check is not enough, since the page has caches of its own.
+async fn run_while_leased(page: &Page, request: Request, next: Next) -> Response {
     let path = request.uri().path();
-    let is_personal = !PUBLIC.contains(&path) && !path.starts_with("/in/");
+    let is_personal = !PUBLIC_PATHS.contains(&path) && !path.starts_with("/in/");
     let lease = page
         .auth()
         .lease
         .get()
         .filter(|lease| lease.is_on_shard() && is_personal);
     let Some(lease) = lease else {
-        return until_guarded(page, request, next).await;
+        return run_until_assistant_connects(page, request, next).await;
     };
 
     let method = request.method().clone();
-    let answer =
-        allod_client::lease::run_under_lease(lease, &method, until_guarded(page, request, next))
-            .await;
-    answer.unwrap_or_else(|failure| not_serving(&failure, &method))
+    let result = allod_client::lease::run_under_lease(
+        lease,
+        &method,
+        run_until_assistant_connects(page, request, next),
+    )
+    .await;
+    result.unwrap_or_else(|failure| not_serving_screen(&failure, &method))
 }
 
 /// Runs the request, but aborts it if the first assistant is added meanwhile. A program could
 /// otherwise start a form before that and finish it later.
-async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
-    let gate = page
-        .auth()
-        .gate
-        .get()
-        .filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
-    let Some(gate) = gate else {
+async fn run_until_assistant_connects(page: &Page, request: Request, next: Next) -> Response {
+    let Some(gate) = page.auth().gate.get() else {
         return next.run(request).await;
     };
+    if gate.is_closed() || request.uri().path() == ASSISTANTS_PATH {
+        return next.run(request).await;
+    }
 
     tokio::select! {
         biased;
@@ -383,18 +455,20 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
 
 /// Handles a link from `allod open`. It starts a session, and redirects away from the ticket's
 /// address.
-pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
-    if !page.auth().take(&ticket) {
-        return come_in_first();
+pub async fn sign_in_with_ticket(
+    State(page): State<Page>,
+    Path(ticket): Path<String>,
+    uri: Uri,
+) -> Response {
+    if !page.auth().redeem_ticket(&ticket) {
+        return no_session_screen();
     }
 
-    let cookie = format!(
-        "{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict",
-        page.auth().begin()
-    );
-    let query = FormData::of_query(&uri);
-    let path = query.then();
-    if query.one("launched") != "true" {
+    let session_id = page.auth().start_session();
+    let cookie = format!("{COOKIE_NAME}={session_id}; Path=/; HttpOnly; SameSite=Strict");
+    let query = FormData::from_query(&uri);
+    let path = query.return_path();
+    if query.value("launched") != "true" {
         return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
     }
 
@@ -402,27 +476,34 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     // pages makes the last step.
     let content = html! { h1 { "Allod" } (link_line(&path, "page-go-on")) };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
-    (headers, bare(StatusCode::OK, "Allod".to_owned(), &content)).into_response()
+    (
+        headers,
+        bare_screen(StatusCode::OK, "Allod".to_owned(), &content),
+    )
+        .into_response()
 }
 
-/// Says why a node on PostgreSQL does not serve now.
-pub(super) fn not_serving(failure: &Failure, method: &Method) -> Response {
-    let id = match failure.id {
-        "node-standby" => "page-standby",
-        "node-database-awaited" => "page-database-awaited",
-        _ => "page-shard-left",
+/// Renders the screen that says why a node on PostgreSQL does not serve now.
+pub(super) fn not_serving_screen(failure: &Failure, method: &Method) -> Response {
+    let (title, lead) = match failure.id {
+        "node-standby" => ("page-standby", "page-standby-lead"),
+        "node-database-awaited" => ("page-database-awaited", "page-database-awaited-lead"),
+        _ => ("page-shard-left", "page-shard-left-lead"),
     };
-    let next = if allod_client::lease::is_lease_refusal(failure) {
+    let outcome = if allod_client::lease::is_lease_refusal(failure) {
         "page-trouble-safe"
     } else {
         "page-trouble-unsure"
     };
+    // An empty address reloads the screen, which a submitted form does not have.
+    let retry_path = if method.is_safe() { "" } else { "/" };
+
     let content = html! {
-        (heading(id, say(format!("{id}-lead"))))
-        @if !method.is_safe() { (paragraph(next)) }
-        (action_to(if method.is_safe() { "" } else { "/" }, "page-try-now"))
+        (heading(title, lead))
+        @if !method.is_safe() { (paragraph(outcome)) }
+        (action_row_to(retry_path, "page-try-now"))
     };
-    bare(StatusCode::SERVICE_UNAVAILABLE, id, &content)
+    bare_screen(StatusCode::SERVICE_UNAVAILABLE, title, &content)
 }
 
 #[cfg(test)]
@@ -432,36 +513,36 @@ mod tests {
     #[test]
     fn a_link_is_good_once() {
         let auth = Auth::default();
-        let ticket = auth.ticket();
-        assert!(!auth.take("other"));
-        assert!(auth.take(&ticket));
-        assert!(!auth.take(&ticket));
+        let ticket = auth.issue_ticket();
+        assert!(!auth.redeem_ticket("other"));
+        assert!(auth.redeem_ticket(&ticket));
+        assert!(!auth.redeem_ticket(&ticket));
     }
 
     #[test]
     fn a_link_that_is_older_than_a_minute_lets_nobody_in() {
         let auth = Auth::default();
-        let ticket = auth.ticket();
-        auth.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
-        assert!(!auth.take(&ticket));
+        let ticket = auth.issue_ticket();
+        auth.tickets.lock().unwrap()[0].issued_at -= TICKET_LIFETIME;
+        assert!(!auth.redeem_ticket(&ticket));
     }
 
     #[test]
     fn only_a_demo_has_a_link_that_is_good_again() {
         assert_eq!(Auth::default().demo_ticket(), None);
 
-        let demo = Auth::of_demo();
+        let demo = Auth::for_demo();
         let lasting = demo.demo_ticket().unwrap();
-        assert!(demo.take(lasting) && demo.take(lasting));
-        assert!(!Auth::of_demo().take(lasting));
+        assert!(demo.redeem_ticket(lasting) && demo.redeem_ticket(lasting));
+        assert!(!Auth::for_demo().redeem_ticket(lasting));
 
-        let ordinary = demo.ticket();
-        assert!(demo.take(&ordinary) && !demo.take(&ordinary));
+        let ordinary = demo.issue_ticket();
+        assert!(demo.redeem_ticket(&ordinary) && !demo.redeem_ticket(&ordinary));
     }
 
     #[test]
     fn nobody_is_sent_on_to_another_site() {
-        let path = |then: &str| FormData::of(&[("then", then)]).then();
+        let path = |then: &str| FormData::from_pairs(&[("then", then)]).return_path();
         assert_eq!(path("/asks/a-1?x=1"), "/asks/a-1?x=1");
         for other in [
             "",
@@ -481,6 +562,6 @@ mod tests {
             COOKIE,
             HeaderValue::from_static("a=b; allod=xyz; allodx=no"),
         );
-        assert_eq!(cookie(&headers, COOKIE_NAME), Some("xyz"));
+        assert_eq!(find_cookie(&headers, COOKIE_NAME), Some("xyz"));
     }
 }

@@ -11,47 +11,47 @@ use zeroize::Zeroizing;
 use crate::framework::{Page, locked};
 
 /// Receives the new home's passphrase once the home is made.
-pub type Made = oneshot::Receiver<Option<Zeroizing<String>>>;
+pub type HomeCreated = oneshot::Receiver<Option<Zeroizing<String>>>;
 
 /// Progress of the first visit. If a home exists, it is over from the start.
 #[derive(Clone, Default)]
 pub struct FirstVisit(Arc<Mutex<Stage>>);
 
+/// How far the first visit has come. Its sender gets the passphrase once the home is finished.
 #[derive(Default)]
 pub enum Stage {
     #[default]
     Over,
-    /// No home yet.
-    Asking {
+    /// There is no home yet, and the person is asked for a name and a passphrase.
+    NoHome {
         name: String,
-        made: oneshot::Sender<Option<Zeroizing<String>>>,
+        on_created: oneshot::Sender<Option<Zeroizing<String>>>,
     },
-    /// The home exists, but is still marked as unfinished.
-    Words {
+    /// The home exists, but is marked as unfinished until the person has typed back some of its 24
+    /// words.
+    ConfirmingWords {
         /// The numbers of the words to type back, from 1.
-        asked: [usize; 3],
+        word_numbers: [usize; 3],
         keyring: bool,
         /// The backup folder that was typed beside a wrong word.
         folder: String,
         home: Unfinished,
-        shown: Initialised,
+        initialised: Initialised,
         passphrase: Zeroizing<String>,
-        made: oneshot::Sender<Option<Zeroizing<String>>>,
+        on_created: oneshot::Sender<Option<Zeroizing<String>>>,
     },
 }
 
 impl FirstVisit {
     /// Starts a first visit, and returns it with the receiver that signals the finished home.
     #[must_use]
-    pub fn begin() -> (Self, Made) {
-        let (made, told) = oneshot::channel();
-        (
-            Self(Arc::new(Mutex::new(Stage::Asking {
-                name: String::new(),
-                made,
-            }))),
-            told,
-        )
+    pub fn begin() -> (Self, HomeCreated) {
+        let (sender, receiver) = oneshot::channel();
+        let stage = Stage::NoHome {
+            name: String::new(),
+            on_created: sender,
+        };
+        (Self(Arc::new(Mutex::new(stage))), receiver)
     }
 
     pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
@@ -60,14 +60,14 @@ impl FirstVisit {
 
     /// Serves new links while the visit lasts, so that a person who closed the browser can
     /// continue.
-    pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
+    pub fn serve_links(page: Page) -> tokio::task::JoinHandle<()> {
         let listener = Listener::bind_named(&socket_name(page.home()));
         tokio::spawn(async move {
             while let Ok(listener) = &listener
                 && let Ok(mut stream) = listener.accept().await
             {
                 if is_same_user(&stream)
-                    && let Ok(link) = page.link().await
+                    && let Ok(link) = page.create_link().await
                 {
                     let _ = stream.write_all(link.as_bytes()).await;
                 }
@@ -75,9 +75,9 @@ impl FirstVisit {
         })
     }
 
-    /// Whether there is no home yet.
+    /// Whether the home is not finished yet.
     #[must_use]
-    pub fn is_under_way(&self) -> bool {
+    pub fn is_in_progress(&self) -> bool {
         !matches!(*self.stage(), Stage::Over)
     }
 }

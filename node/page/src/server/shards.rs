@@ -10,7 +10,7 @@ use axum::{
 
 use crate::framework::{
     Page,
-    shards::{OnShard, PREFIX, is_of_a_shard, on_shard},
+    shards::{OnShard, SHARD_PREFIX, address_on_shard, is_single_shard_screen},
 };
 
 /// The shards of a company. The page outlives its node, so this must not keep a shard alive.
@@ -20,34 +20,45 @@ pub trait Shards: Send + Sync {
 }
 
 /// Serves these screens below each shard's prefix too.
-pub(super) fn around(screens: Router, page: Page) -> Router {
+pub(super) fn with_shard_prefixes(screens: Router, page: Page) -> Router {
     Router::new()
         .fallback_service(screens)
-        .layer(middleware::from_fn_with_state(page, unprefixed))
+        .layer(middleware::from_fn_with_state(page, handle_shard_prefix))
 }
 
-async fn unprefixed(State(page): State<Page>, mut request: Request, next: Next) -> Response {
-    let named = request.uri().path_and_query().and_then(|address| {
-        let rest = address.as_str().strip_prefix(PREFIX)?;
-        let (shard, address) = rest.split_at(rest.find('/')?);
-        let shard = shard.parse::<u8>().ok()?;
-        let uri = address.parse::<Uri>().ok()?;
-        is_of_a_shard(address).then_some((shard, uri))
-    });
-    let numbers = || page.server().shards.get()?.numbers();
-    let (shard, address) = match named {
-        Some(named) if numbers().is_some() => named,
-        _ => return next.run(request).await,
+/// Removes a shard's prefix from a request before it is routed, and adds it to a redirect.
+async fn handle_shard_prefix(
+    State(page): State<Page>,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let Some((shard, uri)) = split_shard_prefix(request.uri()) else {
+        return next.run(request).await;
     };
-    *request.uri_mut() = address;
+    let shards = page.server().shards.get();
+    if shards.and_then(|shards| shards.numbers()).is_none() {
+        return next.run(request).await;
+    }
+
+    *request.uri_mut() = uri;
     request.extensions_mut().insert(OnShard(shard));
     let mut response = next.run(request).await;
-    let onward = response
-        .headers()
-        .get(LOCATION)
-        .and_then(|address| address.to_str().ok());
-    if let Some(Ok(onward)) = onward.map(|address| on_shard(Some(shard), address).parse()) {
-        response.headers_mut().insert(LOCATION, onward);
+
+    if let Some(location) = response.headers().get(LOCATION)
+        && let Ok(location) = location.to_str()
+        && let Ok(prefixed) = address_on_shard(Some(shard), location).parse()
+    {
+        response.headers_mut().insert(LOCATION, prefixed);
     }
     response
+}
+
+/// Splits `/shard/N/…` into the shard and the rest, if the rest is a screen of one shard.
+fn split_shard_prefix(uri: &Uri) -> Option<(u8, Uri)> {
+    let rest = uri.path_and_query()?.as_str().strip_prefix(SHARD_PREFIX)?;
+    let (shard, address) = rest.split_at(rest.find('/')?);
+    if !is_single_shard_screen(address) {
+        return None;
+    }
+    Some((shard.parse().ok()?, address.parse().ok()?))
 }

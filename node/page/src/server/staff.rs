@@ -1,20 +1,22 @@
 //! Serves a company's page to its employees, on a port of their own.
 //!
 //! A request passes [`guard`], which finds its session and has the node confirm the login, and then
-//! [`by_role`]. The sessions of the computer's own page count for nothing here, and these count for
-//! nothing there.
+//! [`enforce_role`]. The sessions of the computer's own page are not valid here, and these are not valid
+//! there.
 //!
-//! `/open` is where the screens send somebody who has to prove who they are. Here it is the form
-//! for signing in, so the screen that unlocks the vault is never reached.
+//! `/open` is where the screens send somebody who has to authenticate. Here it is the form for
+//! signing in, so the screen that unlocks the vault is never reached.
 
-mod guesses;
-mod offered;
+mod login_throttle;
+mod role_filter;
 mod roles;
 
 use std::{
+    borrow::Cow,
     io,
+    net::IpAddr,
     sync::{Arc, Mutex},
-    time::{Duration, Instant, SystemTime},
+    time::{Duration, Instant},
 };
 
 use allod_api::{AuditAttempt, CheckLogin, ListStaff, LoginJson, Secret, Url};
@@ -40,136 +42,158 @@ use axum::{
 use futures::StreamExt;
 use maud::html;
 
-use self::guesses::Guesses;
-use super::auth::{SEC_FETCH_SITE, cookie, not_serving, same, token_of, with_policy};
+use self::login_throttle::LoginThrottle;
+use super::auth::{
+    Moment, SEC_FETCH_SITE, constant_time_eq, find_cookie, form_token, not_serving_screen,
+    with_security_headers,
+};
 use crate::framework::{
     Field, FormData, Page,
-    context::{BY_ITSELF, IDLE_MAX},
-    document::bare,
-    employee::{Employee, SIGN_OUT},
-    go, letters, locked,
+    context::{AUTO_REFRESH_HEADER, IDLE_MAX},
+    document::bare_screen,
+    employee::{Employee, SIGN_OUT_PATH},
+    locked,
     parts::*,
+    random_token, redirect,
 };
 
-const SIGN_IN: &str = "/open";
+const SIGN_IN_PATH: &str = "/open";
 /// With this prefix, a browser takes the cookie only over TLS and from this very host.
 const COOKIE_NAME: &str = "__Host-allod";
-/// The headers in which a proxy names a login, and shows that it is the proxy.
+/// The header in which a proxy names a login.
 const PROXY_USER: &str = "allod-user";
+/// The header with which a proxy authenticates itself.
 const PROXY_SECRET: &str = "allod-proxy-secret";
 /// A session ends after a long working day, however busy it is.
-const SESSION_MAX: Duration = Duration::from_secs(14 * 3_600);
-/// Sessions of one login, so that nobody can push out those of another.
-const SESSIONS_MAX: usize = 8;
-/// The size of the form for signing in, and the time for sending it.
+const SESSION_LIFETIME: Duration = Duration::from_secs(14 * 3_600);
+/// The most sessions of one login. The limit is per login, so that nobody can evict another's.
+const SESSIONS_PER_LOGIN_MAX: usize = 8;
+/// The largest body of the form for signing in.
 const FORM_MAX_BYTES: usize = 4_096;
-const FORM_WITHIN: Duration = Duration::from_secs(10);
+/// How long a client may take to send that body.
+const FORM_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// All sessions. The page forgets them when the node is locked.
 #[derive(Default)]
 struct Sessions(Mutex<Vec<Session>>);
 
+#[derive(Clone)]
 struct Session {
     id: String,
     employee: Arc<Employee>,
-    /// A session that the proxy began counts only while the proxy names its login.
-    is_of_proxy: bool,
-    began: Moment,
-    clicked: Moment,
+    method: SignInMethod,
+    started_at: Moment,
+    last_click: Moment,
 }
 
-/// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can
-/// be set back.
-#[derive(Clone, Copy)]
-struct Moment(Instant, SystemTime);
+/// How an employee has signed in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SignInMethod {
+    Password,
+    /// The session is valid only while the proxy names its login.
+    Proxy,
+}
 
-impl Moment {
-    fn now() -> Self {
-        Self(Instant::now(), SystemTime::now())
+impl Session {
+    fn has_expired(&self) -> bool {
+        self.last_click.elapsed() >= IDLE_MAX || self.started_at.elapsed() >= SESSION_LIFETIME
     }
 
-    fn elapsed(self) -> Duration {
-        self.0.elapsed().max(self.1.elapsed().unwrap_or_default())
+    /// Whether a request may use this session, given the login that the proxy names in it.
+    fn is_valid_with(&self, proxy_login: Option<&LoginJson>) -> bool {
+        match proxy_login {
+            Some(login) => login.login == self.employee.login,
+            None => self.method == SignInMethod::Password,
+        }
     }
 }
 
 impl Sessions {
-    /// Begins a session, and returns its cookie. A role that this program does not know gets none.
-    fn begin(&self, login: LoginJson, is_of_proxy: bool) -> Option<String> {
+    /// Starts a session, and returns its cookie. A role that this program does not know gets none.
+    fn start(&self, login: LoginJson, method: SignInMethod) -> Option<String> {
         let role = login.role.known()?;
-        let id = letters();
+        let id = random_token();
         let now = Moment::now();
         let employee = Employee {
             login: login.login,
             name: login.name,
             role,
-            token: letters(),
-            said: Mutex::default(),
+            token: random_token(),
+            flash: Mutex::default(),
         };
+
         let mut sessions = locked(&self.0);
-        let own = Vec::from_iter(
-            (0..sessions.len()).filter(|at| sessions[*at].employee.login == employee.login),
-        );
-        if own.len() >= SESSIONS_MAX {
-            sessions.remove(own[0]);
+        let has_same_login = |session: &Session| session.employee.login == employee.login;
+        let count = sessions
+            .iter()
+            .filter(|session| has_same_login(session))
+            .count();
+        if count >= SESSIONS_PER_LOGIN_MAX
+            && let Some(oldest) = sessions.iter().position(has_same_login)
+        {
+            sessions.remove(oldest);
         }
+
         let cookie = format!("{COOKIE_NAME}={id}; Path=/; Secure; HttpOnly; SameSite=Strict");
         sessions.push(Session {
             id,
             employee: Arc::new(employee),
-            is_of_proxy,
-            began: now,
-            clicked: now,
+            method,
+            started_at: now,
+            last_click: now,
         });
         Some(cookie)
     }
 
-    /// The employee of a request's cookie, and whether the proxy began that session.
-    fn find(&self, headers: &HeaderMap, is_click: bool) -> Option<(Arc<Employee>, bool)> {
-        let id = cookie(headers, COOKIE_NAME)?;
+    /// Finds the session of a request's cookie, unless it has expired. A click extends it.
+    fn find(&self, headers: &HeaderMap, is_click: bool) -> Option<Session> {
+        let id = find_cookie(headers, COOKIE_NAME)?;
         let mut sessions = locked(&self.0);
-        sessions.retain(|session| {
-            session.clicked.elapsed() < IDLE_MAX && session.began.elapsed() < SESSION_MAX
-        });
-        let session = sessions.iter_mut().find(|session| same(&session.id, id))?;
+        sessions.retain(|session| !session.has_expired());
+
+        let session = sessions
+            .iter_mut()
+            .find(|session| constant_time_eq(&session.id, id))?;
         if is_click {
-            session.clicked = Moment::now();
+            session.last_click = Moment::now();
         }
-        Some((Arc::clone(&session.employee), session.is_of_proxy))
+        Some(session.clone())
     }
 
+    /// Ends the session of a request's cookie, if there is one.
     fn end(&self, headers: &HeaderMap) {
-        if let Some(id) = cookie(headers, COOKIE_NAME) {
-            locked(&self.0).retain(|session| !same(&session.id, id));
+        if let Some(id) = find_cookie(headers, COOKIE_NAME) {
+            locked(&self.0).retain(|session| !constant_time_eq(&session.id, id));
         }
     }
 }
 
-struct Door {
+/// The state with which the requests of employees are authenticated.
+struct Authenticator {
     page: Page,
-    guesses: Guesses,
+    throttle: LoginThrottle,
     /// The declared paths of all screens.
     routes: Vec<String>,
 }
 
 impl Page {
     /// Routes the screens for a company's employees. Whoever was signed in before is signed out.
-    pub fn for_staff(&self) -> Router {
-        locked(&self.kept::<Sessions>().0).clear();
+    pub fn staff_router(&self) -> Router {
+        locked(&self.screen_state::<Sessions>().0).clear();
+
         let routes = self.features().routes();
-        let door = Arc::new(Door {
+        let authenticator = Arc::new(Authenticator {
             page: self.clone(),
-            guesses: Guesses::default(),
+            throttle: LoginThrottle::default(),
             routes: routes.paths().to_vec(),
         });
-        let screens = self.router_of(
-            routes
-                .router
-                .route_layer(middleware::from_fn_with_state(self.clone(), by_role)),
-        );
-        let screens = screens.layer(middleware::from_fn_with_state(door, guard));
+        let role_check = middleware::from_fn_with_state(self.clone(), enforce_role);
+        let screens = self
+            .build_router(routes.router.route_layer(role_check))
+            .layer(middleware::from_fn_with_state(authenticator, guard));
+
         if self.server().shards.get().is_some() {
-            super::shards::around(screens, self.clone())
+            super::shards::with_shard_prefixes(screens, self.clone())
         } else {
             screens
         }
@@ -177,7 +201,7 @@ impl Page {
 }
 
 /// Refuses a route that the employee's role does not allow, and records the attempt.
-async fn by_role(
+async fn enforce_role(
     State(page): State<Page>,
     route: MatchedPath,
     request: Request,
@@ -186,11 +210,12 @@ async fn by_role(
     let employee = request.extensions().get::<Arc<Employee>>();
     let is_allowed = match employee {
         Some(employee) => roles::allows(employee.role, request.method(), route.as_str()),
-        None => roles::PUBLIC.contains(&route.as_str()),
+        None => roles::PUBLIC_PATHS.contains(&route.as_str()),
     };
     if is_allowed {
         return next.run(request).await;
     }
+
     if let Some(employee) = employee {
         let attempt =
             AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
@@ -201,24 +226,19 @@ async fn by_role(
         // The answer is the same if the attempt can't be recorded.
         let _ = client.call(attempt).await;
     }
-    notice(StatusCode::FORBIDDEN, "staff-forbidden")
+    Denial::Forbidden.into_response()
 }
 
-async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> Response {
-    let method = request.method().clone();
-    let lease = door.page.auth().lease.get().filter(|it| it.is_on_shard());
-    let answer = door.page.locale().scope(async {
-        if method.is_safe() && roles::PUBLIC.contains(&request.uri().path()) {
-            return next.run(request).await;
-        }
-        let Some(lease) = lease else {
-            return door.answer(request, next).await;
-        };
-        let answer =
-            allod_client::lease::run_under_lease(lease, &method, door.answer(request, next)).await;
-        answer.unwrap_or_else(|failure| not_serving(&failure, &method))
-    });
-    let mut response = with_policy(answer.await);
+/// The middleware that authenticates each request, and adds the security headers to its response.
+async fn guard(
+    State(authenticator): State<Arc<Authenticator>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let locale = authenticator.page.locale();
+    let response = locale.scope(authenticator.handle(request, next)).await;
+    let mut response = with_security_headers(response);
+
     // Older tablets say where a form comes from only in `Origin`, which a stricter policy would
     // hide.
     response
@@ -227,160 +247,234 @@ async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> R
     response
 }
 
-impl Door {
-    async fn answer(&self, request: Request, next: Next) -> Response {
+impl Authenticator {
+    /// Serves public files to anybody. All else needs a login and, on a shard, the node's lease.
+    async fn handle(&self, request: Request, next: Next) -> Response {
+        let method = request.method().clone();
+        if method.is_safe() && roles::PUBLIC_PATHS.contains(&request.uri().path()) {
+            return next.run(request).await;
+        }
+
+        let lease = self
+            .page
+            .auth()
+            .lease
+            .get()
+            .filter(|lease| lease.is_on_shard());
+        let response = self.authenticate(request, next);
+        match lease {
+            Some(lease) => allod_client::lease::run_under_lease(lease, &method, response)
+                .await
+                .unwrap_or_else(|failure| not_serving_screen(&failure, &method)),
+            None => response.await,
+        }
+    }
+
+    /// Passes a request with a valid session on to its screen, and has anybody else sign in.
+    async fn authenticate(&self, request: Request, next: Next) -> Response {
         let headers = request.headers().clone();
         let is_safe = request.method().is_safe();
         let path = request.uri().path().to_owned();
-        let sessions = self.page.kept::<Sessions>();
-        if !is_safe && !is_from_our_page(&headers) {
-            return notice(StatusCode::FORBIDDEN, "staff-foreign");
+        let sessions = self.page.screen_state::<Sessions>();
+        if !is_safe && !is_same_origin(&headers) {
+            return Denial::CrossSite.into_response();
         }
-        let named = match self.named_by_proxy(&headers).await {
-            Ok(named) => named,
-            Err(error) => return refused("/", &error, "staff-proxy-refused"),
+
+        let proxy_login = match self.check_proxy_login(&headers).await {
+            Ok(login) => login,
+            Err(error) => return login_error_screen("/", &error, "staff-proxy-refused"),
         };
-        if path == SIGN_IN && named.is_none() {
-            let then = FormData::of_query(request.uri()).then();
+        if path == SIGN_IN_PATH && proxy_login.is_none() {
+            let return_path = FormData::from_query(request.uri()).return_path();
             return if is_safe {
-                form(StatusCode::OK, &then, None)
+                sign_in_screen(StatusCode::OK, &return_path, None)
             } else {
-                self.sign_in(request, &then).await
+                self.sign_in(request, &return_path).await
             };
         }
-        let is_click = !headers.contains_key(BY_ITSELF) && path != "/live" && path != SIGN_IN;
+
+        let is_click =
+            !headers.contains_key(AUTO_REFRESH_HEADER) && path != "/live" && path != SIGN_IN_PATH;
         let session = sessions
             .find(&headers, is_click)
-            .filter(|(employee, is_of_proxy)| match &named {
-                Some(login) => login.login == employee.login,
-                None => !is_of_proxy,
-            });
+            .filter(|session| session.is_valid_with(proxy_login.as_ref()));
         let employee = match session {
-            Some((employee, _)) if path != SIGN_IN => employee,
-            _ if !is_safe => return form(StatusCode::FORBIDDEN, "/", None),
-            _ => {
-                return match named.and_then(|login| sessions.begin(login, true)) {
-                    Some(cookie) => welcome(cookie),
-                    None => form(StatusCode::FORBIDDEN, &request.uri().to_string(), None),
-                };
-            }
+            Some(session) if path != SIGN_IN_PATH => session.employee,
+            _ => return respond_without_session(&sessions, &request, proxy_login),
         };
-        report(request.extensions(), Stage::Admitted);
-        if let Err(error) = confirm(&self.page, &employee).await {
-            return refused("/", &error, "staff-ended");
+
+        report_progress(request.extensions(), Stage::Admitted);
+        if let Err(error) = require_active_login(&self.page, &employee).await {
+            return login_error_screen("/", &error, "staff-ended");
         }
-        if !is_safe && !token_of(request.uri()).is_some_and(|sent| same(sent, &employee.token)) {
-            return notice(StatusCode::FORBIDDEN, "staff-foreign");
+        let has_token =
+            form_token(request.uri()).is_some_and(|token| constant_time_eq(token, &employee.token));
+        if !is_safe && !has_token {
+            return Denial::CrossSite.into_response();
         }
-        if path == SIGN_OUT && !is_safe {
+
+        if path == SIGN_OUT_PATH && !is_safe {
             sessions.end(&headers);
-            return go(SIGN_IN);
+            return redirect(SIGN_IN_PATH);
         }
-        self.screen(request, next, employee).await
+        self.run_screen(request, next, employee).await
     }
 
-    /// The answer of a screen, without the controls that the role can't use. A stream ends with its
-    /// login.
-    async fn screen(&self, mut request: Request, next: Next, employee: Arc<Employee>) -> Response {
+    /// Runs a screen for this employee, and removes the controls that the role can't use.
+    async fn run_screen(
+        &self,
+        mut request: Request,
+        next: Next,
+        employee: Arc<Employee>,
+    ) -> Response {
         request.extensions_mut().insert(Arc::clone(&employee));
         let (mut head, body) = next.run(request).await.into_parts();
-        if body.size_hint().exact().is_none() {
-            let page = self.page.clone();
-            let pieces = body.into_data_stream().then(move |piece| {
-                let page = page.clone();
-                let employee = Arc::clone(&employee);
-                async move {
-                    confirm(&page, &employee)
-                        .await
-                        .map_err(|_| io::Error::from(io::ErrorKind::PermissionDenied))?;
-                    piece.map_err(io::Error::other)
-                }
-            });
-            return Response::from_parts(head, Body::from_stream(pieces));
+
+        let is_stream = body.size_hint().exact().is_none();
+        if is_stream {
+            let body = stream_while_login_active(body, self.page.clone(), employee);
+            return Response::from_parts(head, body);
         }
+
         let is_html = head
             .headers
             .get(CONTENT_TYPE)
             .is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
-        if !is_html || head.headers.contains_key(CONTENT_DISPOSITION) {
+        let is_download = head.headers.contains_key(CONTENT_DISPOSITION);
+        if !is_html || is_download {
             return Response::from_parts(head, body);
         }
-        let whole = to_bytes(body, usize::MAX).await.unwrap_or_default();
-        head.headers.remove(CONTENT_LENGTH);
-        let offered = offered::only_for(
+
+        let bytes = to_bytes(body, usize::MAX).await.unwrap_or_default();
+        let filtered = role_filter::remove_forbidden_controls(
             employee.role,
             &self.routes,
-            &String::from_utf8_lossy(&whole),
+            &String::from_utf8_lossy(&bytes),
         );
-        Response::from_parts(head, offered.into())
+        head.headers.remove(CONTENT_LENGTH);
+        Response::from_parts(head, filtered.into())
     }
 
-    /// The login that the proxy names. A name without a secret is anybody's claim, and is ignored.
-    async fn named_by_proxy(&self, headers: &HeaderMap) -> Result<Option<LoginJson>, ClientError> {
-        // A proxy that adds its header to the caller's own would otherwise let the caller choose.
-        let only = |name| match Vec::from_iter(headers.get_all(name))[..] {
-            [] => None,
-            [value] => Some(String::from_utf8_lossy(value.as_bytes())),
-            _ => Some("".into()),
-        };
-        let Some((name, secret)) = only(PROXY_USER).zip(only(PROXY_SECRET)) else {
+    /// Has the node check the login that the proxy names. A name without a secret is anybody's
+    /// claim, and is ignored.
+    async fn check_proxy_login(
+        &self,
+        headers: &HeaderMap,
+    ) -> Result<Option<LoginJson>, ClientError> {
+        let Some(name) = sole_header_value(headers, PROXY_USER) else {
             return Ok(None);
         };
-        self.page
-            .client()
-            .call(CheckLogin::new(&*name).proxy_secret(Secret::new(&secret)))
-            .await
-            .map(Some)
+        let Some(secret) = sole_header_value(headers, PROXY_SECRET) else {
+            return Ok(None);
+        };
+
+        let check = CheckLogin::new(&*name).proxy_secret(Secret::new(&secret));
+        self.page.client().call(check).await.map(Some)
     }
 
-    async fn sign_in(&self, request: Request, then: &str) -> Response {
-        let (head, body) = request.into_parts();
-        let from = head.extensions.get::<CallerAddress>().copied();
-        let headers = head.headers.clone();
-        let body = tokio::time::timeout(FORM_WITHIN, to_bytes(body, FORM_MAX_BYTES)).await;
-        let Some(CallerAddress(from)) = from else {
-            return go(SIGN_IN);
+    /// Handles the form for signing in, and redirects to `return_path` if the password is right.
+    async fn sign_in(&self, request: Request, return_path: &str) -> Response {
+        let headers = request.headers().clone();
+        let Some((address, form)) = read_sign_in_form(request).await else {
+            return redirect(SIGN_IN_PATH);
         };
-        let Ok(Ok(body)) = body else {
-            return go(SIGN_IN);
-        };
-        report(&head.extensions, Stage::Complete);
-        let Ok(sent) = FormData::from_request(Request::from_parts(head, body.into()), &()).await
+
+        let name = form.value("name");
+        let Some(_in_flight) = self
+            .throttle
+            .try_begin_attempt(address, name, Instant::now())
         else {
-            return go(SIGN_IN);
+            return sign_in_screen(
+                StatusCode::TOO_MANY_REQUESTS,
+                return_path,
+                Some("staff-wait"),
+            );
         };
-        let name = sent.one("name");
-        let Some(_under_way) = self.guesses.attempt(from, name, Instant::now()) else {
-            return form(StatusCode::TOO_MANY_REQUESTS, then, Some("staff-wait"));
-        };
-        let login = match self
-            .page
-            .client()
-            .call(CheckLogin::new(name).password(sent.secret("password")))
-            .await
-        {
+        let check = CheckLogin::new(name).password(form.secret("password"));
+        let login = match self.page.client().call(check).await {
             Ok(login) => login,
-            Err(error) => return refused(then, &error, "staff-wrong"),
+            Err(error) => return login_error_screen(return_path, &error, "staff-wrong"),
         };
-        self.guesses.was_right(from, name);
-        let sessions = self.page.kept::<Sessions>();
+        self.throttle.record_success(address, name);
+
+        let sessions = self.page.screen_state::<Sessions>();
         sessions.end(&headers);
-        match sessions.begin(login, false) {
-            Some(cookie) => ([(SET_COOKIE, cookie)], go(then)).into_response(),
-            None => form(StatusCode::FORBIDDEN, then, Some("staff-wrong")),
+        match sessions.start(login, SignInMethod::Password) {
+            Some(cookie) => ([(SET_COOKIE, cookie)], redirect(return_path)).into_response(),
+            None => sign_in_screen(StatusCode::FORBIDDEN, return_path, Some("staff-wrong")),
         }
     }
 }
 
-/// Tells the port how far a request has come.
-fn report(request: &Extensions, stage: Stage) {
-    if let Some(Progress(tell)) = request.get::<Progress>() {
-        tell(stage);
+/// Starts a session if the proxy names a login, and otherwise shows the form for signing in. A
+/// request that would change something never starts a session.
+fn respond_without_session(
+    sessions: &Sessions,
+    request: &Request,
+    proxy_login: Option<LoginJson>,
+) -> Response {
+    if !request.method().is_safe() {
+        return sign_in_screen(StatusCode::FORBIDDEN, "/", None);
+    }
+
+    match proxy_login.and_then(|login| sessions.start(login, SignInMethod::Proxy)) {
+        Some(cookie) => welcome_screen(cookie),
+        None => sign_in_screen(StatusCode::FORBIDDEN, &request.uri().to_string(), None),
     }
 }
 
-/// Fails unless the login still works. The engine checks that before any command of an employee.
-async fn confirm(page: &Page, employee: &Employee) -> Result<(), ClientError> {
+/// Returns the caller's address and the form for signing in. Returns `None` if the form is too
+/// large, too slow or malformed, or if the address is unknown.
+async fn read_sign_in_form(request: Request) -> Option<(IpAddr, FormData)> {
+    let (head, body) = request.into_parts();
+    let body = tokio::time::timeout(FORM_TIMEOUT, to_bytes(body, FORM_MAX_BYTES)).await;
+    let CallerAddress(address) = head.extensions.get::<CallerAddress>().copied()?;
+    let Ok(Ok(body)) = body else {
+        return None;
+    };
+    report_progress(&head.extensions, Stage::Complete);
+
+    let request = Request::from_parts(head, body.into());
+    let form = FormData::from_request(request, &()).await.ok()?;
+    Some((address, form))
+}
+
+/// Wraps a streamed body, so that it fails at the first chunk after the employee's login has ended.
+fn stream_while_login_active(body: Body, page: Page, employee: Arc<Employee>) -> Body {
+    let chunks = body.into_data_stream().then(move |chunk| {
+        let page = page.clone();
+        let employee = Arc::clone(&employee);
+        async move {
+            if require_active_login(&page, &employee).await.is_err() {
+                return Err(io::Error::from(io::ErrorKind::PermissionDenied));
+            }
+            chunk.map_err(io::Error::other)
+        }
+    });
+    Body::from_stream(chunks)
+}
+
+/// Returns a header's value, or an empty one if the header is repeated. A proxy that adds its
+/// header to the caller's own would otherwise let the caller choose.
+fn sole_header_value<'h>(headers: &'h HeaderMap, name: &str) -> Option<Cow<'h, str>> {
+    let mut values = headers.get_all(name).iter();
+    let first = values.next()?;
+    if values.next().is_some() {
+        return Some(Cow::Borrowed(""));
+    }
+    Some(String::from_utf8_lossy(first.as_bytes()))
+}
+
+/// Reports to the listener of the employees' port how far a request has come.
+fn report_progress(extensions: &Extensions, stage: Stage) {
+    if let Some(Progress(report)) = extensions.get::<Progress>() {
+        report(stage);
+    }
+}
+
+/// Fails unless the login still works. The engine checks that before any command of an employee, so
+/// any cheap call will do.
+async fn require_active_login(page: &Page, employee: &Employee) -> Result<(), ClientError> {
     page.client()
         .with_fresh_scope()
         .with_login(Some(employee.login.clone()))
@@ -389,62 +483,97 @@ async fn confirm(page: &Page, employee: &Employee) -> Result<(), ClientError> {
         .map(drop)
 }
 
-/// Whether the browser says that a form is one of ours. A proxy may change `Host`, so the newer
-/// header decides.
-fn is_from_our_page(headers: &HeaderMap) -> bool {
-    let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    match (
-        text(SEC_FETCH_SITE),
-        text(ORIGIN).and_then(|origin| origin.split_once("://")),
-    ) {
-        (Some(site), _) => site == "same-origin",
-        (None, origin) => origin.is_some_and(|(_, host)| Some(host) == text(HOST)),
+/// Whether the browser says that a form is one of ours. A proxy may change `Host`, so
+/// `Sec-Fetch-Site` decides if the browser sends it.
+fn is_same_origin(headers: &HeaderMap) -> bool {
+    let header = |name| headers.get(name).and_then(|value| value.to_str().ok());
+    if let Some(site) = header(SEC_FETCH_SITE) {
+        return site == "same-origin";
     }
+
+    header(ORIGIN)
+        .and_then(|origin| origin.split_once("://"))
+        .is_some_and(|(_, host)| Some(host) == header(HOST))
 }
 
-/// The screen for a login that the node did not confirm. `wrong` is said if the login itself is the
-/// reason.
-fn refused(then: &str, error: &ClientError, wrong: &'static str) -> Response {
+/// Renders the screen for a login that the node did not confirm. It shows the message `error_id` if
+/// the login itself is the reason.
+fn login_error_screen(return_path: &str, error: &ClientError, error_id: &'static str) -> Response {
     match error {
         ClientError::Rejected(error) if error.code == Code::Unauthorized => {
-            form(StatusCode::FORBIDDEN, then, Some(wrong))
+            sign_in_screen(StatusCode::FORBIDDEN, return_path, Some(error_id))
         }
         ClientError::Rejected(error) if error.code == Code::Locked => {
-            notice(StatusCode::LOCKED, "staff-locked")
+            Denial::Locked.into_response()
         }
-        _ => notice(StatusCode::SERVICE_UNAVAILABLE, "staff-away"),
+        _ => Denial::Unavailable.into_response(),
     }
 }
 
-/// The form for signing in. It does not even name the company.
-fn form(status: StatusCode, then: &str, wrong: Option<&'static str>) -> Response {
+/// Renders the form for signing in. Anybody can see it, so it does not even name the company.
+fn sign_in_screen(
+    status: StatusCode,
+    return_path: &str,
+    error_id: Option<&'static str>,
+) -> Response {
+    let action = Url::new(SIGN_IN_PATH).with_param("then", return_path);
+    let name_field = Field {
+        autocomplete: "username",
+        ..Field::text("name", "staff-name", "")
+    };
+
     let content = html! {
         (heading("staff-sign-in", "staff-sign-in-lead"))
-        form.part method="post" action=(Url::new(SIGN_IN).with_param("then", then).as_str()) {
-            @if let Some(wrong) = wrong { p.late #said role="alert" { (say(wrong)) } }
-            (Field { complete: "username", ..Field::text("name", "staff-name", "") }.checked(wrong.is_some()))
+        form.part method="post" action=(action.as_str()) {
+            @if let Some(error_id) = error_id { p.late #said role="alert" { (say(error_id)) } }
+            (name_field.render_invalid_if(error_id.is_some()))
             (Field::passphrase("password", "staff-password"))
             (submit("staff-sign-in"))
         }
     };
-    bare(status, "staff-sign-in", &content)
+    bare_screen(status, "staff-sign-in", &content)
 }
 
-/// The first screen of somebody whom the proxy names. It leads to Today, so that a link on another
-/// site reads nothing in their name.
-fn welcome(cookie: String) -> Response {
+/// Renders the first screen of somebody whom the proxy names. It leads to Today, so that a link on
+/// another site reads nothing in their name.
+fn welcome_screen(cookie: String) -> Response {
     let content = html! { h1 { "Allod" } (link_line("/", "page-go-on")) };
+    let headers = [(SET_COOKIE, cookie), (REFRESH, "0; url=/".to_owned())];
     (
-        [(SET_COOKIE, cookie), (REFRESH, "0; url=/".to_owned())],
-        bare(StatusCode::OK, "Allod".to_owned(), &content),
+        headers,
+        bare_screen(StatusCode::OK, "Allod".to_owned(), &content),
     )
         .into_response()
 }
 
-fn notice(status: StatusCode, id: &'static str) -> Response {
-    bare(
-        status,
-        id,
-        &html! { (heading(id, say(format!("{id}-lead")))) (action_to("/", "page-back-today")) },
-    )
+/// Why an employee's request is not served, where signing in would not help.
+enum Denial {
+    /// The role does not allow the route.
+    Forbidden,
+    /// A form comes from another site, or lacks the session's token.
+    CrossSite,
+    Locked,
+    Unavailable,
+}
+
+impl IntoResponse for Denial {
+    fn into_response(self) -> Response {
+        let (status, title, lead) = match self {
+            Self::Forbidden => (
+                StatusCode::FORBIDDEN,
+                "staff-forbidden",
+                "staff-forbidden-lead",
+            ),
+            Self::CrossSite => (StatusCode::FORBIDDEN, "staff-foreign", "staff-foreign-lead"),
+            Self::Locked => (StatusCode::LOCKED, "staff-locked", "staff-locked-lead"),
+            Self::Unavailable => (
+                StatusCode::SERVICE_UNAVAILABLE,
+                "staff-away",
+                "staff-away-lead",
+            ),
+        };
+
+        let content = html! { (heading(title, lead)) (action_row_to("/", "page-back-today")) };
+        bare_screen(status, title, &content)
+    }
 }

@@ -17,202 +17,227 @@ use axum::{
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
 
-/// The limit for all kept files of one form together.
-const KEPT_MAX_BYTES: usize = 512 * 1024 * 1024;
+/// The most bytes of one form's files that are held in memory together.
+const BUFFERED_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// An archive up to this size is buffered and read by its table of contents, which works for every
 /// ZIP file.
 const WHOLE_ARCHIVE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// How much of any other file is buffered for inspection. This is more than [`Opener::open`] reads
 /// of a plain file.
-const BEGINNING_BYTES: usize = 256 * 1024;
+const INSPECTED_BYTES: usize = 256 * 1024;
 /// The most files in one form, including those inside large archives.
 const FILES_MAX: usize = 1_000_000;
 
-/// What a form with files sent.
+/// The files that a form sent.
 #[derive(Default)]
 pub struct Upload {
-    /// All but mail, each with whether it came inside an archive.
+    /// All files but mail, each with whether it came inside an archive.
     pub files: Vec<(Member, bool)>,
-    /// All mail together, under the name of its first file.
+    /// The survey of all mail together, under the name of its first file.
     pub mail: Option<(String, Survey)>,
-    /// The files that were given up during inspection.
-    pub stopped: Vec<(String, Stopped)>,
+    /// The names of the files whose inspection was aborted, each with the reason.
+    pub aborted: Vec<(String, Stopped)>,
+    /// The form's field `kind`, which is empty if there is none.
     pub kind: String,
-    kept_bytes: usize,
+    buffered_bytes: usize,
+}
+
+/// Where an uploaded file was found.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Origin {
+    Form,
+    Archive,
 }
 
 impl Upload {
+    /// Reads a multipart form. If the form is malformed, the upload has what was read until then.
     pub async fn read(request: Request) -> Self {
-        // The form's parser buffers for as long as the connection has more, so it is stopped after
-        // each piece. It also refuses a form whose only piece comes together with its end, so the
-        // pause comes before the end too.
-        let paced = |mut pieces: BodyDataStream| async move {
-            tokio::task::yield_now().await;
-            Some((pieces.next().await?, pieces))
-        };
-        let request = request
-            .map(|body| Body::from_stream(stream::unfold(body.into_data_stream(), paced).fuse()));
-        let Ok(mut form) = Multipart::from_request(request, &()).await else {
+        let request = request.map(yielding_between_chunks);
+        let Ok(form) = Multipart::from_request(request, &()).await else {
             return Self::default();
         };
 
         let runtime = Handle::current();
-        let read = move || {
-            let mut upload = Self::default();
-            let opener = Opener::default();
-            while let Ok(Some(field)) = runtime.block_on(form.next_field()) {
-                let is_kind = field.name() == Some("kind");
-                let name = field.file_name().unwrap_or_default().to_owned();
-                let mut body = Arriving {
-                    field,
-                    runtime: &runtime,
-                    piece: Bytes::new(),
-                };
-                if is_kind {
-                    upload.kind = io::read_to_string(body.take(256)).unwrap_or_default();
-                } else if upload.file(&opener, &name, &mut body).is_err() {
-                    upload.add(Member::skipped(name, LooksLike::Damaged), false);
-                }
+        tokio::task::spawn_blocking(move || Self::read_blocking(form, &runtime))
+            .await
+            .unwrap_or_default()
+    }
+
+    fn read_blocking(mut form: Multipart, runtime: &Handle) -> Self {
+        let mut upload = Self::default();
+        let opener = Opener::default();
+
+        while let Ok(Some(field)) = runtime.block_on(form.next_field()) {
+            let is_kind = field.name() == Some("kind");
+            let name = field.file_name().unwrap_or_default().to_owned();
+            let mut body = BlockingFieldReader {
+                field,
+                runtime,
+                unread: Bytes::new(),
+            };
+
+            if is_kind {
+                upload.kind = io::read_to_string(body.take(256)).unwrap_or_default();
+            } else if upload.read_file(&opener, &name, &mut body).is_err() {
+                upload.add_member(Member::skipped(name, LooksLike::Damaged), Origin::Form);
             }
-            upload
-        };
-        tokio::task::spawn_blocking(read).await.unwrap_or_default()
+        }
+        upload
     }
 
     /// Adds one file of the form. A large archive is unpacked as it arrives.
-    fn file(&mut self, opener: &Opener, name: &str, body: &mut dyn Read) -> io::Result<()> {
+    fn read_file(&mut self, opener: &Opener, name: &str, body: &mut dyn Read) -> io::Result<()> {
         let mut bytes = Vec::new();
-        body.take(BEGINNING_BYTES as u64).read_to_end(&mut bytes)?;
-        let most = if bytes.starts_with(ZIP_SIGNATURE) {
+        body.take(INSPECTED_BYTES as u64).read_to_end(&mut bytes)?;
+        let buffer_limit = if bytes.starts_with(ZIP_SIGNATURE) {
             WHOLE_ARCHIVE_MAX_BYTES
         } else {
-            BEGINNING_BYTES
+            INSPECTED_BYTES
         };
-        body.take((most - bytes.len()) as u64)
+        body.take((buffer_limit - bytes.len()) as u64)
             .read_to_end(&mut bytes)?;
+
+        // A browser sends this for a file input in which nothing was chosen.
         if name.is_empty() && bytes.is_empty() {
             return Ok(());
         }
 
-        let unpacked = if bytes.len() < most {
-            self.unpack(
-                name,
-                opener.open(name, Cursor::new(&bytes), Some(bytes.len() as u64), 0),
-            )
+        let is_fully_buffered = bytes.len() < buffer_limit;
+        let was_unpacked = if is_fully_buffered {
+            let opened = opener.open(name, Cursor::new(&bytes), Some(bytes.len() as u64), 0);
+            self.unpack(name, opened)
         } else {
-            self.unpack(
-                name,
-                opener.open(name, ForwardOnly(bytes.chain(&mut *body)), None, 0),
-            )
+            let opened = opener.open(name, ForwardOnly(bytes.chain(&mut *body)), None, 0);
+            self.unpack(name, opened)
         };
 
-        match unpacked {
+        match was_unpacked {
             Ok(true) => {}
             Ok(false) => {
-                body.take((KEPT_MAX_BYTES - self.kept_bytes) as u64)
-                    .read_to_end(&mut bytes)?;
-                self.add(
-                    Member {
-                        name: name.to_owned(),
-                        content: Ok(bytes),
-                        mail: None,
-                    },
-                    false,
-                );
+                let capacity = BUFFERED_MAX_BYTES - self.buffered_bytes;
+                body.take(capacity as u64).read_to_end(&mut bytes)?;
+                self.add_bytes(name, bytes);
             }
-            Err(why) => self.stopped.push((name.to_owned(), why)),
+            Err(reason) => self.aborted.push((name.to_owned(), reason)),
         }
         Ok(())
     }
 
-    /// Adds the content of a file that is streamed, and returns whether it was one. A failed one
-    /// adds nothing.
+    /// Adds what the inspection of a file has found. Returns `false` for an ordinary file, whose
+    /// bytes the caller still has to add. After an error, nothing is added.
     fn unpack(
         &mut self,
         name: &str,
-        inside: Result<Opened<impl Read + Seek>, Stopped>,
+        opened: Result<Opened<impl Read + Seek>, Stopped>,
     ) -> Result<bool, Stopped> {
-        match inside? {
+        match opened? {
             Opened::Plain(Some(LooksLike::Damaged)) => {
-                self.add(Member::skipped(name.to_owned(), LooksLike::Damaged), false);
+                let member = Member::skipped(name.to_owned(), LooksLike::Damaged);
+                self.add_member(member, Origin::Form);
             }
             Opened::Plain(_) => return Ok(false),
-            Opened::Condensed(bytes) => self.add(
-                Member {
-                    name: name.to_owned(),
-                    content: Ok(bytes),
-                    mail: None,
-                },
-                false,
-            ),
+            Opened::Condensed(bytes) => self.add_bytes(name, bytes),
             Opened::Mail(survey) => self.add_mail(name.to_owned(), survey),
-            Opened::Archive(members) => {
-                let before = (self.files.len(), self.mail.clone(), self.kept_bytes);
-                for member in members {
-                    let member = match member {
-                        Ok(member) => member,
-                        Err(why) => {
-                            self.files.truncate(before.0);
-                            (_, self.mail, self.kept_bytes) = before;
-                            return Err(why);
-                        }
-                    };
-
-                    // A truncated archive appears as a member with the archive's own name.
-                    let is_packed = member.name != name;
-                    self.add(member, is_packed);
-                }
-            }
+            Opened::Archive(members) => self.add_archive(name, members)?,
         }
         Ok(true)
     }
 
-    fn add_mail(&mut self, name: String, survey: Survey) {
-        self.mail
-            .get_or_insert((name, Survey::default()))
-            .1
-            .add(survey);
-    }
+    /// Adds all members of an archive, or none if reading one of them is aborted.
+    fn add_archive(
+        &mut self,
+        name: &str,
+        members: impl IntoIterator<Item = Result<Member, Stopped>>,
+    ) -> Result<(), Stopped> {
+        let old_file_count = self.files.len();
+        let old_mail = self.mail.clone();
+        let old_buffered_bytes = self.buffered_bytes;
 
-    fn add(&mut self, member: Member, is_packed: bool) {
-        let kept_bytes = self.kept_bytes + member.content.as_ref().map_or(0, Vec::len);
-        match member.mail {
-            Some(survey) => self.add_mail(member.name, survey),
-            None if self.files.len() == FILES_MAX => {}
-            None if kept_bytes > KEPT_MAX_BYTES => self
-                .files
-                .push((Member::skipped(member.name, LooksLike::TooLarge), is_packed)),
-            None => {
-                self.kept_bytes = kept_bytes;
-                self.files.push((member, is_packed));
+        for member in members {
+            match member {
+                // A truncated archive appears as a member with the archive's own name.
+                Ok(member) if member.name == name => self.add_member(member, Origin::Form),
+                Ok(member) => self.add_member(member, Origin::Archive),
+                Err(reason) => {
+                    self.files.truncate(old_file_count);
+                    self.mail = old_mail;
+                    self.buffered_bytes = old_buffered_bytes;
+                    return Err(reason);
+                }
             }
         }
+        Ok(())
+    }
+
+    fn add_bytes(&mut self, name: &str, bytes: Vec<u8>) {
+        let member = Member {
+            name: name.to_owned(),
+            content: Ok(bytes),
+            mail: None,
+        };
+        self.add_member(member, Origin::Form);
+    }
+
+    fn add_mail(&mut self, name: String, survey: Survey) {
+        let (_, total) = self.mail.get_or_insert((name, Survey::default()));
+        total.add(survey);
+    }
+
+    /// Adds a file. Beyond the limit of bytes it is marked as too large, and beyond the limit of
+    /// files it is dropped.
+    fn add_member(&mut self, member: Member, origin: Origin) {
+        if let Some(survey) = member.mail {
+            self.add_mail(member.name, survey);
+            return;
+        }
+        if self.files.len() == FILES_MAX {
+            return;
+        }
+
+        let is_from_archive = origin == Origin::Archive;
+        let buffered_bytes = self.buffered_bytes + member.content.as_ref().map_or(0, Vec::len);
+        if buffered_bytes > BUFFERED_MAX_BYTES {
+            let skipped = Member::skipped(member.name, LooksLike::TooLarge);
+            self.files.push((skipped, is_from_archive));
+        } else {
+            self.buffered_bytes = buffered_bytes;
+            self.files.push((member, is_from_archive));
+        }
     }
 }
 
-/// A field of a form, for a thread that may block.
-struct Arriving<'f> {
-    field: Field<'f>,
-    runtime: &'f Handle,
-    piece: Bytes,
+/// Makes a body yield to the runtime before each chunk and before its end.
+///
+/// The multipart parser buffers for as long as the connection has more, so it must be interrupted
+/// after each chunk. It also refuses a form whose only chunk comes together with its end.
+fn yielding_between_chunks(body: Body) -> Body {
+    let next_chunk = |mut chunks: BodyDataStream| async move {
+        tokio::task::yield_now().await;
+        Some((chunks.next().await?, chunks))
+    };
+    Body::from_stream(stream::unfold(body.into_data_stream(), next_chunk).fuse())
 }
 
-impl Read for Arriving<'_> {
+/// Reads a field of a multipart form as it arrives, on a thread that may block.
+struct BlockingFieldReader<'f> {
+    field: Field<'f>,
+    runtime: &'f Handle,
+    unread: Bytes,
+}
+
+impl Read for BlockingFieldReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        while self.piece.is_empty() {
-            let Some(piece) = self
-                .runtime
-                .block_on(self.field.chunk())
-                .map_err(io::Error::other)?
-            else {
+        while self.unread.is_empty() {
+            let next_chunk = self.runtime.block_on(self.field.chunk());
+            let Some(chunk) = next_chunk.map_err(io::Error::other)? else {
                 return Ok(0);
             };
-            self.piece = piece;
+            self.unread = chunk;
         }
-        self.piece
-            .split_to(buffer.len().min(self.piece.len()))
-            .as_ref()
-            .read(buffer)
+
+        let length = buffer.len().min(self.unread.len());
+        buffer[..length].copy_from_slice(&self.unread.split_to(length));
+        Ok(length)
     }
 }
 
@@ -252,7 +277,9 @@ mod tests {
 
     fn whole(bytes: &[u8]) -> Upload {
         let mut upload = Upload::default();
-        upload.file(&opener(), "file", &mut &bytes[..]).unwrap();
+        upload
+            .read_file(&opener(), "file", &mut &bytes[..])
+            .unwrap();
         upload
     }
 
@@ -260,7 +287,7 @@ mod tests {
         let mut upload = Upload::default();
         let unpacked = upload.unpack("file", opener().open("file", ForwardOnly(bytes), None, 0));
         upload
-            .stopped
+            .aborted
             .extend(unpacked.err().map(|why| ("file".to_owned(), why)));
         upload
     }
@@ -315,7 +342,7 @@ mod tests {
         let bytes = archive(&[&[MAIL][..], &[&table[..]; 10]].concat(), false);
         let upload = streamed(&bytes);
         assert_eq!(
-            upload.stopped,
+            upload.aborted,
             [("file".to_owned(), Stopped::Output)],
             "{} bytes",
             bytes.len()

@@ -1,8 +1,8 @@
-//! Imports the files of companies' mail as documents, and the mails that are a bill or a notice
-//! themselves.
+//! Imports the attachments of companies' mail as documents, and the mails whose body is itself a
+//! bill or a notice.
 //!
-//! The file is stored first, then its record, then the note that it was seen. A crash between any
-//! two leaves what the next call completes.
+//! The file is stored first, then its record, then the mark that it was seen. After a crash between
+//! any two of these, the next call completes the import.
 
 use std::{
     collections::BTreeSet,
@@ -48,7 +48,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
 use super::{listing, quota::Quota};
-use crate::companies::{mail_senders::is_removed, register::Sources};
+use crate::companies::{mail_senders::is_removed, register::RegisterSources};
 
 /// The source of the values that came by mail.
 const SOURCE: &str = "mail";
@@ -56,24 +56,28 @@ const SOURCE: &str = "mail";
 /// record exists.
 const SEEN_MAX: usize = 20_000;
 
+/// The route that accepts waiting documents.
 pub fn routes() -> Routes {
     routes!("documents", [accept_documents])
 }
 
+/// The result of importing one document from a mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImportOutcome {
+    /// It was stored.
     New,
-    /// It was kept before, and may have been removed since.
+    /// It was imported before, and may have been removed since.
     Known,
-    /// The person said that its sender is not a company.
-    NoDocument,
-    /// Its sender, or all senders that are not trusted, have stored as much as they may.
-    NoRoom,
+    /// The person marked its sender as not being a company.
+    SenderIgnored,
+    /// The quota of its sender, or that of all untrusted senders together, is used up.
+    OverQuota,
 }
 
+/// Remembers imported files, so that one that the person removed is not imported again.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct SeenFiles {
-    /// The files that mail has brought, oldest first.
+    /// The digests of the files that came by mail, oldest first.
     files: Vec<u64>,
     /// The import to which they all belong.
     import: Option<String>,
@@ -92,71 +96,63 @@ struct ImportLock(Mutex<(u64, Option<Quota>)>);
 
 /// When a file was last rejected in this run, in milliseconds since 1970.
 #[derive(Default)]
-struct LastRefused(AtomicU64);
+struct LastQuotaRejection(AtomicU64);
 
 /// When a mail's file last exceeded the quota.
-pub fn last_refused(api: &Api) -> Option<Timestamp> {
-    Some(api.state::<LastRefused>().0.load(Ordering::Relaxed))
+pub fn last_quota_rejection(api: &Api) -> Option<Timestamp> {
+    Some(api.state::<LastQuotaRejection>().0.load(Ordering::Relaxed))
         .filter(|at| *at > 0)
         .map(Timestamp::from_millis)
 }
 
-/// The mail that brings a document.
-pub struct Envelope<'m> {
+/// The mail that a document came with.
+pub struct SourceMail<'m> {
     /// It describes this mail alone, so that `proven` says whether the provider confirmed it.
     pub sender: &'m Sender,
     /// When the provider received it, which the sender can't choose.
     pub arrived: Timestamp,
+    /// The digest that identifies the mail.
     pub digest: u64,
     pub subject: &'m str,
 }
 
-/// What a mail brings.
-pub enum Content {
+/// A document that came by mail.
+pub enum MailedDocument {
+    /// An attachment, parsed and with its bytes.
     File(Paper, Vec<u8>),
-    /// Its own words.
-    Words(PaperContent),
+    /// The mail's own text.
+    Body(PaperContent),
 }
 
-/// Reads a file of a mail in the sandbox. Returns `None` unless it is a PDF or an invoice.
+/// Parses an attachment in the sandbox. Returns `None` unless it is a PDF or an invoice.
 ///
 /// # Errors
-/// Nothing can be parsed now. No file causes an error by its content.
-pub async fn read(name: String, bytes: Vec<u8>) -> Reply<Option<Content>> {
-    let read = move || match paper::read(&bytes, &name) {
-        Ok(paper) => Ok(paper.map(|paper| Content::File(paper, bytes))),
-        Err(why) => Err(Failure::from_stopped_reader(why, &safe_name(&name))),
+/// Fails if the sandbox can't run. No file causes an error by its content.
+pub async fn parse_attachment(name: String, bytes: Vec<u8>) -> Reply<Option<MailedDocument>> {
+    let parse = move || match paper::read(&bytes, &name) {
+        Ok(paper) => Ok(paper.map(|paper| MailedDocument::File(paper, bytes))),
+        Err(stopped) => Err(Failure::from_stopped_reader(stopped, &safe_name(&name))),
     };
-    blocking(read).await
+    blocking(parse).await
 }
 
-impl Content {
-    pub fn reading(&mut self) -> &mut PaperContent {
+impl MailedDocument {
+    /// The values that were extracted from the document.
+    pub fn content_mut(&mut self) -> &mut PaperContent {
         match self {
-            Self::File(
-                Paper {
-                    content: reading, ..
-                },
-                _,
-            )
-            | Self::Words(reading) => reading,
+            Self::File(Paper { content, .. }, _) | Self::Body(content) => content,
         }
     }
 
+    /// Whether it is a bill or a credit note.
     pub fn is_bill(&self) -> bool {
-        let (Self::File(
-            Paper {
-                content: reading, ..
-            },
-            _,
-        )
-        | Self::Words(reading)) = self;
-        reading.category != Category::Other
+        let (Self::File(Paper { content, .. }, _) | Self::Body(content)) = self;
+        content.category != Category::Other
     }
 
-    /// A mail that may hold a bill which could not be read.
-    pub fn unread(text: String) -> Self {
-        Self::Words(PaperContent {
+    /// A placeholder for a mail that may hold a bill which could not be parsed.
+    pub fn unparsed(text: String) -> Self {
+        Self::Body(PaperContent {
             subtype: Some(Subtype::Unread),
             text,
             ..PaperContent::default()
@@ -164,144 +160,174 @@ impl Content {
     }
 }
 
-/// Imports a document, unless it is known. While documents are lent, it waits for the user's
-/// approval.
-pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<ImportOutcome> {
-    let &Envelope {
+/// Imports a document, unless it is known. While a grant covers documents, it is stored as a
+/// waiting document until the user accepts it.
+pub async fn import_document(
+    api: &Api,
+    content: MailedDocument,
+    mail: &SourceMail<'_>,
+) -> Reply<ImportOutcome> {
+    let &SourceMail {
         sender,
         arrived,
         digest,
         subject,
     } = mail;
-    let turn = api.state::<ImportLock>();
-    let mut held = turn.0.lock().await;
-    let (last, quota) = &mut *held;
+    let import_lock = api.state::<ImportLock>();
+    let mut guard = import_lock.0.lock().await;
+    let (last_arrival_millis, quota) = &mut *guard;
+
     let (mut original, mut item, size) = match &content {
-        Content::File(paper, _) => (
+        MailedDocument::File(paper, _) => (
             paper.original.clone(),
             paper.to_import_item(),
             paper.size_bytes,
         ),
-        Content::Words(reading) => {
-            let own = paper::fingerprint(
-                format!("mail {} {digest} {}", sender.sender, reading.text).as_bytes(),
+        MailedDocument::Body(body) => {
+            let body_fingerprint = paper::fingerprint(
+                format!("mail {} {digest} {}", sender.sender, body.text).as_bytes(),
             );
             let title = if subject.is_empty() {
                 &sender.name
             } else {
                 subject
             };
-            let mut item = ImportItem::new(paper::record_path_for(&own), reading.fields(title));
-            item.identity.source_id = Some(format!("sha256:{own}"));
-            (own, item, reading.text.len() as u64)
+            let mut item = ImportItem::new(
+                paper::record_path_for(&body_fingerprint),
+                body.fields(title),
+            );
+            item.identity.source_id = Some(format!("sha256:{body_fingerprint}"));
+            (body_fingerprint, item, body.text.len() as u64)
         }
     };
+
     // Whoever sends a company's file first must not make it theirs, so another confirmed sender's
     // copy is kept too.
-    if sender.proven && came_from_another(api, &item.record, &sender.sender).await? {
+    if sender.proven && came_from_other_sender(api, &item.record, &sender.sender).await? {
         original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
         item.record = paper::record_path_for(&original);
         item.identity.source_id = Some(format!("sha256:{original}"));
     }
-    let mark = short_digest(original.as_bytes());
+
+    let seen_digest = short_digest(original.as_bytes());
     let record = paper::record_path_for(&original);
-    if api.load_row::<SeenFiles>().await?.files.contains(&mark) {
+    if api
+        .load_row::<SeenFiles>()
+        .await?
+        .files
+        .contains(&seen_digest)
+    {
         return Ok(ImportOutcome::Known);
     }
+
     let waiting = RecordPath {
         kind: parse_kind(WAITING_DOCUMENT_KIND)?,
         id: record.id.clone(),
     };
-    if exists(api, &record).await? || exists(api, &waiting).await? {
-        return note(api, Some(mark), None)
+    if document_exists(api, &record).await? || document_exists(api, &waiting).await? {
+        return mark_seen(api, Some(seen_digest), None)
             .await
             .map(|()| ImportOutcome::Known);
     }
-    let Some(company) = company(api, sender).await? else {
-        return Ok(ImportOutcome::NoDocument);
+
+    let Some(company) = find_company_name(api, sender).await? else {
+        return Ok(ImportOutcome::SenderIgnored);
     };
-    let from = sender.proven.then_some(sender.sender.as_str());
+
+    let confirmed_sender = sender.proven.then_some(sender.sender.as_str());
     // Counting reads every document, so it is done again only before a file is rejected.
-    if !quota.as_ref().is_some_and(|quota| quota.fits(from, size)) {
-        let debts = listing::read(api, "").await?.into_iter();
-        let all = Vec::from_iter(debts.flat_map(|one| {
-            one.papers
+    if !quota
+        .as_ref()
+        .is_some_and(|quota| quota.has_capacity_for(confirmed_sender, size))
+    {
+        let debts = listing::load_documents(api, "").await?.into_iter();
+        let documents = Vec::from_iter(debts.flat_map(|listed| {
+            listed
+                .papers
                 .into_iter()
-                .map(move |paper| (paper, one.is_trusted))
+                .map(move |paper| (paper, listed.is_trusted))
         }));
-        if !quota.insert(Quota::of(&all)).fits(from, size) {
-            api.state::<LastRefused>()
+        if !quota
+            .insert(Quota::from_documents(&documents))
+            .has_capacity_for(confirmed_sender, size)
+        {
+            api.state::<LastQuotaRejection>()
                 .0
                 .store(api.now().as_millis(), Ordering::Relaxed);
-            return Ok(ImportOutcome::NoRoom);
+            return Ok(ImportOutcome::OverQuota);
         }
     }
 
     // A provider gives whole seconds, and the warnings need to know which of two bills came first.
     let millis = arrived.as_millis().min(api.now().as_millis());
-    *last = if millis / 1_000 == *last / 1_000 {
-        millis.max(*last + 1)
+    *last_arrival_millis = if millis / 1_000 == *last_arrival_millis / 1_000 {
+        millis.max(*last_arrival_millis + 1)
     } else {
         millis
     };
-    let received = i64::try_from(*last)
+    let received = i64::try_from(*last_arrival_millis)
         .ok()
         .and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
-    let mut add = |name, value| {
+
+    let mut add_field = |name, value| {
         item.fields.push((
             FieldName::parse(name).expect("these names are plain words"),
             value,
         ))
     };
-    add("company", Value::text(company));
-    add("mail_digest", Value::text(format!("{digest:016x}")));
-    add(
+    add_field("company", Value::text(company));
+    add_field("mail_digest", Value::text(format!("{digest:016x}")));
+    add_field(
         "received_at",
         Value::Scalar(Scalar::Instant(
             received.ok_or_else(|| internal_failure("clock"))?,
         )),
     );
     if sender.proven {
-        add("sender", Value::text(&sender.sender));
+        add_field("sender", Value::text(&sender.sender));
         if !sender.host.is_empty() {
-            add("sender_host", Value::text(&sender.host));
+            add_field("sender_host", Value::text(&sender.host));
         }
     }
+
     if would_disclose(api, &BTreeSet::from([record.kind])).await? {
         item = ImportItem::new(waiting, item.fields);
     }
     if let Some(quota) = quota {
-        quota.add(from, size);
+        quota.add_file(confirmed_sender, size);
     }
+
     // The file is deleted unless this guard or a record names it.
     let _file = match &content {
-        Content::File(paper, bytes) => Some(files::store_file(api, &paper.file_name, bytes).await?),
-        Content::Words(_) => None,
+        MailedDocument::File(paper, bytes) => {
+            Some(files::store_file(api, &paper.file_name, bytes).await?)
+        }
+        MailedDocument::Body(_) => None,
     };
-    Ok(if write(api, item, Some(mark)).await? {
+    Ok(if write_record(api, item, Some(seen_digest)).await? {
         ImportOutcome::New
     } else {
         ImportOutcome::Known
     })
 }
 
-/// Turns the waiting documents into documents, which those who borrow documents then get. Returns
-/// how many.
+/// Turns waiting documents into documents, which the holders of a grant on documents then receive.
+/// Returns how many were accepted.
 async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
-    let turn = api.state::<ImportLock>();
+    let import_lock = api.state::<ImportLock>();
     let mut accepted = 0;
-    let _turn = turn.0.lock().await;
+    let _guard = import_lock.0.lock().await;
     for id in request.documents {
         let waiting = parse_record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?;
         let record = parse_record_path(&format!("{DOCUMENT_KIND}/{id}"))?;
-        if !exists(&api, &waiting).await? {
+        if !document_exists(&api, &waiting).await? {
             continue;
         }
 
         let fields = api
             .output(command::Get::new(vec![Path::Record(waiting.clone())], None))
             .await?;
-        let named = |field: FieldView| {
+        let to_named_value = |field: FieldView| {
             Some((
                 FieldName::parse(sender::field_name(&field)).ok()?,
                 field.value,
@@ -309,10 +335,13 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
         };
 
         // The person may have imported the same file meanwhile, and corrected it.
-        if !exists(&api, &record).await? {
-            write(
+        if !document_exists(&api, &record).await? {
+            write_record(
                 &api,
-                ImportItem::new(record, fields.into_iter().filter_map(named).collect()),
+                ImportItem::new(
+                    record,
+                    fields.into_iter().filter_map(to_named_value).collect(),
+                ),
                 None,
             )
             .await?;
@@ -327,7 +356,8 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
     Ok(AcceptedDocumentsJson { accepted })
 }
 
-async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
+/// Whether a document with this path is stored.
+async fn document_exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     let record = record.to_string();
     with_index(api, move |index| {
         [files::ORIGINAL, "mail_digest"]
@@ -337,63 +367,64 @@ async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     .await
 }
 
-/// Whether a mail brought this document, and was not confirmed as this sender's.
-async fn came_from_another(api: &Api, record: &RecordPath, sender: &str) -> Reply<bool> {
+/// Whether this document came with a mail that was not confirmed as being from `sender`.
+async fn came_from_other_sender(api: &Api, record: &RecordPath, sender: &str) -> Reply<bool> {
     let id = record.id.to_string();
     let sender = sender.to_owned();
     with_index(api, move |index| {
         let mut records = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND]
             .into_iter()
             .map(|kind| format!("{kind}/{id}"));
-        records.any(|it| {
-            index.field_text(&it, "received_at").is_some()
-                && index.field_text(&it, "sender").as_ref() != Some(&sender)
+        records.any(|path| {
+            index.field_text(&path, "received_at").is_some()
+                && index.field_text(&path, "sender").as_ref() != Some(&sender)
         })
     })
     .await
 }
 
-/// The register's name of a sender, or `None` if the person took it off the list.
-async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
-    let sources = Sources::without_peers(api).await?;
+/// The register's name for a sender, or `None` if the person removed it from the register.
+async fn find_company_name(api: &Api, sender: &Sender) -> Reply<Option<String>> {
+    let sources = RegisterSources::load_without_peers(api).await?;
     if is_removed(&sources.books, sender) {
         return Ok(None);
     }
 
     Ok(Some(
         sources
-            .join()
-            .sender(&sender.sender)
+            .build_register()
+            .find_by_sender(&sender.sender)
             .map_or(&sender.name, |entry| &entry.name)
             .clone(),
     ))
 }
 
 /// Writes a record as a part of the mail's import, and returns whether it is new.
-async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Reply<bool> {
+async fn write_record(api: &Api, item: ImportItem, seen_digest: Option<u64>) -> Reply<bool> {
     let import = api
         .load_row::<SeenFiles>()
         .await?
         .import
         .map(parse_import_id)
         .transpose()?;
-    let writing = ImportWriter {
+    let writer = ImportWriter {
         name: SOURCE.to_owned(),
         import,
         dry_run: false,
         may_change_lent: false,
     };
-    let imported = writing
+    let imported = writer
         .write(api, SOURCE, None, [item].into_iter().collect())
         .await?;
     mailed::record_import(api, imported.import.clone(), mailed::BILLS).await?;
-    note(api, mark, imported.import).await?;
+    mark_seen(api, seen_digest, imported.import).await?;
     Ok(imported.new > 0)
 }
 
-async fn note(api: &Api, mark: Option<u64>, import: Option<String>) -> Reply<()> {
+/// Remembers a file's digest and the id of the mail's import. The oldest digests are dropped.
+async fn mark_seen(api: &Api, digest: Option<u64>, import: Option<String>) -> Reply<()> {
     let change = move |seen: &mut SeenFiles| {
-        seen.files.extend(mark);
+        seen.files.extend(digest);
         seen.files
             .drain(..seen.files.len().saturating_sub(SEEN_MAX));
         seen.import = import.or(seen.import.take());

@@ -1,5 +1,5 @@
-//! Corrects a paper's values, says which debt it is about, marks a bill as paid, and confirms its
-//! sender.
+//! The person's changes to documents: correcting values, joining papers, marking a bill as paid,
+//! and confirming its sender.
 
 use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_app::{
@@ -14,19 +14,23 @@ use allod_protocol::model::{
 
 use super::{
     debts::Joins,
-    document::{BY_HAND, Confirmations, Document, OTHER, Origin},
+    document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND},
     listing::ListedDocument,
 };
 use crate::companies::stored_record;
 
 /// Writes the corrected values in one step. An empty value removes its field.
-pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Reply<()> {
-    let record = document.record();
+pub async fn correct_values(
+    api: &Api,
+    document: &Document,
+    correction: CorrectDocument,
+) -> Reply<()> {
+    let record = document.record_path();
     let mut values = Vec::new();
     let mut emptied = Vec::new();
     for (name, text) in &correction.values {
         let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
-        let (name, of) = known
+        let (name, value_type) = known
             .ok_or_else(|| bad_parameter("values", "names something that can't be corrected"))?;
         let text = if name == "currency" {
             text.trim().to_uppercase()
@@ -37,79 +41,85 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
             return Err(bad_parameter(name, "must be bill, credit_note or other"));
         }
 
-        let bad = |error| Refusal::bad_value(&format!("{record}/{name}"), &error);
+        let to_refusal = |error| Refusal::bad_value(&format!("{record}/{name}"), &error);
         match text.is_empty() {
             true => emptied.push(name),
-            false => values.push((name, Value::parse(of, &text).map_err(bad)?)),
+            false => values.push((name, Value::parse(value_type, &text).map_err(to_refusal)?)),
         }
     }
 
     // A value that is about to be removed stays a guess until then.
-    let is_settled = |name: &String| {
+    let is_verified = |name: &String| {
         !emptied.contains(&name.as_str())
             && (correction.rest_is_right || correction.values.contains_key(name))
     };
-    if document.guessed.iter().any(is_settled) {
-        let guessed = document.guessed.iter().filter(|name| !is_settled(name));
+    if document.guessed.iter().any(is_verified) {
+        let guessed = document.guessed.iter().filter(|name| !is_verified(name));
         values.push((
             "guessed",
             Value::List(guessed.cloned().map(Scalar::Text).collect()),
         ));
     }
 
-    // Writing the same day again would change nothing, and it would stay the stranger's word.
-    let is_strangers = document.origin == Origin::Unconfirmed && !document.is_due_typed;
-    if is_strangers && values.iter().any(|(name, _)| *name == "due") {
-        remove(api, &record, "due").await?;
+    // Writing the same day again would change nothing, so it would still not count as typed.
+    let is_due_from_stranger =
+        document.origin == DocumentOrigin::Unconfirmed && !document.is_due_typed;
+    if is_due_from_stranger && values.iter().any(|(name, _)| *name == "due") {
+        remove_field(api, &record, "due").await?;
     }
 
-    stored_record::set(api, &record, values).await?;
+    stored_record::set_fields(api, &record, values).await?;
     for name in emptied {
-        remove(api, &record, name).await?;
+        remove_field(api, &record, name).await?;
     }
     Ok(())
 }
 
-/// Marks a bill as paid, by this payment if one is named.
-pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> Reply<()> {
-    let by = match by {
-        Some(by) => {
+/// Marks a bill as paid, by the `transaction` record `payment` if one is named.
+pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
+    let payment = match payment {
+        Some(payment) => {
             let record = format!(
                 "transaction/{}",
-                by.strip_prefix("transaction/").unwrap_or(&by)
+                payment.strip_prefix("transaction/").unwrap_or(&payment)
             );
-            let wanted = parse_record_path(&record)?.to_string();
-            let found = with_index(api, move |index| index.field_text(&wanted, "amount")).await?;
-            found.ok_or(Refusal::NoRecord {
+            let path = parse_record_path(&record)?.to_string();
+            let amount = with_index(api, move |index| index.field_text(&path, "amount")).await?;
+            amount.ok_or(Refusal::NoRecord {
                 record: record.clone(),
             })?;
             record
         }
-        None => BY_HAND.to_owned(),
+        None => PAID_BY_HAND.to_owned(),
     };
 
     // The mark is on the newest paper, so that a correction or a credit note that comes later still
     // counts.
     let newest = bill.papers.last().unwrap_or(&bill.document);
-    stored_record::set(api, &newest.record(), vec![("paid_by", Value::text(by))]).await
+    stored_record::set_fields(
+        api,
+        &newest.record_path(),
+        vec![("paid_by", Value::text(payment))],
+    )
+    .await
 }
 
-/// Rules out one payment, or the guessed one. Otherwise it rules out all, and takes back the
-/// person's mark.
+/// Records that the named payment, or else the guessed one, did not pay a bill. With neither, it
+/// rules out all of its payments and removes the person's mark.
 pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
-    let named = payment.map(|by| {
+    let named = payment.map(|id| {
         format!(
             "transaction/{}",
-            by.strip_prefix("transaction/").unwrap_or(&by)
+            id.strip_prefix("transaction/").unwrap_or(&id)
         )
     });
-    let one = match named {
+    let selected = match named {
         None if bill.json.is_guessed("paid_by") => bill.json.paid_by.clone(),
         named => named,
     };
 
-    let payments = match &one {
-        Some(one) => vec![one.clone()],
+    let payments = match &selected {
+        Some(selected) => vec![selected.clone()],
         None => Vec::from_iter(
             bill.json
                 .payments
@@ -128,33 +138,41 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
     })
     .await?;
 
-    for paper in bill
-        .papers
-        .iter()
-        .filter(|paper| one.as_ref().is_none_or(|one| paper.paid_by == *one))
-    {
-        remove(api, &paper.record(), "paid_by").await?;
+    for paper in bill.papers.iter().filter(|paper| {
+        selected
+            .as_ref()
+            .is_none_or(|selected| paper.paid_by == *selected)
+    }) {
+        remove_field(api, &paper.record_path(), "paid_by").await?;
     }
 
     // A bill may say by itself that nothing is left to pay.
-    if one.is_none()
+    if selected.is_none()
         && bill
             .document
             .payable
             .is_some_and(|payable| payable.is_zero())
     {
-        remove(api, &bill.document.record(), "payable").await?;
+        remove_field(api, &bill.document.record_path(), "payable").await?;
     }
     Ok(())
 }
 
-/// Notes that a paper is about the debt of another, or about none but its own.
-pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Reply<()> {
+/// Records that `paper` is about the same debt as `other`, or with `None` that it stands alone.
+///
+/// # Errors
+/// Fails if both are the same paper, their currencies differ, or either is not a bill or a credit
+/// note.
+pub async fn join_papers(api: &Api, paper: &Document, other: Option<&Document>) -> Reply<()> {
     if let Some(other) = other {
-        let differs = !paper.currency.is_empty()
+        let currencies_differ = !paper.currency.is_empty()
             && !other.currency.is_empty()
             && paper.currency != other.currency;
-        if differs || paper.id == other.id || [paper, other].iter().any(|one| one.category == OTHER)
+        if currencies_differ
+            || paper.id == other.id
+            || [paper, other]
+                .iter()
+                .any(|document| document.category == OTHER)
         {
             return Err(NodeRefusal::DocumentsNotJoined {}.into());
         }
@@ -167,10 +185,11 @@ pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Repl
         .map(drop)
 }
 
-/// Vouches for a document's issuer and for the account that it names, or takes all of that back.
-pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
+/// Confirms a document's issuer and the accounts that it names. With `undo`, it removes all
+/// confirmations of that issuer.
+pub async fn confirm_issuer(api: &Api, document: &Document, undo: bool) -> Reply<()> {
     let issuer = document.issuer();
-    let account = document.account.clone();
+    let account = document.account_list.clone();
     let change = move |confirmations: &mut Confirmations| match undo {
         true => confirmations
             .confirmed
@@ -181,14 +200,14 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
 }
 
 /// Removes a field, if the record has it.
-async fn remove(api: &Api, record: &str, name: &'static str) -> Reply<()> {
+async fn remove_field(api: &Api, record: &str, name: &'static str) -> Reply<()> {
     let field = format!("{record}/{name}");
     let record = record.to_owned();
     if with_index(api, move |index| index.field_text(&record, name))
         .await?
         .is_some()
     {
-        stored_record::remove(api, &field).await?;
+        stored_record::remove_path(api, &field).await?;
     }
     Ok(())
 }

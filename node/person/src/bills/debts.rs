@@ -1,6 +1,6 @@
-//! Finds the papers that are about one debt, and what they ask for together.
+//! Groups the papers that are about one debt, and computes what they ask for together.
 //!
-//! Papers belong together by themselves only if they have one issuer or came in one mail, so that
+//! Papers are grouped automatically only if they have the same issuer or came in one mail, so that
 //! no stranger's paper changes a bill. For any other pair, the person is asked.
 
 use std::collections::{BTreeMap, HashMap};
@@ -14,10 +14,10 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use super::document::{BILL, CREDIT_NOTE, Document, Origin};
+use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin};
 
-/// A paper is compared with this many others that share a number or an amount. A stranger can send
-/// thousands.
+/// A paper is compared with at most this many others that share a number or an amount, since a
+/// stranger can send thousands.
 const COMPARED_MAX: usize = 16;
 /// A bill with the same number is a new version of an earlier one within this time. Numbers may
 /// begin anew each year.
@@ -26,11 +26,12 @@ const REISSUED_WITHIN_DAYS: i64 = 120;
 const FOLLOWS_WITHIN_DAYS: i64 = 330;
 /// Two bills of one amount that lie further apart are those of two months.
 const SAME_WITHIN_DAYS: i64 = 20;
-/// A reminder that asks for more than this and a fifth on top of a bill is about several.
+/// The highest fixed fee of a reminder. One that adds more than this plus a fifth of the bill is
+/// about several bills.
 const FEE_MAX: i64 = 40;
 
-/// The person's answers: for the id of a paper, that of another about the same debt, or `None` if
-/// it stands alone.
+/// The person's decisions on grouping. The id of a paper maps to that of another paper about the
+/// same debt, or to `None` if it stands alone.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Joins(pub BTreeMap<String, Option<String>>);
 
@@ -40,32 +41,39 @@ impl SingletonRow for Joins {
     const NAME: &'static str = "documents.joins";
 }
 
-/// One debt, or a document that is none.
+/// The papers about one bill. A document that is not a bill forms a group of its own.
 pub struct Debt {
     /// Its papers, oldest first.
     pub papers: Vec<Document>,
-    /// The paper that states it, with the accounts and the due day of later ones.
+    /// The main paper, which states the debt, with the accounts and the due day of later ones.
     pub bill: Document,
     /// The day of its first paper.
-    pub since: Option<Date>,
+    pub first_day: Option<Date>,
     /// What its papers ask for, without a reminder's fee. It is negative if the company owes money.
     pub owed: Option<Decimal>,
     /// The day of the last reminder, and the fee that it adds.
     pub reminder: Option<(Date, Decimal)>,
     /// What was owed when the person marked it as paid.
-    pub marked: Option<Decimal>,
-    /// Whether one of its papers is there only by the person's word.
-    pub is_joined: bool,
+    pub marked_paid: Option<Decimal>,
+    /// Whether the person joined one of its papers to it by hand.
+    pub is_joined_by_hand: bool,
 }
 
 impl Debt {
-    /// `by_word` names the papers that the person joined to it.
-    fn of(mut papers: Vec<Document>, by_word: &dyn Fn(&Document) -> bool) -> Self {
-        papers.sort_by_cached_key(|paper| (paper.day(), follows(paper), paper.received));
-        let (lead, owed) = balance(&papers, by_word);
+    /// Sums up papers as one debt. `is_joined_by_hand` selects those that the person joined to it.
+    fn from_papers(
+        mut papers: Vec<Document>,
+        is_joined_by_hand: &dyn Fn(&Document) -> bool,
+    ) -> Self {
+        papers.sort_by_cached_key(|paper| (paper.day(), is_follow_up(paper), paper.received));
+        let (main_index, owed) = main_paper_and_balance(&papers, is_joined_by_hand);
         let marked = papers.iter().rposition(|paper| !paper.paid_by.is_empty());
-        let marked = marked.map(|last| balance(&papers[..=last], by_word).1.unwrap_or_default());
-        let mut bill = papers[lead].clone();
+        let marked = marked.map(|last| {
+            main_paper_and_balance(&papers[..=last], is_joined_by_hand)
+                .1
+                .unwrap_or_default()
+        });
+        let mut bill = papers[main_index].clone();
         let is_later_reminder = |paper: &&Document| {
             paper.subtype == Some(Subtype::Reminder) && paper.day() >= bill.day()
         };
@@ -83,7 +91,7 @@ impl Debt {
                 last.day()?,
                 reminders
                     .iter()
-                    .filter_map(|one| fee(one, owed?))
+                    .filter_map(|reminder| fee(reminder, owed?))
                     .max()
                     .unwrap_or_default(),
             ))
@@ -97,15 +105,15 @@ impl Debt {
             .chain(copies.flat_map(Document::accounts))
             .unique()
             .join(ACCOUNT_SEPARATOR);
-        bill.account = accounts;
+        bill.account_list = accounts;
         let due = reminders
             .iter()
-            .filter_map(|one| one.due)
+            .filter_map(|reminder| reminder.due)
             .chain(bill.due)
             .max();
-        let dated = due.and_then(|due| papers.iter().find(|paper| paper.due == Some(due)));
+        let paper_with_due = due.and_then(|due| papers.iter().find(|paper| paper.due == Some(due)));
 
-        if let Some(paper) = dated.or(papers
+        if let Some(paper) = paper_with_due.or(papers
             .iter()
             .rfind(|paper| paper.category == BILL && paper.due.is_some()))
             && !bill.is_due_typed
@@ -119,31 +127,32 @@ impl Debt {
         }
 
         let since = papers.iter().find_map(Document::day);
-        let is_joined = papers.iter().any(by_word);
+        let is_joined = papers.iter().any(is_joined_by_hand);
         Self {
             papers,
             bill,
-            since,
+            first_day: since,
             owed,
             reminder,
-            marked,
-            is_joined,
+            marked_paid: marked,
+            is_joined_by_hand: is_joined,
         }
     }
 
     /// The numbers that a payment may quote, each with whether it is certain.
     pub fn references(&self) -> impl Iterator<Item = (String, bool)> {
-        let all = self.papers.iter().map(|paper| {
+        let references = self.papers.iter().map(|paper| {
             (
                 compact_reference(&paper.reference),
                 !paper.is_guessed("reference"),
             )
         });
-        all.filter(|(reference, _)| reference.contains(|letter: char| letter.is_ascii_digit()))
+        references
+            .filter(|(reference, _)| reference.contains(|letter: char| letter.is_ascii_digit()))
     }
 
     /// The amounts with which one payment may have settled it, now or before a later paper.
-    pub fn amounts(&self) -> Vec<Decimal> {
+    pub fn settling_amounts(&self) -> Vec<Decimal> {
         let Some(owed) = self.owed else {
             return Vec::new();
         };
@@ -156,31 +165,36 @@ impl Debt {
             .discounts
             .iter()
             .map(|(_, discount)| owed - discount);
-        let all = [owed, owed + self.fee()]
+        let amounts = [owed, owed + self.reminder_fee()]
             .into_iter()
             .chain(discounted)
             .chain(self.papers.iter().filter_map(Document::owed));
-        all.filter(|amount| *amount > Decimal::ZERO)
+        amounts
+            .filter(|amount| *amount > Decimal::ZERO)
             .unique()
             .collect()
     }
 
-    pub fn fee(&self) -> Decimal {
+    /// The fee that reminders add, or zero.
+    pub fn reminder_fee(&self) -> Decimal {
         self.reminder.map(|(_, fee)| fee).unwrap_or_default()
     }
 }
 
-/// Whether a paper speaks of an earlier bill.
-fn follows(paper: &Document) -> bool {
+/// Whether a paper refers to an earlier bill: it is a credit note, a reminder or a correction.
+fn is_follow_up(paper: &Document) -> bool {
     paper.category == CREDIT_NOTE
         || matches!(paper.subtype, Some(Subtype::Reminder | Subtype::Correction))
 }
 
-/// The place of the paper that states a debt, and what all ask for together. The papers are in the
-/// order of time.
-fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, Option<Decimal>) {
+/// Returns the index of the main paper, and what all papers ask for together. They must be sorted
+/// by time.
+fn main_paper_and_balance(
+    papers: &[Document],
+    is_joined_by_hand: &dyn Fn(&Document) -> bool,
+) -> (usize, Option<Decimal>) {
     let rank = |paper: &Document| {
-        let sort = match paper.subtype {
+        let priority = match paper.subtype {
             _ if paper.category != BILL => 0,
             Some(Subtype::Reminder) => 1,
             Some(Subtype::Announcement) => 2,
@@ -189,60 +203,64 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
         };
 
         // The first reminder has no fee yet.
-        let day = if sort > 1 { paper.day() } else { None };
+        let day = if priority > 1 { paper.day() } else { None };
         (
-            sort,
-            !by_word(paper) || sort == 4,
+            priority,
+            !is_joined_by_hand(paper) || priority == 4,
             day,
             !paper.is_guessed("amount"),
             paper.file_name.ends_with(".pdf"),
         )
     };
 
-    let lead = (0..papers.len())
+    let main_index = (0..papers.len())
         .rev()
-        .max_by_key(|at| rank(&papers[*at]))
+        .max_by_key(|index| rank(&papers[*index]))
         .unwrap_or_default();
-    let bill = &papers[lead];
+    let bill = &papers[main_index];
 
     // A correction is often preceded by a credit note for the whole of the invoice that it
     // replaces.
-    let counts = |credit: &&Document| {
-        let is_for_it = compact_reference(&credit.refers_to) == compact_reference(&bill.reference);
+    let is_deductible = |credit: &&Document| {
+        let refers_to_bill =
+            compact_reference(&credit.refers_to) == compact_reference(&bill.reference);
         bill.category == BILL
             && credit.category == CREDIT_NOTE
-            && (bill.subtype != Some(Subtype::Correction) || is_for_it || credit.day() > bill.day())
+            && (bill.subtype != Some(Subtype::Correction)
+                || refers_to_bill
+                || credit.day() > bill.day())
     };
     let credits = papers
         .iter()
-        .filter(counts)
+        .filter(is_deductible)
         .unique_by(|credit| (credit.amount, credit.day()))
         .filter_map(|credit| credit.amount);
     (
-        lead,
+        main_index,
         bill.balance()
-            .map(|own| own - credits.map(|credit| credit.abs()).sum::<Decimal>()),
+            .map(|balance| balance - credits.map(|credit| credit.abs()).sum::<Decimal>()),
     )
 }
 
-/// Returns all debts, in the order of the documents that came first for them.
-pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
+/// Groups documents into debts, in the order of each debt's first document.
+pub fn group_into_debts(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
     let mut order = Vec::from_iter(
-        (0..documents.len()).filter(|at| [BILL, CREDIT_NOTE].contains(&&*documents[*at].category)),
+        (0..documents.len())
+            .filter(|index| [BILL, CREDIT_NOTE].contains(&&*documents[*index].category)),
     );
-    order.sort_by_cached_key(|at| {
+    order.sort_by_cached_key(|index| {
         (
-            follows(&documents[*at]),
-            documents[*at].day(),
-            documents[*at].received,
+            is_follow_up(&documents[*index]),
+            documents[*index].day(),
+            documents[*index].received,
         )
     });
-    let mut first = Vec::from_iter(0..documents.len());
+    let mut group_of = Vec::from_iter(0..documents.len());
     let mut earlier = HashMap::<(String, String), Vec<usize>>::new();
 
-    for at in order {
-        let paper = &documents[at];
-        let issuer = if paper.origin == Origin::Typed {
+    for index in order {
+        let paper = &documents[index];
+        let issuer = if paper.origin == DocumentOrigin::Typed {
             format!("typed {}", paper.company_id)
         } else {
             paper.issuer()
@@ -251,98 +269,101 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
             Some((issuer.clone(), compact_reference(number)))
                 .filter(|(_, number)| !number.is_empty())
         };
-        let of_mail = if paper.mail.is_empty() {
+        let mail_key = if paper.mail_digest.is_empty() {
             None
         } else {
-            Some((format!("{:?}", paper.origin), paper.mail.clone()))
+            Some((format!("{:?}", paper.origin), paper.mail_digest.clone()))
         };
-        let keys = [key(&paper.refers_to), of_mail, key(&paper.reference)];
+        let keys = [key(&paper.refers_to), mail_key, key(&paper.reference)];
         let others = keys.iter().flatten().filter_map(|key| earlier.get(key));
-        let mut others = others.flat_map(|all| all.iter().rev().take(COMPARED_MAX));
-        if let Some(other) = others.find(|other| belongs(paper, &documents[**other]))
+        let mut others = others.flat_map(|indexes| indexes.iter().rev().take(COMPARED_MAX));
+        if let Some(other) = others.find(|other| is_same_debt(paper, &documents[**other]))
             && !joins.0.contains_key(&paper.id)
         {
-            first[at] = first[*other];
+            group_of[index] = group_of[*other];
         }
 
         keys.into_iter()
             .skip(1)
             .flatten()
-            .for_each(|key| earlier.entry(key).or_default().push(at));
+            .for_each(|key| earlier.entry(key).or_default().push(index));
     }
 
-    let places: HashMap<&str, usize> = documents
+    let index_by_id: HashMap<&str, usize> = documents
         .iter()
         .enumerate()
-        .map(|(at, one)| (one.id.as_str(), at))
+        .map(|(index, document)| (document.id.as_str(), index))
         .collect();
     for (paper, other) in &joins.0 {
         if let (Some(paper), Some(other)) = (
-            places.get(paper.as_str()),
-            other.as_deref().and_then(|id| places.get(id)),
+            index_by_id.get(paper.as_str()),
+            other.as_deref().and_then(|id| index_by_id.get(id)),
         ) {
-            let from = first[*paper];
-            let to = first[*other];
-            first
+            let from = group_of[*paper];
+            let to = group_of[*other];
+            group_of
                 .iter_mut()
-                .filter(|own| **own == from)
-                .for_each(|own| *own = to);
+                .filter(|group| **group == from)
+                .for_each(|group| *group = to);
         }
     }
 
-    let by_word = |paper: &Document| joins.0.get(&paper.id).is_some_and(Option::is_some);
+    let is_joined_by_hand = |paper: &Document| joins.0.get(&paper.id).is_some_and(Option::is_some);
     let mut groups = BTreeMap::<usize, Vec<Document>>::new();
-    first
+    group_of
         .into_iter()
         .zip(documents)
-        .for_each(|(first, paper)| groups.entry(first).or_default().push(paper));
+        .for_each(|(group, paper)| groups.entry(group).or_default().push(paper));
     groups
         .into_values()
-        .map(|papers| Debt::of(papers, &by_word))
+        .map(|papers| Debt::from_papers(papers, &is_joined_by_hand))
         .collect()
 }
 
-/// Whether a paper is surely about the same debt as an earlier one of the same issuer or mail.
-fn belongs(paper: &Document, other: &Document) -> bool {
-    let own = compact_reference(&paper.reference);
-    let its = compact_reference(&other.reference);
-    let has_its_number = !own.is_empty() && own == its;
-    let names_it = !its.is_empty() && compact_reference(&paper.refers_to) == its;
-    let apart = days_apart(other, paper).unwrap_or_default();
+/// Whether a paper is certainly about the same debt as an earlier one of the same issuer or mail.
+fn is_same_debt(paper: &Document, other: &Document) -> bool {
+    let paper_number = compact_reference(&paper.reference);
+    let other_number = compact_reference(&other.reference);
+    let has_same_number = !paper_number.is_empty() && paper_number == other_number;
+    let refers_to_other =
+        !other_number.is_empty() && compact_reference(&paper.refers_to) == other_number;
+    let gap_days = days_apart(other, paper).unwrap_or_default();
 
     // Anybody can write a company's name into a file.
-    let is_forged = paper.origin == Origin::File
+    let is_forged = paper.origin == DocumentOrigin::File
         && names_another_account(paper, other)
-        && !other.account.is_empty();
+        && !other.account_list.is_empty();
     match () {
         () if is_forged || differ_in_currency(paper, other) => false,
         // Any employee sends a shop's invoices. Only its owner changes one, by a correction or a
         // credit note.
-        () if matches!(paper.origin, Origin::Shop(_)) && !follows(paper) => false,
-        () if !paper.mail.is_empty()
-            && paper.mail == other.mail
+        () if matches!(paper.origin, DocumentOrigin::Shop(_)) && !is_follow_up(paper) => false,
+        () if !paper.mail_digest.is_empty()
+            && paper.mail_digest == other.mail_digest
             && paper.category == other.category =>
         {
-            let is_unsure =
-                |number: &str, of: &Document| number.is_empty() || of.is_guessed("reference");
+            let is_unsure = |number: &str, document: &Document| {
+                number.is_empty() || document.is_guessed("reference")
+            };
             let is_one_exact = paper.is_guessed("amount") != other.is_guessed("amount");
-            names_it
+            refers_to_other
                 || paper.amount == other.amount
-                    && (has_its_number
-                        || is_one_exact && (is_unsure(&own, paper) || is_unsure(&its, other)))
-                || has_its_number && (is_one_exact || follows(paper))
+                    && (has_same_number
+                        || is_one_exact
+                            && (is_unsure(&paper_number, paper) || is_unsure(&other_number, other)))
+                || has_same_number && (is_one_exact || is_follow_up(paper))
         }
-        () if follows(paper) => {
-            (names_it || has_its_number)
-                && (-SAME_WITHIN_DAYS..=FOLLOWS_WITHIN_DAYS).contains(&apart)
+        () if is_follow_up(paper) => {
+            (refers_to_other || has_same_number)
+                && (-SAME_WITHIN_DAYS..=FOLLOWS_WITHIN_DAYS).contains(&gap_days)
         }
         // A guessed number may be the customer's, which each month's bill has.
         () if paper.is_guessed("reference") || other.is_guessed("reference") => {
-            has_its_number
+            has_same_number
                 && paper.amount == other.amount
-                && (apart == 0 || paper.subtype != other.subtype && apart <= SAME_WITHIN_DAYS)
+                && (gap_days == 0 || paper.subtype != other.subtype && gap_days <= SAME_WITHIN_DAYS)
         }
-        () => has_its_number && apart <= REISSUED_WITHIN_DAYS,
+        () => has_same_number && gap_days <= REISSUED_WITHIN_DAYS,
     }
 }
 
@@ -350,37 +371,38 @@ fn days_apart(earlier: &Document, later: &Document) -> Option<i64> {
     Some(days_between(earlier.day()?, later.day()?))
 }
 
-fn differ_in_currency(one: &Document, other: &Document) -> bool {
-    !one.currency.is_empty() && !other.currency.is_empty() && one.currency != other.currency
+fn differ_in_currency(paper: &Document, other: &Document) -> bool {
+    !paper.currency.is_empty() && !other.currency.is_empty() && paper.currency != other.currency
 }
 
+/// Whether `paper` names a bank account that `other` does not.
 fn names_another_account(paper: &Document, other: &Document) -> bool {
     paper
         .accounts()
         .any(|account| !other.accounts().contains(&account))
 }
 
-/// For each debt, another that it may be a part of. `is_doubtful` says which have a warning about
-/// their sender.
+/// For each debt, finds the index of another debt that it may be a part of, to suggest to the
+/// person. `is_doubtful` marks the debts with a warning about their sender.
 ///
-/// A doubtful paper is asked about, and never the bill that it resembles. If it names a new
-/// account, nothing is asked.
-pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<Option<usize>> {
-    let mut order = Vec::from_iter((0..debts.len()).filter(|at| {
-        debts[*at].owed.is_some() && [BILL, CREDIT_NOTE].contains(&&*debts[*at].bill.category)
+/// The suggestion is attached to the doubtful paper, and never to the bill that it resembles. There
+/// is none if that paper names a new account.
+pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<Option<usize>> {
+    let mut order = Vec::from_iter((0..debts.len()).filter(|index| {
+        debts[*index].owed.is_some() && [BILL, CREDIT_NOTE].contains(&&*debts[*index].bill.category)
     }));
-    order.sort_by_cached_key(|at| {
+    order.sort_by_cached_key(|index| {
         (
-            follows(&debts[*at].bill),
-            debts[*at].since,
-            debts[*at].bill.received,
+            is_follow_up(&debts[*index].bill),
+            debts[*index].first_day,
+            debts[*index].bill.received,
         )
     });
-    let mut likely = vec![None; debts.len()];
+    let mut suggestions = vec![None; debts.len()];
     let mut earlier = HashMap::<String, Vec<usize>>::new();
 
-    for at in order {
-        let paper = &debts[at].bill;
+    for index in order {
+        let paper = &debts[index].bill;
         let numbers = [&paper.refers_to, &paper.reference].map(|number| compact_reference(number));
         let amount = paper
             .amount
@@ -393,81 +415,84 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
         let others = keys
             .iter()
             .filter_map(|key| earlier.get(key))
-            .flat_map(|all| all.iter().rev().take(COMPARED_MAX));
+            .flat_map(|indexes| indexes.iter().rev().take(COMPARED_MAX));
 
         for other in others
             .copied()
-            .filter(|other| resembles(paper, &debts[*other].bill))
+            .filter(|other| may_be_same_debt(paper, &debts[*other].bill))
         {
-            let is_of_one = paper.issuer() == debts[other].bill.issuer();
-            let (part, whole) = if is_doubtful[other] && !is_doubtful[at] && !is_of_one {
-                (other, at)
+            let has_same_issuer = paper.issuer() == debts[other].bill.issuer();
+            let (part, whole) = if is_doubtful[other] && !is_doubtful[index] && !has_same_issuer {
+                (other, index)
             } else {
-                (at, other)
+                (index, other)
             };
-            let asked = &debts[part].bill;
+            let part_bill = &debts[part].bill;
             let bill = &debts[whole].bill;
-            let is_answered = debts[part]
+            let is_declined = debts[part]
                 .papers
                 .iter()
                 .chain(&debts[whole].papers)
-                .any(|one| joins.0.get(&one.id) == Some(&None));
+                .any(|member| joins.0.get(&member.id) == Some(&None));
 
-            if !is_answered
-                && (is_of_one
-                    || !names_another_account(asked, bill)
-                    || !is_doubtful[part] && bill.account.is_empty())
+            if !is_declined
+                && (has_same_issuer
+                    || !names_another_account(part_bill, bill)
+                    || !is_doubtful[part] && bill.account_list.is_empty())
             {
-                likely[part].get_or_insert(whole);
+                suggestions[part].get_or_insert(whole);
             }
         }
 
         keys.into_iter()
-            .for_each(|key| earlier.entry(key).or_default().push(at));
+            .for_each(|key| earlier.entry(key).or_default().push(index));
     }
-    likely
+    suggestions
 }
 
 /// Whether a paper may be about the debt of an earlier one that has its number or its amount.
-fn resembles(paper: &Document, other: &Document) -> bool {
-    let own = compact_reference(&paper.reference);
-    let its = compact_reference(&other.reference);
-    let is_named = |one: &Document, other: &Document| {
-        !other.company_id.is_empty() && one.namesakes().contains(&other.company_id)
+fn may_be_same_debt(paper: &Document, other: &Document) -> bool {
+    let paper_number = compact_reference(&paper.reference);
+    let other_number = compact_reference(&other.reference);
+    let is_named_like = |first: &Document, other: &Document| {
+        !other.company_id.is_empty() && first.lookalike_company_ids().contains(&other.company_id)
     };
-    let has_its_number =
-        !its.is_empty() && (own == its || compact_reference(&paper.refers_to) == its);
-    let lacks_one = its.is_empty()
-        || if follows(paper) {
-            paper.refers_to.is_empty() && (own.is_empty() || paper.category != BILL)
+    let has_same_number = !other_number.is_empty()
+        && (paper_number == other_number || compact_reference(&paper.refers_to) == other_number);
+    let lacks_number = other_number.is_empty()
+        || if is_follow_up(paper) {
+            paper.refers_to.is_empty() && (paper_number.is_empty() || paper.category != BILL)
         } else {
-            own.is_empty()
+            paper_number.is_empty()
         };
-    let is_as_much = paper.amount.map(|amount| amount.abs()) == other.amount;
-    let apart = days_apart(other, paper).unwrap_or_default();
+    let has_same_amount = paper.amount.map(|amount| amount.abs()) == other.amount;
+    let gap_days = days_apart(other, paper).unwrap_or_default();
 
-    let fits = match follows(paper) {
+    let is_plausible = match is_follow_up(paper) {
         true => {
-            (has_its_number || lacks_one && is_as_much)
-                && (0..=FOLLOWS_WITHIN_DAYS).contains(&apart)
+            (has_same_number || lacks_number && has_same_amount)
+                && (0..=FOLLOWS_WITHIN_DAYS).contains(&gap_days)
         }
         // Two mails that each announce the same amount are as likely two purchases.
         false => {
-            let came_apart = paper
+            let arrival_gap_days = paper
                 .received_on()
                 .zip(other.received_on())
-                .map(|(one, other)| days_between(other, one).abs());
-            let is_close = apart <= SAME_WITHIN_DAYS
-                || came_apart.is_some_and(|days| days <= 2)
-                    && apart <= 2 * SAME_WITHIN_DAYS
+                .map(|(first, other)| days_between(other, first).abs());
+            let is_close = gap_days <= SAME_WITHIN_DAYS
+                || arrival_gap_days.is_some_and(|days| days <= 2)
+                    && gap_days <= 2 * SAME_WITHIN_DAYS
                     && paper.subtype != other.subtype;
             is_close
-                && (has_its_number
-                    || lacks_one && is_as_much && (paper.subtype != other.subtype || apart == 0))
+                && (has_same_number
+                    || lacks_number
+                        && has_same_amount
+                        && (paper.subtype != other.subtype || gap_days == 0))
         }
     };
 
-    fits && other.category == BILL
+    is_plausible
+        && other.category == BILL
         && !differ_in_currency(paper, other)
-        && (is_named(paper, other) || is_named(other, paper))
+        && (is_named_like(paper, other) || is_named_like(other, paper))
 }

@@ -17,18 +17,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::non_empty;
 
+/// The category of a document that asks for a payment.
 pub const BILL: &str = "bill";
+/// The category of a document that reduces a bill or promises a refund.
 pub const CREDIT_NOTE: &str = "credit_note";
+/// The category of any other document.
 pub const OTHER: &str = "other";
 /// The value of `paid_by` if the person marked a bill as paid and named no payment.
-pub const BY_HAND: &str = "me";
+pub const PAID_BY_HAND: &str = "me";
+/// The most bank accounts that are read from one document.
 const ACCOUNTS_MAX: usize = 16;
 /// A company's name is looked for in this many words.
 const NAME_WORDS_MAX: usize = 6;
 
 /// Where a document came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Origin {
+pub enum DocumentOrigin {
     /// The person typed it.
     #[default]
     Typed,
@@ -42,21 +46,24 @@ pub enum Origin {
     Shop(String),
 }
 
+/// One paper, such as an invoice, a reminder or a credit note. A missing text is empty.
 #[derive(Clone, Default)]
 pub struct Document {
     pub id: String,
+    /// Whether it waits for the user to accept it.
     pub is_waiting: bool,
-    pub origin: Origin,
+    pub origin: DocumentOrigin,
     /// The whole host of a confirmed sender, where that is more than its registered domain.
-    pub host: String,
+    pub sender_host: String,
     pub received: Option<jiff::Timestamp>,
     /// The digest of the mail that brought it.
-    pub mail: String,
+    pub mail_digest: String,
     pub title: String,
     pub file_name: String,
+    /// One of [`BILL`], [`CREDIT_NOTE`] and [`OTHER`].
     pub category: String,
     pub subtype: Option<Subtype>,
-    /// The company's name, and whether the person typed it.
+    /// The company's name.
     pub company: String,
     pub is_company_typed: bool,
     /// The register's id of the company. Names alone join a company, so this proves nothing about a
@@ -68,36 +75,42 @@ pub struct Document {
     pub date: Option<Date>,
     pub due: Option<Date>,
     pub is_due_typed: bool,
+    /// The total.
     pub amount: Option<Decimal>,
+    /// What is left to pay, if it states that apart from the total.
     pub payable: Option<Decimal>,
     pub vat: Option<Decimal>,
     pub former_amount: Option<Decimal>,
     /// The last day of each discount, and what it takes off.
     pub discounts: Vec<(Date, Decimal)>,
     pub currency: String,
+    /// Its number, such as an invoice number.
     pub reference: String,
     /// The number of the invoice that it corrects or credits.
     pub refers_to: String,
     /// The accounts that it names, with [`ACCOUNT_SEPARATOR`] between them.
-    pub account: String,
-    pub is_debited: bool,
+    pub account_list: String,
+    /// Whether it is paid by direct debit.
+    pub is_direct_debit: bool,
+    /// The names of the fields whose values were guessed from its text.
     pub guessed: Vec<String>,
-    /// A `transaction` record or [`BY_HAND`], if the person said that it is paid.
+    /// A `transaction` record or [`PAID_BY_HAND`], if the person marked it as paid.
     pub paid_by: String,
-    pub bytes: u64,
+    pub size_bytes: u64,
     pub original: String,
 }
 
 impl Document {
-    pub fn of(record: &Record, is_waiting: bool) -> Self {
+    /// Parses a document's record. Values that don't parse are left empty.
+    pub fn from_record(record: &Record, is_waiting: bool) -> Self {
         let text = |name: &str| record.short_text(name).to_owned();
 
         let mut guessed: Vec<String> =
             serde_json::from_str(record.text("guessed")).unwrap_or_default();
         guessed.retain(|name| !record.is_typed(name) && !record.text(name).is_empty());
-        // A giver writes each field of its gift, so these say nothing about a mail or about the
-        // person's word.
-        let own = |name: &str| {
+        // The sender of a gift writes all of its fields, so they prove nothing about a mail or
+        // about what the person entered.
+        let trusted_text = |name: &str| {
             if record.is_given() && !record.is_typed(name) {
                 String::new()
             } else {
@@ -109,24 +122,26 @@ impl Document {
         let discount = |(until, amount): (String, serde_json::Value)| {
             Some((
                 until.parse().ok()?,
-                money(amount.to_string().trim_matches('"'))?,
+                parse_amount(amount.to_string().trim_matches('"'))?,
             ))
         };
         let is_other = ["", OTHER].contains(&record.short_text("category"));
         let subtype = Subtype::parse(record.short_text("subtype"));
-        let received = own("received_at").parse().ok();
-        let sender = own("sender");
-        let original = own("original");
+        let received = trusted_text("received_at").parse().ok();
+        let sender = trusted_text("sender");
+        let original = trusted_text("original");
         let is_by_hand = record.cells.iter().any(|cell| cell.is_typed)
             && (record.is_typed("iban") || text("iban").is_empty());
         let origin = match received {
-            Some(_) if sender.is_empty() => Origin::Unconfirmed,
-            Some(_) => Origin::Mail(sender),
-            None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
-            None => Origin::File,
+            Some(_) if sender.is_empty() => DocumentOrigin::Unconfirmed,
+            Some(_) => DocumentOrigin::Mail(sender),
+            None if original.is_empty() && !record.is_given() && is_by_hand => {
+                DocumentOrigin::Typed
+            }
+            None => DocumentOrigin::File,
         };
-        let or = |name: &str, other: &str| {
-            non_empty(record.short_text(name)).unwrap_or(other.to_owned())
+        let text_or = |name: &str, default: &str| {
+            non_empty(record.short_text(name)).unwrap_or(default.to_owned())
         };
         let accounts = record
             .text("iban")
@@ -137,113 +152,115 @@ impl Document {
             id: record.id.clone(),
             is_waiting,
             origin,
-            host: own("sender_host"),
+            sender_host: trusted_text("sender_host"),
             received,
-            mail: own("mail_digest"),
-            title: or("title", &record.id),
+            mail_digest: trusted_text("mail_digest"),
+            title: text_or("title", &record.id),
             file_name: text("file_name"),
-            // She may have corrected its category since.
+            // The person may have corrected its category since.
             subtype: subtype.filter(|subtype| {
                 is_other == matches!(subtype, Subtype::Unread | Subtype::PriceNotice)
             }),
-            category: or("category", OTHER),
+            category: text_or("category", OTHER),
             company: text("company"),
             is_company_typed: record.is_typed("company"),
             author: text("author"),
             date: record.parse("date"),
             due: record.parse("due"),
             is_due_typed: record.is_typed("due"),
-            amount: money(record.short_text("amount")),
-            payable: money(record.short_text("payable")),
-            former_amount: money(record.short_text("former_amount")),
+            amount: parse_amount(record.short_text("amount")),
+            payable: parse_amount(record.short_text("payable")),
+            former_amount: parse_amount(record.short_text("former_amount")),
             discounts: discounts.into_iter().filter_map(discount).collect(),
             refers_to: text("refers_to"),
             currency: text("currency"),
             reference: text("reference"),
-            account: accounts
+            account_list: accounts
                 .filter(|account| !account.is_empty())
                 .join(ACCOUNT_SEPARATOR),
-            is_debited: record.text("direct_debit") == "true",
+            is_direct_debit: record.text("direct_debit") == "true",
             guessed,
-            paid_by: own("paid_by"),
-            bytes: record.parse("bytes").unwrap_or(0),
+            paid_by: trusted_text("paid_by"),
+            size_bytes: record.parse("bytes").unwrap_or(0),
             original,
             ..Self::default()
         }
     }
 
-    /// An invoice that a shop gave. The shop names itself nowhere in it, so it can't pass for
-    /// another.
-    pub fn of_invoice(
+    /// Parses an invoice that a connected company gave. The company's name comes from our petname
+    /// and not from the invoice, so it can't pass for another.
+    pub fn from_invoice(
         record: &Record,
         shop: String,
-        name: &str,
+        petname: &str,
         received: Option<jiff::Timestamp>,
     ) -> Self {
-        let plain = Self::of(record, false);
-        // Her corrections have the names of a document's fields.
-        let or = |own: &str, given: &str| {
+        let base = Self::from_record(record, false);
+        // The person's corrections are stored under the field names of a document.
+        let corrected_or_given = |corrected: &str, given: &str| {
             record.short_text(
-                if record.is_typed(own) || record.short_text(given).is_empty() {
-                    own
+                if record.is_typed(corrected) || record.short_text(given).is_empty() {
+                    corrected
                 } else {
                     given
                 },
             )
         };
-        let amount = money(or("amount", "total"));
-        let reference = or("reference", "number").to_owned();
+        let amount = parse_amount(corrected_or_given("amount", "total"));
+        let reference = corrected_or_given("reference", "number").to_owned();
         let is_credit = amount.is_some_and(|amount| amount < Decimal::ZERO);
         let category = if is_credit { CREDIT_NOTE } else { BILL }.to_owned();
 
         Self {
-            origin: Origin::Shop(shop),
+            origin: DocumentOrigin::Shop(shop),
             received,
-            title: format!("{name} {reference}"),
+            title: format!("{petname} {reference}"),
             category: if record.is_typed("category") {
-                plain.category.clone()
+                base.category.clone()
             } else {
                 category
             },
-            subtype: (!is_credit && !plain.refers_to.is_empty()).then_some(Subtype::Correction),
-            company: if plain.is_company_typed {
-                plain.company.clone()
+            subtype: (!is_credit && !base.refers_to.is_empty()).then_some(Subtype::Correction),
+            company: if base.is_company_typed {
+                base.company.clone()
             } else {
-                name.to_owned()
+                petname.to_owned()
             },
             author: String::new(),
             amount,
-            vat: money(record.short_text("vat")),
+            vat: parse_amount(record.short_text("vat")),
             reference,
             guessed: Vec::new(),
-            original: if plain.file_name.is_empty() {
+            original: if base.file_name.is_empty() {
                 String::new()
             } else {
                 record.id.clone()
             },
-            ..plain
+            ..base
         }
     }
 
+    /// Whether the value of `field` was guessed from the document's text.
     pub fn is_guessed(&self, field: &str) -> bool {
         self.guessed.iter().any(|guessed| guessed == field)
     }
 
-    /// What it says is left: to pay, or if negative to get back.
+    /// What it states as left to pay. A negative amount is due back.
     pub fn balance(&self) -> Option<Decimal> {
         self.payable.or(self.amount)
     }
 
     /// The sender that the provider confirmed.
-    pub fn sender(&self) -> Option<&str> {
-        if let Origin::Mail(sender) = &self.origin {
+    pub fn confirmed_sender(&self) -> Option<&str> {
+        if let DocumentOrigin::Mail(sender) = &self.origin {
             Some(sender)
         } else {
             None
         }
     }
 
-    pub fn record(&self) -> String {
+    /// The path of its record.
+    pub fn record_path(&self) -> String {
         let kind = if self.is_waiting {
             WAITING_DOCUMENT_KIND
         } else {
@@ -251,7 +268,7 @@ impl Document {
         };
         format!(
             "{}/{}",
-            if matches!(self.origin, Origin::Shop(_)) {
+            if matches!(self.origin, DocumentOrigin::Shop(_)) {
                 INVOICE_KIND
             } else {
                 kind
@@ -260,20 +277,21 @@ impl Document {
         )
     }
 
+    /// The bank accounts that it names.
     pub fn accounts(&self) -> impl Iterator<Item = &str> {
-        self.account
+        self.account_list
             .split(ACCOUNT_SEPARATOR)
             .filter(|account| !account.is_empty())
     }
 
-    /// The ids that the companies would have with whose name its company, its seller or its sender
-    /// begins.
-    pub fn namesakes(&self) -> Vec<String> {
+    /// The ids of the companies that it could be taken for: its own, and one for each leading run
+    /// of words in its company's, author's and sender's names.
+    pub fn lookalike_company_ids(&self) -> Vec<String> {
         let mut ids = vec![self.company_id.clone()];
         for name in [
             &self.company,
             &self.author,
-            self.sender().unwrap_or_default(),
+            self.confirmed_sender().unwrap_or_default(),
         ] {
             let mut id = ID_PREFIX.to_owned();
             let words = name
@@ -293,6 +311,7 @@ impl Document {
             .filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
     }
 
+    /// The local day on which it arrived.
     pub fn received_on(&self) -> Option<Date> {
         self.received
             .map(|at| TimeZone::system().to_datetime(at).date())
@@ -303,23 +322,25 @@ impl Document {
         self.date.or_else(|| self.received_on())
     }
 
-    /// Whom the person vouches for by confirming this document. Nobody else can send a mail that
-    /// has the same issuer.
+    /// A key for whom the person trusts by confirming this document. Nobody else can send a mail
+    /// that has the same issuer.
     pub fn issuer(&self) -> String {
         match &self.origin {
-            Origin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
-            Origin::Mail(sender) if !self.account.is_empty() => {
-                format!("mail {sender} {}", self.account)
+            DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
+            DocumentOrigin::Mail(sender) if !self.account_list.is_empty() => {
+                format!("mail {sender} {}", self.account_list)
             }
-            Origin::Shop(shop) => format!("shop {shop}"),
-            Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
+            DocumentOrigin::Shop(shop) => format!("shop {shop}"),
+            DocumentOrigin::File if !self.company_id.is_empty() => {
+                format!("file {}", self.company_id)
+            }
             _ => format!("document {}", self.id),
         }
     }
 }
 
-/// An amount that no sum can overflow with.
-fn money(text: &str) -> Option<Decimal> {
+/// Parses an amount. One so large that a sum could overflow is rejected.
+fn parse_amount(text: &str) -> Option<Decimal> {
     text.parse::<Decimal>()
         .ok()
         .filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
@@ -342,13 +363,17 @@ impl SingletonRow for Confirmations {
 }
 
 impl Confirmations {
-    pub fn knows(&self, issuer: &str) -> bool {
-        self.accounts(issuer).next().is_some()
+    /// Whether the person confirmed this issuer.
+    pub fn is_confirmed(&self, issuer: &str) -> bool {
+        self.confirmed_accounts(issuer).next().is_some()
     }
 
-    pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
-        let from = self.confirmed.range((issuer.to_owned(), String::new())..);
-        from.take_while(move |(known, _)| known == issuer)
+    /// The bank accounts that the person confirmed for this issuer. An empty one stands for a
+    /// document that named none.
+    pub fn confirmed_accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
+        let entries = self.confirmed.range((issuer.to_owned(), String::new())..);
+        entries
+            .take_while(move |(known, _)| known == issuer)
             .flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
     }
 }

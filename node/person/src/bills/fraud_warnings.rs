@@ -2,8 +2,8 @@
 //!
 //! Fraudsters choose their domain and name, the printed seller, every date on the bill and how many
 //! bills they send. So trust belongs to the confirmed sender and never to a name, bills are ordered
-//! by the provider's time of arrival, and only the person's word or the person's payment takes a
-//! warning away.
+//! by the provider's time of arrival, and only the person's confirmation or payment removes a
+//! warning.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -13,113 +13,121 @@ use rust_decimal::Decimal;
 
 use super::{
     debts::Debt,
-    document::{Confirmations, Document, OTHER, Origin},
+    document::{Confirmations, Document, DocumentOrigin, OTHER},
     payment_history::PaymentHistory,
     payment_matching,
-    payment_matching::{Account, Debit, Evidence, Settlement, Standing},
+    payment_matching::{ClaimPriority, Evidence, Ledger, Settlement, Transaction},
 };
 
-pub struct Verdict<'p> {
-    pub account: Account<'p>,
+/// The payments and the fraud warnings of one debt.
+pub struct Assessment<'p> {
+    pub ledger: Ledger<'p>,
     pub warnings: Vec<BillWarning>,
+    /// Whether the person confirmed or paid its issuer.
     pub is_trusted: bool,
 }
 
-/// Returns the verdict on each debt, in their order.
-pub fn judge<'p>(
+/// Matches debts with payments and checks them for fraud. The results are in the order of `debts`.
+pub fn assess_debts<'p>(
     debts: &[Debt],
-    paid: &'p PaymentHistory,
+    payment_history: &'p PaymentHistory,
     confirmations: &Confirmations,
-) -> Vec<Verdict<'p>> {
-    let mut history = History::of(debts, paid, confirmations);
-    let standings: Vec<Standing> = debts
+) -> Vec<Assessment<'p>> {
+    let mut history = IssuerHistory::new(debts, payment_history, confirmations);
+    let standings: Vec<ClaimPriority> = debts
         .iter()
-        .map(|debt| history.standing(&debt.bill))
+        .map(|debt| history.claim_priority(&debt.bill))
         .collect();
-    let accounts = payment_matching::match_payments(debts, &standings, paid, confirmations);
+    let accounts =
+        payment_matching::match_payments(debts, &standings, payment_history, confirmations);
 
     // That the person joined two papers says nothing about who wrote them.
     for (debt, account) in debts
         .iter()
         .zip(&accounts)
-        .filter(|(debt, _)| !debt.is_joined)
+        .filter(|(debt, _)| !debt.is_joined_by_hand)
     {
         account
             .payments
             .iter()
-            .filter(|(by, _)| by.is_whole)
-            .for_each(|(by, _)| history.learn(&debt.bill, by, debts));
+            .filter(|(settlement, _)| settlement.is_full_amount)
+            .for_each(|(settlement, _)| {
+                history.trust_if_paid_in_response(&debt.bill, settlement, debts)
+            });
     }
 
-    history.trusted = history.trusted_firsts();
-    let verdict = |(debt, account): (&Debt, Account<'p>)| {
+    history.trusted_first_bills = history.collect_trusted_first_bills();
+    let assess = |(debt, account): (&Debt, Ledger<'p>)| {
         let is_settled = !account.payments.is_empty()
-            && account.left(debt).is_none_or(|left| left <= Decimal::ZERO);
+            && account
+                .remaining(debt)
+                .is_none_or(|left| left <= Decimal::ZERO);
         let has_payment = account.guess.is_some() || !account.payments.is_empty();
-        let warnings = history.warnings(&debt.bill, is_settled, has_payment);
-        Verdict {
-            account,
+        let warnings = history.warnings_for(&debt.bill, is_settled, has_payment);
+        Assessment {
+            ledger: account,
             warnings,
             is_trusted: history.is_trusted(&debt.bill),
         }
     };
-    debts.iter().zip(accounts).map(verdict).collect()
+    debts.iter().zip(accounts).map(assess).collect()
 }
 
-struct History<'h> {
-    paid: &'h PaymentHistory,
+/// What earlier bills, payments and confirmations show about each issuer.
+struct IssuerHistory<'h> {
+    payments: &'h PaymentHistory,
     confirmations: &'h Confirmations,
     /// The first bill that arrived from each confirmed issuer.
-    first: HashMap<String, &'h Document>,
+    first_bills: HashMap<String, &'h Document>,
     /// Those bills again, by company and in the order of their arrival.
-    by_company: HashMap<&'h str, Vec<&'h Document>>,
+    first_bills_by_company: HashMap<&'h str, Vec<&'h Document>>,
     /// The trusted ones among them. Anybody can add to the others, so no bill is compared with
     /// those.
-    trusted: HashMap<&'h str, Vec<&'h Document>>,
+    trusted_first_bills: HashMap<&'h str, Vec<&'h Document>>,
     /// The lists of accounts on each company's files.
-    filed: HashMap<String, BTreeSet<&'h str>>,
-    /// The issuers whose bill the person answered with a payment, each with the account if that was
+    accounts_in_files: HashMap<String, BTreeSet<&'h str>>,
+    /// The issuers whose bill the person paid in response to it, each with the account if that was
     /// the only evidence.
-    answered: HashSet<(String, Option<&'h str>)>,
+    paid_issuers: HashSet<(String, Option<&'h str>)>,
 }
 
-impl<'h> History<'h> {
-    fn of(debts: &'h [Debt], paid: &'h PaymentHistory, confirmations: &'h Confirmations) -> Self {
+impl<'h> IssuerHistory<'h> {
+    fn new(debts: &'h [Debt], paid: &'h PaymentHistory, confirmations: &'h Confirmations) -> Self {
         let (first, by_company, trusted, filed, answered) = Default::default();
         let mut history = Self {
-            paid,
+            payments: paid,
             confirmations,
-            first,
-            by_company,
-            trusted,
-            filed,
-            answered,
+            first_bills: first,
+            first_bills_by_company: by_company,
+            trusted_first_bills: trusted,
+            accounts_in_files: filed,
+            paid_issuers: answered,
         };
 
         let mut bills: Vec<&Document> = debts
             .iter()
             .flat_map(|debt| &debt.papers)
-            .filter(|one| one.category != OTHER)
+            .filter(|paper| paper.category != OTHER)
             .collect();
         bills.sort_by_key(|bill| bill.received);
         for bill in bills {
             match bill.origin {
-                Origin::Mail(_) | Origin::Shop(_)
-                    if !history.first.contains_key(&bill.issuer()) =>
+                DocumentOrigin::Mail(_) | DocumentOrigin::Shop(_)
+                    if !history.first_bills.contains_key(&bill.issuer()) =>
                 {
-                    history.first.insert(bill.issuer(), bill);
+                    history.first_bills.insert(bill.issuer(), bill);
                     history
-                        .by_company
+                        .first_bills_by_company
                         .entry(&bill.company_id)
                         .or_default()
                         .push(bill);
                 }
-                Origin::File if !bill.account.is_empty() => {
+                DocumentOrigin::File if !bill.account_list.is_empty() => {
                     history
-                        .filed
+                        .accounts_in_files
                         .entry(bill.issuer())
                         .or_default()
-                        .insert(&bill.account);
+                        .insert(&bill.account_list);
                 }
                 _ => {}
             }
@@ -127,21 +135,23 @@ impl<'h> History<'h> {
         history
     }
 
+    /// Whether the person typed the bill, or confirmed, paid or connected with its issuer.
     fn is_trusted(&self, bill: &Document) -> bool {
-        let is_answered = |account| self.answered.contains(&(bill.issuer(), account));
-        self.confirmations.knows(&bill.issuer())
+        let was_paid = |account| self.paid_issuers.contains(&(bill.issuer(), account));
+        self.confirmations.is_confirmed(&bill.issuer())
             || match &bill.origin {
-                Origin::Typed => true,
-                // She connected with it, but it chose its own name.
-                Origin::Shop(_) if !self.is_named_like_another(bill) => true,
-                Origin::Shop(_) => is_answered(None) || is_answered(Some(&bill.account)),
-                Origin::File => {
-                    self.paid.companies.contains_key(&bill.company_id) || is_answered(None)
+                DocumentOrigin::Typed => true,
+                // The person connected with it, but it chose its own name.
+                DocumentOrigin::Shop(_) if !self.is_named_like_another(bill) => true,
+                DocumentOrigin::Shop(_) => was_paid(None) || was_paid(Some(&bill.account_list)),
+                DocumentOrigin::File => {
+                    self.payments.companies.contains_key(&bill.company_id) || was_paid(None)
                 }
-                Origin::Unconfirmed => false,
-                Origin::Mail(sender) => {
-                    let is_brand = self.paid.brands.contains(sender) && !is_shared_sender(sender);
-                    is_brand || is_answered(None) || is_answered(Some(&bill.account))
+                DocumentOrigin::Unconfirmed => false,
+                DocumentOrigin::Mail(sender) => {
+                    let is_paid_brand =
+                        self.payments.brands.contains(sender) && !is_shared_sender(sender);
+                    is_paid_brand || was_paid(None) || was_paid(Some(&bill.account_list))
                 }
             }
     }
@@ -149,13 +159,14 @@ impl<'h> History<'h> {
     /// Whether an earlier bill under the same name came from somebody else.
     fn is_named_like_another(&self, bill: &Document) -> bool {
         let first = self
-            .by_company
+            .first_bills_by_company
             .get(bill.company_id.as_str())
             .and_then(|firsts| firsts.first());
         first.is_some_and(|first| first.origin != bill.origin)
     }
 
-    fn trusted_firsts(&self) -> HashMap<&'h str, Vec<&'h Document>> {
+    /// For each company, the first bills of those issuers that are trusted.
+    fn collect_trusted_first_bills(&self) -> HashMap<&'h str, Vec<&'h Document>> {
         let trusted = |firsts: &[&'h Document]| {
             firsts
                 .iter()
@@ -163,97 +174,118 @@ impl<'h> History<'h> {
                 .filter(|first| self.is_trusted(first))
                 .collect()
         };
-        self.by_company
+        self.first_bills_by_company
             .iter()
             .map(|(company, firsts)| (*company, trusted(firsts)))
             .collect()
     }
 
-    fn standing(&self, bill: &Document) -> Standing {
+    /// How a bill ranks against others that claim the same payment.
+    fn claim_priority(&self, bill: &Document) -> ClaimPriority {
         match bill.origin {
-            Origin::Shop(_)
-                if !self.confirmations.knows(&bill.issuer())
+            DocumentOrigin::Shop(_)
+                if !self.confirmations.is_confirmed(&bill.issuer())
                     && !self.is_named_like_another(bill) =>
             {
-                Standing::Unknown
+                ClaimPriority::Unknown
             }
-            _ if self.is_trusted(bill) => Standing::Trusted,
-            _ if self.is_named_like_another(bill) && bill.origin != Origin::File => Standing::Rival,
-            _ => Standing::Unknown,
+            _ if self.is_trusted(bill) => ClaimPriority::Trusted,
+            _ if self.is_named_like_another(bill) && bill.origin != DocumentOrigin::File => {
+                ClaimPriority::Rival
+            }
+            _ => ClaimPriority::Unknown,
         }
     }
 
-    /// Notes a payment that the person can only have made because of this bill. Anybody can copy a
-    /// bill that was paid already, or foresee the price of a direct debit and the date in its
-    /// label, so neither counts.
-    fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>, debts: &[Debt]) {
-        if !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
+    /// Trusts a bill's issuer if the person can only have made this payment because of the bill.
+    /// Anybody can copy a bill that was paid already, or foresee the price of a direct debit and
+    /// the date in its label, so neither counts.
+    fn trust_if_paid_in_response(
+        &mut self,
+        bill: &'h Document,
+        settlement: &Settlement<'_>,
+        debts: &[Debt],
+    ) {
+        if !settlement.transaction.is_transfer
+            || Some(settlement.transaction.day) < bill.received_on()
+        {
             return;
         }
 
-        let met = self
-            .first
+        let first_bill_day = self
+            .first_bills
             .get(&bill.issuer())
             .and_then(|first| first.received_on());
-        let is_new_account = met.is_some() && self.paid.accounts.get(&bill.account).copied() >= met;
+        let is_new_account = first_bill_day.is_some()
+            && self.payments.accounts.get(&bill.account_list).copied() >= first_bill_day;
         match settlement.evidence {
-            Evidence::Reference if is_for_it_alone(settlement.debit, bill, debts) => {
-                self.answered.insert((bill.issuer(), None))
+            Evidence::Reference if was_paid_for_this_bill(settlement.transaction, bill, debts) => {
+                self.paid_issuers.insert((bill.issuer(), None))
             }
-            Evidence::Account if is_new_account => {
-                self.answered.insert((bill.issuer(), Some(&bill.account)))
-            }
+            Evidence::Account if is_new_account => self
+                .paid_issuers
+                .insert((bill.issuer(), Some(&bill.account_list))),
             _ => false,
         };
     }
 
-    fn warnings(&self, bill: &Document, is_settled: bool, has_payment: bool) -> Vec<BillWarning> {
+    /// At most one warning about the bill's sender, followed by at most one about its bank account.
+    fn warnings_for(
+        &self,
+        bill: &Document,
+        is_settled: bool,
+        has_payment: bool,
+    ) -> Vec<BillWarning> {
         let asks_for_nothing = bill.amount.is_none() || bill.subtype == Some(Subtype::PriceNotice);
-        if bill.origin == Origin::Typed || bill.category == OTHER && asks_for_nothing {
+        if bill.origin == DocumentOrigin::Typed || bill.category == OTHER && asks_for_nothing {
             return Vec::new();
         }
 
-        let stranger = match bill.origin {
+        let sender_warning = match bill.origin {
             _ if self.is_trusted(bill) => None,
-            Origin::Unconfirmed => Some(BillWarning::UnconfirmedSender),
-            _ if self.paid.companies.contains_key(&bill.company_id) => {
+            DocumentOrigin::Unconfirmed => Some(BillWarning::UnconfirmedSender),
+            _ if self.payments.companies.contains_key(&bill.company_id) => {
                 Some(BillWarning::UnknownSender)
             }
-            Origin::Mail(_) if self.has_namesake(bill) => Some(BillWarning::LookAlike),
-            Origin::Shop(_) => Some(BillWarning::LookAlike),
+            DocumentOrigin::Mail(_) if self.imitates_known_company(bill) => {
+                Some(BillWarning::LookAlike)
+            }
+            DocumentOrigin::Shop(_) => Some(BillWarning::LookAlike),
             _ if has_payment => Some(BillWarning::NewSender),
             _ => Some(BillWarning::NeverPaid),
         };
-        let is_unknown = |account: &str| !self.is_known(bill, account);
+        let is_unknown = |account: &str| !self.is_known_account(bill, account);
 
         let account = match () {
-            () if bill
-                .accounts()
-                .any(|one| is_unknown(one) && self.differs(bill, one)) =>
+            () if bill.accounts().any(|named_account| {
+                is_unknown(named_account) && self.is_changed_account(bill, named_account)
+            }) =>
             {
                 Some(BillWarning::AccountChanged)
             }
-            () if stranger.is_some_and(|warning| warning != BillWarning::NewSender)
+            () if sender_warning.is_some_and(|warning| warning != BillWarning::NewSender)
                 || is_settled
                 || bill.owed().is_none() =>
             {
                 None
             }
-            () if bill.subtype != Some(Subtype::Announcement) && self.hides_account(bill) => {
+            () if bill.subtype != Some(Subtype::Announcement) && self.omits_usual_account(bill) => {
                 Some(BillWarning::AccountChanged)
             }
             () if bill.accounts().any(is_unknown) => Some(BillWarning::UnknownAccount),
             () => None,
         };
-        stranger.into_iter().chain(account).collect()
+        sender_warning.into_iter().chain(account).collect()
     }
 
-    fn has_namesake(&self, bill: &Document) -> bool {
-        let came = self
-            .first
+    /// Whether the bill's name resembles that of a company that was paid, is trusted, or wrote
+    /// earlier.
+    fn imitates_known_company(&self, bill: &Document) -> bool {
+        let first_arrival = self
+            .first_bills
             .get(&bill.issuer())
             .map_or(bill.received, |first| first.received);
-        let other_in = |firsts: &HashMap<&str, Vec<&'h Document>>, id: &str| {
+        let find_other_issuer = |firsts: &HashMap<&str, Vec<&'h Document>>, id: &str| {
             firsts
                 .get(id)?
                 .iter()
@@ -261,54 +293,57 @@ impl<'h> History<'h> {
                 .find(|other| other.origin != bill.origin)
         };
 
-        bill.namesakes()
+        bill.lookalike_company_ids()
             .iter()
             .filter(|id| !id.is_empty())
             .any(|id| {
-                self.paid.companies.contains_key(id)
-                    || other_in(&self.by_company, id)
-                        .is_some_and(|earliest| earliest.received < came)
-                    || other_in(&self.trusted, id).is_some()
+                self.payments.companies.contains_key(id)
+                    || find_other_issuer(&self.first_bills_by_company, id)
+                        .is_some_and(|earliest| earliest.received < first_arrival)
+                    || find_other_issuer(&self.trusted_first_bills, id).is_some()
             })
     }
 
     /// Whether the person paid this account, or confirmed it for the bill's issuer.
-    fn is_known(&self, bill: &Document, account: &str) -> bool {
-        self.paid.accounts.contains_key(account)
+    fn is_known_account(&self, bill: &Document, account: &str) -> bool {
+        self.payments.accounts.contains_key(account)
             || self
                 .confirmations
-                .accounts(&bill.issuer())
+                .confirmed_accounts(&bill.issuer())
                 .any(|known| known == account)
     }
 
     /// Whether a bill names no account although its issuer had one. It may show one in a way that
     /// can't be read.
-    fn hides_account(&self, bill: &Document) -> bool {
+    fn omits_usual_account(&self, bill: &Document) -> bool {
         let issuer = bill.issuer();
-        let had_one = self
-            .first
+        let had_account = self
+            .first_bills
             .get(&issuer)
-            .is_some_and(|first| !first.account.is_empty())
-            || self.filed.contains_key(&issuer)
-            || self.confirmations.knows(&issuer);
-        had_one
-            && bill.account.is_empty()
-            && !bill.is_debited
-            && !self.confirmations.accounts(&issuer).any(str::is_empty)
+            .is_some_and(|first| !first.account_list.is_empty())
+            || self.accounts_in_files.contains_key(&issuer)
+            || self.confirmations.is_confirmed(&issuer);
+        had_account
+            && bill.account_list.is_empty()
+            && !bill.is_direct_debit
+            && !self
+                .confirmations
+                .confirmed_accounts(&issuer)
+                .any(str::is_empty)
     }
 
     /// Whether an account of this bill is not among those that its company had.
-    fn differs(&self, bill: &Document, account: &str) -> bool {
+    fn is_changed_account(&self, bill: &Document, account: &str) -> bool {
         let issuer = bill.issuer();
-        // The first bill is the measure, so that repeating a new account does not make it the usual
-        // one. Files have no time that a stranger can't choose, so any two that differ are both in
-        // doubt.
+        // The first bill is the reference, so that repeating a new account does not make it the
+        // usual one. A stranger can choose every time in a file, so any two files that differ are
+        // both in doubt.
         if self
-            .first
+            .first_bills
             .get(&issuer)
             .is_some_and(|first| first.accounts().all(|known| known != account))
             || self
-                .filed
+                .accounts_in_files
                 .get(&issuer)
                 .is_some_and(|lists| lists.iter().any(|list| !list.contains(account)))
         {
@@ -316,14 +351,14 @@ impl<'h> History<'h> {
         }
 
         let paid = self
-            .paid
+            .payments
             .companies
             .get(&bill.company_id)
             .into_iter()
             .flatten();
         let mut known: Vec<String> = paid.cloned().collect();
         for first in self
-            .trusted
+            .trusted_first_bills
             .get(bill.company_id.as_str())
             .into_iter()
             .flatten()
@@ -332,7 +367,7 @@ impl<'h> History<'h> {
             if other != issuer {
                 known.extend(
                     self.confirmations
-                        .accounts(&other)
+                        .confirmed_accounts(&other)
                         .chain(first.accounts())
                         .map(str::to_owned),
                 );
@@ -346,16 +381,18 @@ impl<'h> History<'h> {
 
 /// Whether a payment that quotes a bill's number was made for this bill, and not for one of which
 /// it is a copy.
-fn is_for_it_alone(debit: &Debit, bill: &Document, debts: &[Debt]) -> bool {
+fn was_paid_for_this_bill(debit: &Transaction, bill: &Document, debts: &[Debt]) -> bool {
     let mut rivals = debts.iter().map(|debt| &debt.bill).filter(|other| {
         other.owed() == bill.owed()
             && !other.reference.is_empty()
             && debit.label.contains(&compact_reference(&other.reference))
             && other.issuer() != bill.issuer()
     });
-    match debit.went_to(bill) {
+    match debit.went_to_account_of(bill) {
         // A copy may name the real account beside its own.
-        true => bill.accounts().count() == 1 && !rivals.any(|other| debit.went_to(other)),
+        true => {
+            bill.accounts().count() == 1 && !rivals.any(|other| debit.went_to_account_of(other))
+        }
         false => debit.is_to_company_of(bill) && rivals.next().is_none(),
     }
 }

@@ -1,4 +1,4 @@
-//! Reads the documents, and joins them with the register and the person's payments.
+//! Loads the documents, and combines them with the register and the person's payments.
 
 use std::{cmp::Reverse, collections::HashMap};
 
@@ -24,12 +24,12 @@ use itertools::{Itertools, izip};
 
 use super::{
     debts::{self, Joins},
-    describing::{self, Circumstances},
     document::{Confirmations, Document},
     fraud_warnings, payment_history,
+    views::{self, StateContext},
 };
 use crate::{
-    companies::register::{Register, Sources},
+    companies::register::{Register, RegisterSources},
     excerpt,
 };
 
@@ -38,7 +38,7 @@ const ID_MIN: usize = 4;
 
 /// A debt or another document, with all that is shown about it.
 pub struct ListedDocument {
-    /// The paper that states it.
+    /// The main paper, which states the debt.
     pub document: Document,
     /// All its papers, oldest first.
     pub papers: Vec<Document>,
@@ -47,64 +47,67 @@ pub struct ListedDocument {
     pub is_trusted: bool,
 }
 
-/// The debts and other documents with a paper in which each of these words begins a word, newest
-/// first.
-pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
+/// Loads the debts and other documents, newest first. Each of the search `words` must begin a word
+/// in one of a debt's papers.
+pub async fn load_documents(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
     let words: Vec<String> = payee::key(words)
         .split_whitespace()
         .map(|word| format!(" {word}"))
         .collect();
     let mut shops = api.output(ListDecisions(Vec::new())).await?;
     shops.retain(|shop| shop.kind.as_str() == INVOICE_KIND && shop.accepted == Some(true));
-    let (mut documents, found) =
-        with_index(api, move |index| papers(index, &shops, &words)).await?;
+    let (mut documents, matches_search) =
+        with_index(api, move |index| read_papers(index, &shops, &words)).await?;
     if documents.is_empty() {
         return Ok(Vec::new());
     }
 
-    let sources = Sources::without_peers(api).await?;
+    let sources = RegisterSources::load_without_peers(api).await?;
     let today = Day::from_timestamp(api.now()).date();
     let confirmations = api.load_row::<Confirmations>().await?;
     let joins = api.load_row::<Joins>().await?;
-    let judged = with_index(api, move |index| {
-        let register = sources.join();
+    let listing = with_index(api, move |index| {
+        let register = sources.build_register();
         // A bill that is paid by direct debit prints the user's own account.
-        let mine = payment_history::own_accounts(&sources.books, index);
+        let own_accounts = payment_history::own_accounts(&sources.books, index);
         for document in &mut documents {
-            name_company(document, &register);
-            let others = document
+            resolve_company(document, &register);
+            let other_accounts = document
                 .accounts()
-                .filter(|one| !mine.contains(*one))
+                .filter(|account| !own_accounts.contains(*account))
                 .join(ACCOUNT_SEPARATOR);
-            document.account = others;
+            document.account_list = other_accounts;
         }
 
-        let debts = debts::group(documents, &joins);
-        let paid = payment_history::read(&debts, &sources.books, &register, index);
-        let verdicts = fraud_warnings::judge(&debts, &paid, &confirmations);
+        let debts = debts::group_into_debts(documents, &joins);
+        let history = payment_history::build_history(&debts, &sources.books, &register, index);
+        let verdicts = fraud_warnings::assess_debts(&debts, &history, &confirmations);
         let is_doubtful = verdicts.iter().map(|verdict| {
             verdict
                 .warnings
                 .iter()
-                .any(|one| *one != BillWarning::UnknownAccount)
+                .any(|warning| *warning != BillWarning::UnknownAccount)
         });
-        let likely = debts::likely_parts(&debts, &is_doubtful.collect_vec(), &joins);
-        let likely = likely
+        let suggestions = debts::suggest_joins(&debts, &is_doubtful.collect_vec(), &joins);
+        let suggestions = suggestions
             .into_iter()
-            .map(|whole| Some(describing::paper(&debts[whole?].bill)))
+            .map(|whole| Some(views::summarize_paper(&debts[whole?].bill)))
             .collect_vec();
-        let around = Circumstances {
+        let context = StateContext {
             confirmations: &confirmations,
-            statements: paid.statements,
+            statements: history.statement_period,
             today,
         };
-        let all = izip!(debts, verdicts, likely)
-            .filter(|(debt, ..)| debt.papers.iter().any(|one| found[&one.record()]));
+        let listed = izip!(debts, verdicts, suggestions).filter(|(debt, ..)| {
+            debt.papers
+                .iter()
+                .any(|paper| matches_search[&paper.record_path()])
+        });
 
-        let all = all.map(|(debt, verdict, maybe_part_of)| ListedDocument {
+        let listed = listed.map(|(debt, verdict, maybe_part_of)| ListedDocument {
             json: DocumentJson {
                 maybe_part_of,
-                ..describing::debt(&debt, &verdict, &around)
+                ..views::describe_debt(&debt, &verdict, &context)
             },
             is_trusted: verdict.is_trusted,
             document: debt.bill,
@@ -112,7 +115,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
         });
 
         // A date in the future must not keep a stranger's bill at the top.
-        let all = all.sorted_by_cached_key(|ListedDocument { document, .. }| {
+        let listed = listed.sorted_by_cached_key(|ListedDocument { document, .. }| {
             Reverse((
                 document
                     .day()
@@ -120,79 +123,84 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
                 document.received,
             ))
         });
-        all.collect()
+        listed.collect()
     });
-    judged.await
+    listing.await
 }
 
-/// All papers, and for the record of each whether it has these words.
-fn papers(
+/// Reads all papers from the index, and maps each record's path to whether it has these words.
+fn read_papers(
     index: &Index,
     shops: &[Decision],
     words: &[String],
 ) -> (Vec<Document>, HashMap<String, bool>) {
     let mut documents = Vec::new();
-    let mut found = HashMap::new();
+    let mut matches_search = HashMap::new();
     let mut add = |document: Document, row: &Row| {
-        found.insert(
-            document.record(),
-            words.is_empty() || has_words(&document, row, words),
+        matches_search.insert(
+            document.record_path(),
+            words.is_empty() || matches_words(&document, row, words),
         );
         documents.push(document);
     };
     for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND] {
         index.for_each_row(kind, &mut |row| {
-            add(Document::of(row, kind == WAITING_DOCUMENT_KIND), row)
+            add(
+                Document::from_record(row, kind == WAITING_DOCUMENT_KIND),
+                row,
+            )
         });
     }
 
-    let given = shops.iter().flat_map(|shop| {
+    let giver_by_path = shops.iter().flat_map(|shop| {
         index
             .gift_paths(shop.giver, INVOICE_KIND)
             .into_iter()
-            .map(move |it| (it, shop))
+            .map(move |path| (path, shop))
     });
-    let given: HashMap<String, &Decision> = given.collect();
+    let giver_by_path: HashMap<String, &Decision> = giver_by_path.collect();
     index.for_each_row(INVOICE_KIND, &mut |row| {
         let record = format!("{INVOICE_KIND}/{}", row.id);
-        if let Some(shop) = given.get(&record) {
+        if let Some(shop) = giver_by_path.get(&record) {
             let received = index.first_written_at(&record).and_then(time_text::to_jiff);
             add(
-                Document::of_invoice(row, shop.giver.long(), &shop.peer, received),
+                Document::from_invoice(row, shop.giver.to_full_string(), &shop.peer, received),
                 row,
             );
         }
     });
-    (documents, found)
+    (documents, matches_search)
 }
 
-/// The debt of the paper with this id, or of the only one whose id begins like this, and that
+/// Finds the paper with this id, or the only one whose id starts with it. Returns its debt and the
 /// paper.
-pub async fn one(api: &Api, id: &str) -> Reply<(ListedDocument, Document)> {
-    let mut all = read(api, "").await?;
+pub async fn find_document(api: &Api, id: &str) -> Reply<(ListedDocument, Document)> {
+    let mut debts = load_documents(api, "").await?;
     let papers = || {
-        all.iter()
+        debts
+            .iter()
             .enumerate()
-            .flat_map(|(at, one)| one.papers.iter().map(move |paper| (at, paper)))
+            .flat_map(|(index, debt)| debt.papers.iter().map(move |paper| (index, paper)))
     };
-    let whole = papers().find(|(_, paper)| paper.id == id);
-    let begun = || {
+    let exact_match = papers().find(|(_, paper)| paper.id == id);
+    let prefix_match = || {
         papers()
             .filter(|(_, paper)| id.len() >= ID_MIN && paper.id.starts_with(id))
             .exactly_one()
             .ok()
     };
-    let missing = || Refusal::NoRecord {
+    let not_found = || Refusal::NoRecord {
         record: format!("{DOCUMENT_KIND}/{}", excerpt(id)),
     };
-    let (at, paper) = whole
-        .or_else(begun)
-        .map(|(at, paper)| (at, paper.clone()))
-        .ok_or_else(missing)?;
-    Ok((all.swap_remove(at), paper))
+    let (index, paper) = exact_match
+        .or_else(prefix_match)
+        .map(|(index, paper)| (index, paper.clone()))
+        .ok_or_else(not_found)?;
+    Ok((debts.swap_remove(index), paper))
 }
 
-fn has_words(document: &Document, row: &Row, words: &[String]) -> bool {
+/// Whether a paper's searchable fields contain all `words`, each of which starts with a space.
+fn matches_words(document: &Document, row: &Row, words: &[String]) -> bool {
     const SEARCHED: [&str; 9] = [
         "company",
         "author",
@@ -216,29 +224,29 @@ fn has_words(document: &Document, row: &Row, words: &[String]) -> bool {
 }
 
 /// Gives a document the name and the id that its company has in the register.
-fn name_company(document: &mut Document, register: &Register) {
+fn resolve_company(document: &mut Document, register: &Register) {
     let name = if document.company.is_empty() {
         &document.author
     } else {
         &document.company
     };
-    let sender = match document.sender() {
-        Some(sender) if !document.is_company_typed => register.sender(sender),
+    let sender = match document.confirmed_sender() {
+        Some(sender) if !document.is_company_typed => register.find_by_sender(sender),
         _ => None,
     };
     let has_name = !name_key(name).is_empty();
 
-    // The key leaves no sign in a name, so a stranger's name is never taken for an id.
-    let named = || {
+    // A name's key has no punctuation, so a stranger's name is never taken for an id.
+    let find_by_name = || {
         if !has_name {
             return None;
         }
         register
-            .payee(&name_key(name))
-            .or_else(|| register.payee(&short_name_key(name)))
+            .find_payee(&name_key(name))
+            .or_else(|| register.find_payee(&short_name_key(name)))
     };
 
-    if let Some(entry) = sender.or_else(named) {
+    if let Some(entry) = sender.or_else(find_by_name) {
         document.company = entry.name.clone();
         document.company_id = entry.id();
         document.is_company_listed = entry.is_listed;

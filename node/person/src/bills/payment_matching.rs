@@ -26,8 +26,8 @@ const LATE_GUESS_DAYS: i64 = 15;
 /// A payment to a payee of another name is offered for a new company's bill if it lies this close
 /// to the due day.
 const NEAR_DAYS: i64 = 7;
-/// What a bank writes, made compact, when a payment comes back.
-const RETURNS: [&str; 9] = [
+/// The words, in compact form, with which banks label a payment that was returned.
+const RETURN_KEYWORDS: [&str; 9] = [
     "RETOUR",
     "REJET",
     "IMPAYE",
@@ -40,21 +40,22 @@ const RETURNS: [&str; 9] = [
 ];
 /// How long a transfer may take to be booked.
 const BOOKING_DAYS: i64 = 3;
-/// A shorter reference stands in many labels by chance.
+/// The fewest characters of a reference that counts. A shorter one occurs in many labels by chance.
 const REFERENCE_MIN: usize = 6;
 
-/// A payment from the user's own statements. It has no `Debug`, so that it can't reach a log.
+/// A payment or a refund from the user's own statements. It has no `Debug`, so that it can't reach
+/// a log.
 #[derive(Clone, Default)]
-pub struct Debit {
+pub struct Transaction {
     pub record: String,
     pub day: Date,
     /// Negative for money that came back.
     pub amount: Decimal,
     pub currency: String,
     /// The amount and the currency before the bank converted them.
-    pub local: Option<(Decimal, String)>,
+    pub original_amount: Option<(Decimal, String)>,
     /// The numbers of bills that its text quotes, made compact.
-    pub quotes: Vec<String>,
+    pub quoted_numbers: Vec<String>,
     pub payee: String,
     pub company_id: String,
     /// The bank's texts and the payee's account, made compact.
@@ -64,20 +65,22 @@ pub struct Debit {
     /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as
     /// no bill names it.
     pub account: String,
-    pub is_at_till: bool,
+    /// Whether it was paid by card.
+    pub is_card_payment: bool,
 }
 
-impl Debit {
-    pub fn went_to(&self, bill: &Document) -> bool {
+impl Transaction {
+    /// Whether its label contains one of the bill's bank accounts.
+    pub fn went_to_account_of(&self, bill: &Document) -> bool {
         bill.accounts().any(|account| self.label.contains(account))
     }
 
     /// Its amount in a bill's currency, if the statement has that.
-    fn amount_for(&self, bill: &Document) -> Option<Decimal> {
+    fn amount_in_currency_of(&self, bill: &Document) -> Option<Decimal> {
         let is_same =
             bill.currency.is_empty() || self.currency.is_empty() || bill.currency == self.currency;
         let local = self
-            .local
+            .original_amount
             .as_ref()
             .filter(|(_, currency)| *currency == bill.currency);
         is_same
@@ -85,16 +88,18 @@ impl Debit {
             .or(local.map(|(amount, _)| *amount))
     }
 
-    /// Anybody can copy a bill's number and its company's name.
+    /// Whether it went to another account or company than the bill's. This matters because anybody
+    /// can copy a bill's number and its company's name.
     fn went_elsewhere(&self, bill: &Document) -> bool {
-        let is_other_account = !self.account.is_empty() && !bill.account.is_empty();
-        !self.went_to(bill) && (is_other_account || self.is_to_another_than(bill))
+        let is_other_account = !self.account.is_empty() && !bill.account_list.is_empty();
+        !self.went_to_account_of(bill) && (is_other_account || self.is_to_other_company_than(bill))
     }
 
-    fn is_to_another_than(&self, bill: &Document) -> bool {
+    fn is_to_other_company_than(&self, bill: &Document) -> bool {
         !self.company_id.is_empty() && !bill.company_id.is_empty() && !self.is_to_company_of(bill)
     }
 
+    /// Whether its payee is the bill's company in the register.
     pub fn is_to_company_of(&self, bill: &Document) -> bool {
         !bill.company_id.is_empty() && bill.company_id == self.company_id
     }
@@ -103,153 +108,176 @@ impl Debit {
 /// What a payment has in common with a bill besides the amount, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Evidence {
+    /// The person named this payment.
     Person,
+    /// It quotes the bill's number.
     Reference,
+    /// It went to the bill's bank account.
     Account,
+    /// It went to the bill's company.
     Company,
+    /// Only the amount and the time fit.
     Nothing,
 }
 
+/// A payment that settles a debt or may do so, with the evidence for that.
 #[derive(Clone, Copy)]
 pub struct Settlement<'d> {
-    pub debit: &'d Debit,
+    pub transaction: &'d Transaction,
     pub evidence: Evidence,
+    /// Whether it is only suggested to the person, and not counted.
     pub is_guess: bool,
     /// Whether it has one of the amounts that the papers ask for.
-    pub is_whole: bool,
+    pub is_full_amount: bool,
 }
 
 /// The payments of one debt.
 #[derive(Clone, Default)]
-pub struct Account<'d> {
-    /// The sure ones, each with how much of the debt it settles.
+pub struct Ledger<'d> {
+    /// The certain payments, each with how much of the debt it settles.
     pub payments: Vec<(Settlement<'d>, Decimal)>,
+    /// A payment that is suggested to the person.
     pub guess: Option<Settlement<'d>>,
 }
 
-impl<'d> Account<'d> {
+impl<'d> Ledger<'d> {
     /// What is still owed. It is negative if money is due back.
-    pub fn left(&self, debt: &Debt) -> Option<Decimal> {
-        let paid_by = |day: Date| {
-            let early = self
-                .payments
-                .iter()
-                .filter(|(by, _)| days_between(day, by.debit.day) <= BOOKING_DAYS);
-            early.map(|(_, counted)| counted).sum::<Decimal>()
+    pub fn remaining(&self, debt: &Debt) -> Option<Decimal> {
+        let paid_until = |day: Date| {
+            let booked_in_time = self.payments.iter().filter(|(settlement, _)| {
+                days_between(day, settlement.transaction.day) <= BOOKING_DAYS
+            });
+            booked_in_time.map(|(_, counted)| counted).sum::<Decimal>()
         };
         let owed = debt.owed?;
-        let paid = paid_by(Date::MAX);
+        let paid = paid_until(Date::MAX);
 
         // A reminder may cross with the payment.
         let fee = debt
             .reminder
-            .filter(|(day, _)| debt.marked.is_none() && paid_by(*day) < owed)
+            .filter(|(day, _)| debt.marked_paid.is_none() && paid_until(*day) < owed)
             .map(|(_, fee)| fee);
-        Some(owed + fee.unwrap_or_default() - debt.marked.unwrap_or_default() - paid)
+        Some(owed + fee.unwrap_or_default() - debt.marked_paid.unwrap_or_default() - paid)
     }
 
+    /// Whether nothing is left to pay, or the amount is unknown.
     fn is_covered(&self, debt: &Debt) -> bool {
-        self.left(debt).is_none_or(|left| left <= Decimal::ZERO)
+        self.remaining(debt)
+            .is_none_or(|left| left <= Decimal::ZERO)
     }
 
-    /// Takes a sure payment, of which `rest` is not spoken for. Returns how much of it that uses.
-    fn take(
+    /// Adds a certain payment, of which `unallocated` is not used by other debts. `is_shared` means
+    /// that it also quotes the number of another debt.
+    ///
+    /// Returns how much of the payment this uses, or `None` if it does not count for this debt.
+    fn allocate(
         &mut self,
         debt: &Debt,
-        by: Settlement<'d>,
-        rest: Decimal,
+        settlement: Settlement<'d>,
+        unallocated: Decimal,
         is_shared: bool,
     ) -> Option<Decimal> {
         let bill = &debt.bill;
-        let is_untouched = rest == by.debit.amount;
-        let amount = by.debit.amount_for(bill).unwrap_or(rest);
-        let left = self.left(debt).unwrap_or_default();
+        let is_untouched = unallocated == settlement.transaction.amount;
+        let amount = settlement
+            .transaction
+            .amount_in_currency_of(bill)
+            .unwrap_or(unallocated);
+        let remaining = self.remaining(debt).unwrap_or_default();
         let prepaid = bill
             .amount
             .zip(bill.payable)
             .map(|(total, payable)| total - payable)
             .unwrap_or_default();
         let is_discounted = |(until, discount): &(Date, Decimal)| {
-            amount == left - discount && days_between(*until, by.debit.day) <= BOOKING_DAYS
+            amount == remaining - discount
+                && days_between(*until, settlement.transaction.day) <= BOOKING_DAYS
         };
 
         let (used, counted) = match () {
             () if self
                 .payments
                 .iter()
-                .any(|(known, _)| known.debit.record == by.debit.record) =>
+                .any(|(known, _)| known.transaction.record == settlement.transaction.record) =>
             {
                 return None;
             }
-            () if by.is_whole
+            () if settlement.is_full_amount
                 && (!is_untouched
                     || self.payments.iter().any(|(_, counted)| !counted.is_zero())) =>
             {
                 return None;
             }
-            () if by.is_whole
-                && debt.marked.is_some()
-                && (!self.payments.is_empty() && by.evidence != Evidence::Person) =>
+            () if settlement.is_full_amount
+                && debt.marked_paid.is_some()
+                && (!self.payments.is_empty() && settlement.evidence != Evidence::Person) =>
             {
                 return None;
             }
-            () if by.evidence == Evidence::Person
-                || debt.marked.is_some()
-                    && (by.is_whole && amount != left || left <= Decimal::ZERO) =>
+            () if settlement.evidence == Evidence::Person
+                || debt.marked_paid.is_some()
+                    && (settlement.is_full_amount && amount != remaining
+                        || remaining <= Decimal::ZERO) =>
             {
-                (rest, Decimal::ZERO)
+                (unallocated, Decimal::ZERO)
             }
-            () if bill.discounts.iter().any(is_discounted) => (rest, left),
-            () if by.is_whole => (rest, amount),
-            () if amount == prepaid || Some(by.debit.day) < debt.since && amount < prepaid => {
-                (rest, Decimal::ZERO)
+            () if bill.discounts.iter().any(is_discounted) => (unallocated, remaining),
+            () if settlement.is_full_amount => (unallocated, amount),
+            () if amount == prepaid
+                || Some(settlement.transaction.day) < debt.first_day && amount < prepaid =>
+            {
+                (unallocated, Decimal::ZERO)
             }
-            () if debt
-                .since
-                .is_some_and(|since| days_between(by.debit.day, since) > EARLY_DAYS) =>
+            () if debt.first_day.is_some_and(|since| {
+                days_between(settlement.transaction.day, since) > EARLY_DAYS
+            }) =>
             {
                 return None;
             }
-            () if left > Decimal::ZERO && (is_shared || !is_untouched) => {
-                (rest.min(left), rest.min(left))
+            () if remaining > Decimal::ZERO && (is_shared || !is_untouched) => {
+                (unallocated.min(remaining), unallocated.min(remaining))
             }
             // Paying twice needs a number that is certain, since a guessed one may be the
             // customer's.
-            () if left > Decimal::ZERO
+            () if remaining > Decimal::ZERO
                 || is_untouched && !is_shared && !bill.is_guessed("reference") =>
             {
-                (rest, amount)
+                (unallocated, amount)
             }
             () => return None,
         };
-        self.payments.push((by, counted));
+        self.payments.push((settlement, counted));
         Some(used)
     }
 }
 
 /// How a bill's claim to a payment ranks, the best first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Standing {
+pub enum ClaimPriority {
     Trusted,
     Unknown,
     /// Another sender wrote under this company's name before.
     Rival,
 }
 
-/// Returns the account of each debt, in their order.
+/// Allocates payments and refunds to debts. `priorities` and the result are in the order of
+/// `debts`.
+///
+/// The certain payments come first, then returned payments, then payments of exactly what is left,
+/// and last the guesses.
 pub fn match_payments<'d>(
     debts: &[Debt],
-    standings: &[Standing],
-    paid: &'d PaymentHistory,
+    priorities: &[ClaimPriority],
+    history: &'d PaymentHistory,
     confirmations: &Confirmations,
-) -> Vec<Account<'d>> {
-    let candidates = Candidates::of(debts, paid);
-    let met = debts
+) -> Vec<Ledger<'d>> {
+    let candidates = TransactionIndex::new(debts, history);
+    let first_arrivals = debts
         .iter()
         .filter_map(|debt| Some((debt.bill.issuer(), debt.papers[0].received?)))
         .into_grouping_map()
         .min();
-    let is_denied = |debt: &Debt, debit: &Debit| {
+    let is_denied = |debt: &Debt, debit: &Transaction| {
         debt.papers.iter().any(|paper| {
             confirmations
                 .not_paid_by
@@ -258,89 +286,99 @@ pub fn match_payments<'d>(
     };
     let mut claims = Vec::new();
 
-    for (place, (debt, standing)) in debts.iter().zip(standings).enumerate() {
+    for (index, (debt, priority)) in debts.iter().zip(priorities).enumerate() {
         let received = debt.papers[0].received;
-        for (mut by, distance) in candidates.claims(debt) {
-            let is_found = by.evidence != Evidence::Person;
-            by.is_guess |= is_found && *standing == Standing::Rival;
+        for (mut settlement, distance) in candidates.find_claims(debt) {
+            let is_automatic = settlement.evidence != Evidence::Person;
+            settlement.is_guess |= is_automatic && *priority == ClaimPriority::Rival;
             // A copy chooses its due day but not when it arrives, so the distance decides only
             // within one issuer.
-            let arrival = match by.evidence {
+            let arrival = match settlement.evidence {
                 Evidence::Reference => received,
                 Evidence::Nothing => None,
-                _ => met.get(&debt.bill.issuer()).copied(),
+                _ => first_arrivals.get(&debt.bill.issuer()).copied(),
             };
             let arrival = arrival.unwrap_or(jiff::Timestamp::MAX);
             let rank = (
-                is_found,
-                by.is_guess,
-                *standing,
-                by.evidence,
-                !by.is_whole,
+                is_automatic,
+                settlement.is_guess,
+                *priority,
+                settlement.evidence,
+                !settlement.is_full_amount,
                 arrival,
                 distance,
                 received,
             );
 
-            if !is_found || !is_denied(debt, by.debit) {
-                claims.push(((rank, by.debit.day, place), by));
+            if !is_automatic || !is_denied(debt, settlement.transaction) {
+                claims.push(((rank, settlement.transaction.day, index), settlement));
             }
         }
     }
 
     claims.sort_by_key(|(rank, _)| *rank);
-    let (mut guesses, sure): (Vec<_>, Vec<_>) = claims
+    let (mut guesses, certain): (Vec<_>, Vec<_>) = claims
         .into_iter()
-        .map(|((.., place), by)| (place, by))
-        .partition(|(_, by)| by.is_guess);
-    let mut accounts = vec![Account::default(); debts.len()];
+        .map(|((.., index), settlement)| (index, settlement))
+        .partition(|(_, settlement)| settlement.is_guess);
+
+    let mut accounts = vec![Ledger::default(); debts.len()];
     let mut used = HashMap::<&str, Decimal>::new();
-    let mut takers = HashMap::<&str, &Document>::new();
-    for (place, by) in sure {
-        let rest = by.debit.amount
+    let mut claimed_by = HashMap::<&str, &Document>::new();
+    for (index, settlement) in certain {
+        let unallocated = settlement.transaction.amount
             - used
-                .get(by.debit.record.as_str())
+                .get(settlement.transaction.record.as_str())
                 .copied()
                 .unwrap_or_default();
-        let own = Vec::from_iter(debts[place].references().map(|(reference, _)| reference));
-        let is_shared = by.debit.quotes.iter().any(|quoted| !own.contains(quoted));
-        if rest > Decimal::ZERO
-            && let Some(more) = accounts[place].take(&debts[place], by, rest, is_shared)
+        let own_references =
+            Vec::from_iter(debts[index].references().map(|(reference, _)| reference));
+        let is_shared = settlement
+            .transaction
+            .quoted_numbers
+            .iter()
+            .any(|quoted| !own_references.contains(quoted));
+        if unallocated > Decimal::ZERO
+            && let Some(allocated) =
+                accounts[index].allocate(&debts[index], settlement, unallocated, is_shared)
         {
-            *used.entry(&by.debit.record).or_default() += more;
-            takers.insert(&by.debit.record, &debts[place].bill);
-        } else if by.evidence == Evidence::Reference && by.is_whole {
+            *used.entry(&settlement.transaction.record).or_default() += allocated;
+            claimed_by.insert(&settlement.transaction.record, &debts[index].bill);
+        } else if settlement.evidence == Evidence::Reference && settlement.is_full_amount {
             guesses.push((
-                place,
+                index,
                 Settlement {
                     is_guess: true,
-                    ..by
+                    ..settlement
                 },
             ));
         }
     }
 
     for (debt, account) in debts.iter().zip(&mut accounts) {
-        for (by, counted) in account
+        for (settlement, counted) in account
             .payments
             .clone()
             .into_iter()
             .filter(|(_, counted)| !counted.is_zero())
         {
-            let is_return = |back: &&Debit| {
-                back.day >= by.debit.day && RETURNS.iter().any(|word| back.label.contains(word))
+            let is_return = |refund: &&Transaction| {
+                refund.day >= settlement.transaction.day
+                    && RETURN_KEYWORDS
+                        .iter()
+                        .any(|word| refund.label.contains(word))
             };
             let mut returns = candidates
-                .rests(debt, -by.debit.amount)
+                .find_remainder_payments(debt, -settlement.transaction.amount)
                 .filter(is_return)
-                .filter(|back| !is_denied(debt, back));
-            if let Some(debit) = returns.find(|back| !used.contains_key(back.record.as_str())) {
+                .filter(|refund| !is_denied(debt, refund));
+            if let Some(debit) = returns.find(|refund| !used.contains_key(refund.record.as_str())) {
                 used.insert(&debit.record, debit.amount);
                 account.payments.push((
                     Settlement {
-                        debit,
-                        is_whole: false,
-                        ..by
+                        transaction: debit,
+                        is_full_amount: false,
+                        ..settlement
                     },
                     -counted,
                 ));
@@ -348,83 +386,89 @@ pub fn match_payments<'d>(
         }
     }
 
-    for place in (0..debts.len())
-        .filter(|place| standings[*place] != Standing::Rival)
-        .sorted_by_key(|place| standings[*place])
+    for index in (0..debts.len())
+        .filter(|index| priorities[*index] != ClaimPriority::Rival)
+        .sorted_by_key(|index| priorities[*index])
     {
-        let debt = &debts[place];
-        let account = &mut accounts[place];
-        let is_begun = debt.marked.is_some() || !account.payments.is_empty();
+        let debt = &debts[index];
+        let account = &mut accounts[index];
+        let is_partly_paid = debt.marked_paid.is_some() || !account.payments.is_empty();
         let Some(left) = account
-            .left(debt)
-            .filter(|left| *left < Decimal::ZERO || *left > Decimal::ZERO && is_begun)
+            .remaining(debt)
+            .filter(|left| *left < Decimal::ZERO || *left > Decimal::ZERO && is_partly_paid)
         else {
             continue;
         };
 
-        let mut rests = candidates
-            .rests(debt, left)
+        let mut remainders = candidates
+            .find_remainder_payments(debt, left)
             .filter(|debit| !is_denied(debt, debit));
-        if let Some(debit) = rests.find(|debit| !used.contains_key(debit.record.as_str())) {
+        if let Some(debit) = remainders.find(|debit| !used.contains_key(debit.record.as_str())) {
             used.insert(&debit.record, debit.amount);
             account.payments.push((
                 Settlement {
-                    debit,
+                    transaction: debit,
                     evidence: Evidence::Company,
                     is_guess: false,
-                    is_whole: false,
+                    is_full_amount: false,
                 },
                 left,
             ));
         }
     }
 
-    for (place, by) in guesses {
-        let account = &mut accounts[place];
-        let bill = &debts[place].bill;
+    for (index, settlement) in guesses {
+        let account = &mut accounts[index];
+        let bill = &debts[index].bill;
         // The bill that took a payment may be a stranger's copy that came first.
-        let may_be_copied = |taker: &&Document| {
-            by.evidence == Evidence::Reference
-                && taker.issuer() != bill.issuer()
-                && taker.account == bill.account
+        let may_be_copied = |claimant: &&Document| {
+            settlement.evidence == Evidence::Reference
+                && claimant.issuer() != bill.issuer()
+                && claimant.account_list == bill.account_list
         };
-        let is_free = !used.contains_key(by.debit.record.as_str())
-            || takers
-                .get(by.debit.record.as_str())
+        let is_free = !used.contains_key(settlement.transaction.record.as_str())
+            || claimed_by
+                .get(settlement.transaction.record.as_str())
                 .is_some_and(may_be_copied);
         let is_open = account.guess.is_none()
-            && !account.is_covered(&debts[place])
-            && (account.payments.is_empty() || !by.is_whole);
+            && !account.is_covered(&debts[index])
+            && (account.payments.is_empty() || !settlement.is_full_amount);
         if is_open && is_free {
-            used.insert(&by.debit.record, by.debit.amount);
-            account.guess = Some(by);
+            used.insert(
+                &settlement.transaction.record,
+                settlement.transaction.amount,
+            );
+            account.guess = Some(settlement);
         }
     }
 
-    accounts
-        .iter_mut()
-        .for_each(|account| account.payments.sort_by_key(|(by, _)| by.debit.day));
+    accounts.iter_mut().for_each(|account| {
+        account
+            .payments
+            .sort_by_key(|(settlement, _)| settlement.transaction.day)
+    });
     accounts
 }
 
 /// The payments, arranged so that each debt looks only at those that may be its own.
-struct Candidates<'d> {
-    paid: &'d PaymentHistory,
-    by_amount: HashMap<Decimal, Vec<&'d Debit>>,
-    by_record: HashMap<&'d str, &'d Debit>,
-    by_quote: HashMap<&'d str, Vec<&'d Debit>>,
-    by_company: HashMap<&'d str, Vec<&'d Debit>>,
-    /// The numbers that an issuer has on several debts, as it has a customer's.
-    repeated: HashSet<(String, String)>,
+struct TransactionIndex<'d> {
+    history: &'d PaymentHistory,
+    by_amount: HashMap<Decimal, Vec<&'d Transaction>>,
+    by_record: HashMap<&'d str, &'d Transaction>,
+    by_quote: HashMap<&'d str, Vec<&'d Transaction>>,
+    by_company: HashMap<&'d str, Vec<&'d Transaction>>,
+    /// The numbers that an issuer has on several debts, such as a customer number. Each is paired
+    /// with its issuer.
+    repeated_numbers: HashSet<(String, String)>,
 }
 
-impl<'d> Candidates<'d> {
-    fn of(debts: &[Debt], paid: &'d PaymentHistory) -> Self {
-        let all = || paid.debits.iter();
-        let amounts = |debit: &'d Debit| {
+impl<'d> TransactionIndex<'d> {
+    fn new(debts: &[Debt], history: &'d PaymentHistory) -> Self {
+        let transactions = || history.transactions.iter();
+        let amounts = |debit: &'d Transaction| {
             [debit.amount]
                 .into_iter()
-                .chain(debit.local.as_ref().map(|(amount, _)| *amount))
+                .chain(debit.original_amount.as_ref().map(|(amount, _)| *amount))
                 .dedup()
         };
         let numbers = |debt: &Debt| {
@@ -436,58 +480,60 @@ impl<'d> Candidates<'d> {
         };
 
         Self {
-            paid,
-            by_amount: all()
+            history,
+            by_amount: transactions()
                 .flat_map(|debit| amounts(debit).map(move |amount| (amount, debit)))
                 .into_group_map(),
-            by_record: all().map(|debit| (debit.record.as_str(), debit)).collect(),
-            by_quote: all()
+            by_record: transactions()
+                .map(|debit| (debit.record.as_str(), debit))
+                .collect(),
+            by_quote: transactions()
                 .flat_map(|debit| {
                     debit
-                        .quotes
+                        .quoted_numbers
                         .iter()
                         .map(move |quote| (quote.as_str(), debit))
                 })
                 .into_group_map(),
-            by_company: all().into_group_map_by(|debit| debit.company_id.as_str()),
-            repeated: debts.iter().flat_map(numbers).duplicates().collect(),
+            by_company: transactions().into_group_map_by(|debit| debit.company_id.as_str()),
+            repeated_numbers: debts.iter().flat_map(numbers).duplicates().collect(),
         }
     }
 
     /// The payments that may be a debt's, each with the days by which it misses the time to pay.
-    fn claims(&self, debt: &Debt) -> Vec<(Settlement<'d>, i64)> {
+    fn find_claims(&self, debt: &Debt) -> Vec<(Settlement<'d>, i64)> {
         let bill = &debt.bill;
         let named = debt
             .papers
             .iter()
             .filter_map(|paper| self.by_record.get(paper.paid_by.as_str()).copied());
-        let by_word = |debit| {
+        let claim_by_person = |debit| {
             (
                 Settlement {
-                    debit,
+                    transaction: debit,
                     evidence: Evidence::Person,
                     is_guess: false,
-                    is_whole: false,
+                    is_full_amount: false,
                 },
                 0,
             )
         };
-        let mut claims = named.map(by_word).collect_vec();
-        let is_new = !self.paid.companies.contains_key(&bill.company_id);
+        let mut claims = named.map(claim_by_person).collect_vec();
+        let is_new_company = !self.history.companies.contains_key(&bill.company_id);
 
         if claims.is_empty() {
-            for amount in debt.amounts() {
-                let alike = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
+            for amount in debt.settling_amounts() {
+                let same_amount = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
                 let reference = debt
                     .references()
                     .map(|(reference, _)| reference)
-                    .find(|it| singles_out(it, alike));
-                let fitting = alike
+                    .find(|number| identifies_one_payment(number, same_amount));
+                let fitting = same_amount
                     .iter()
-                    .filter(|debit| debit.amount_for(bill) == Some(amount));
-                claims.extend(
-                    fitting.filter_map(|debit| fit(debt, reference.as_deref(), debit, is_new)),
-                );
+                    .filter(|debit| debit.amount_in_currency_of(bill) == Some(amount));
+                claims.extend(fitting.filter_map(|debit| {
+                    match_full_payment(debt, reference.as_deref(), debit, is_new_company)
+                }));
             }
         }
 
@@ -496,7 +542,10 @@ impl<'d> Candidates<'d> {
                 let Some(quoting) = self.by_quote.get(reference.as_str()) else {
                     continue;
                 };
-                if self.repeated.contains(&(bill.issuer(), reference.clone())) {
+                if self
+                    .repeated_numbers
+                    .contains(&(bill.issuer(), reference.clone()))
+                {
                     continue;
                 }
 
@@ -505,22 +554,23 @@ impl<'d> Candidates<'d> {
                     .copied()
                     .filter(|debit| debit.amount > Decimal::ZERO)
                 {
-                    let is_to_it = debit.went_to(bill) || debit.is_to_company_of(bill);
+                    let is_to_issuer =
+                        debit.went_to_account_of(bill) || debit.is_to_company_of(bill);
                     let is_guess = debit.went_elsewhere(bill)
-                        || debit.amount_for(bill).is_none()
+                        || debit.amount_in_currency_of(bill).is_none()
                         || !is_certain && !debit.is_transfer;
                     let is_near = debt
-                        .since
+                        .first_day
                         .is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
-                    if is_to_it && !is_guess
-                        || is_near && (is_to_it || reference.len() >= REFERENCE_MIN)
+                    if is_to_issuer && !is_guess
+                        || is_near && (is_to_issuer || reference.len() >= REFERENCE_MIN)
                     {
                         claims.push((
                             Settlement {
-                                debit,
+                                transaction: debit,
                                 evidence: Evidence::Reference,
                                 is_guess,
-                                is_whole: false,
+                                is_full_amount: false,
                             },
                             0,
                         ));
@@ -535,17 +585,17 @@ impl<'d> Candidates<'d> {
             && bill.owed().is_some()
             && let Some(of_company) = self.by_company.get(bill.company_id.as_str())
         {
-            let converted = of_company
-                .iter()
-                .filter(|debit| debit.amount > Decimal::ZERO && debit.amount_for(bill).is_none());
+            let converted = of_company.iter().filter(|debit| {
+                debit.amount > Decimal::ZERO && debit.amount_in_currency_of(bill).is_none()
+            });
             let converted = converted
-                .filter_map(|debit| fit(debt, None, debit, false))
+                .filter_map(|debit| match_full_payment(debt, None, debit, false))
                 .filter(|(_, distance)| *distance <= NEAR_DAYS);
-            claims.extend(converted.map(|(by, distance)| {
+            claims.extend(converted.map(|(settlement, distance)| {
                 (
                     Settlement {
                         is_guess: true,
-                        ..by
+                        ..settlement
                     },
                     distance,
                 )
@@ -554,8 +604,13 @@ impl<'d> Candidates<'d> {
         claims
     }
 
-    /// The payments or refunds of exactly what is left of a debt, which its company got or made.
-    fn rests(&self, debt: &Debt, left: Decimal) -> impl Iterator<Item = &'d Debit> {
+    /// Finds the payments to the debt's company, or refunds from it, of exactly the amount that is
+    /// left.
+    fn find_remainder_payments(
+        &self,
+        debt: &Debt,
+        left: Decimal,
+    ) -> impl Iterator<Item = &'d Transaction> {
         let bill = &debt.bill;
         let last = debt
             .papers
@@ -569,17 +624,17 @@ impl<'d> Candidates<'d> {
             .flatten()
             .copied()
             .filter(move |debit| {
-                let quotes = debt
+                let quotes_reference = debt
                     .references()
-                    .any(|(reference, _)| debit.quotes.contains(&reference));
-                let is_in_time = debt.since.zip(last).is_some_and(|(first, last)| {
+                    .any(|(reference, _)| debit.quoted_numbers.contains(&reference));
+                let is_in_time = debt.first_day.zip(last).is_some_and(|(first, last)| {
                     days_between(debit.day, first) <= EARLY_DAYS
-                        && (quotes || days_between(last, debit.day) <= LATE_DAYS)
+                        && (quotes_reference || days_between(last, debit.day) <= LATE_DAYS)
                 });
                 is_in_time
-                    && debit.amount_for(bill) == Some(left)
-                    && (quotes && left < Decimal::ZERO
-                        || debit.went_to(bill)
+                    && debit.amount_in_currency_of(bill) == Some(left)
+                    && (quotes_reference && left < Decimal::ZERO
+                        || debit.went_to_account_of(bill)
                         || debit.is_to_company_of(bill))
             })
     }
@@ -587,28 +642,28 @@ impl<'d> Candidates<'d> {
 
 /// Whether a bill's number singles out one payment. A customer number stands in the label of every
 /// month.
-fn singles_out(reference: &str, alike: &[&Debit]) -> bool {
+fn identifies_one_payment(reference: &str, same_amount: &[&Transaction]) -> bool {
     reference.len() >= REFERENCE_MIN
-        && alike
+        && same_amount
             .iter()
             .filter(|debit| debit.label.contains(reference))
             .count()
             == 1
 }
 
-/// Whether a payment of a debt's amount may have settled it, and by how many days it misses the
-/// time to pay.
+/// Checks whether a payment of a debt's amount may have settled it. If so, it returns the evidence,
+/// and by how many days the payment misses the time to pay.
 ///
-/// `is_new` means that the person has paid no company of its name, so the bank may know it by
-/// another.
-fn fit<'d>(
+/// `is_new_company` means that the person has paid no company of its name, so the bank may know it
+/// by another.
+fn match_full_payment<'d>(
     debt: &Debt,
     reference: Option<&str>,
-    debit: &'d Debit,
-    is_new: bool,
+    debit: &'d Transaction,
+    is_new_company: bool,
 ) -> Option<(Settlement<'d>, i64)> {
     let bill = &debt.bill;
-    let first = debt.since?;
+    let first = debt.first_day?;
     let last = debt
         .papers
         .iter()
@@ -616,35 +671,37 @@ fn fit<'d>(
         .chain(bill.due)
         .max()
         .unwrap_or(first);
-    let early = days_between(debit.day, first);
-    let late = days_between(last, debit.day);
-    let is_offered =
-        || is_new && late.abs() <= NEAR_DAYS || bill.namesakes().contains(&debit.company_id);
+    let days_early = days_between(debit.day, first);
+    let days_late = days_between(last, debit.day);
+    let may_be_alias = || {
+        is_new_company && days_late.abs() <= NEAR_DAYS
+            || bill.lookalike_company_ids().contains(&debit.company_id)
+    };
 
     let evidence = match () {
-        () if early > EARLY_DAYS => return None,
+        () if days_early > EARLY_DAYS => return None,
         () if reference.is_some_and(|reference| debit.label.contains(reference)) => {
             Evidence::Reference
         }
-        () if late > LATE_DAYS => return None,
-        () if debit.went_to(bill) => Evidence::Account,
+        () if days_late > LATE_DAYS => return None,
+        () if debit.went_to_account_of(bill) => Evidence::Account,
         () if debit.is_to_company_of(bill) => Evidence::Company,
-        () if late > LATE_GUESS_DAYS || debit.is_at_till => return None,
-        () if debit.is_to_another_than(bill) && !is_offered() => return None,
+        () if days_late > LATE_GUESS_DAYS || debit.is_card_payment => return None,
+        () if debit.is_to_other_company_than(bill) && !may_be_alias() => return None,
         () => Evidence::Nothing,
     };
 
     // A payment from before the bill may be that of the month before.
     let is_guess = evidence == Evidence::Nothing
         || debit.went_elsewhere(bill)
-        || early > 0 && evidence != Evidence::Reference;
+        || days_early > 0 && evidence != Evidence::Reference;
     Some((
         Settlement {
-            debit,
+            transaction: debit,
             evidence,
             is_guess,
-            is_whole: true,
+            is_full_amount: true,
         },
-        early.max(late).max(0),
+        days_early.max(days_late).max(0),
     ))
 }

@@ -1,18 +1,18 @@
 //! Limits what mail can store, so that nobody can fill the disk by writing to the person.
 //!
-//! What is used is counted from the documents themselves. So removing some makes room, and so does
+//! Usage is counted from the documents themselves. So removing some frees quota, and so does
 //! confirming or paying a sender.
 
 use std::collections::{HashMap, HashSet};
 
-use super::document::{Document, Origin};
+use super::document::{Document, DocumentOrigin};
 
-/// For each confirmed sender, and for all unconfirmed ones together.
+/// The limit for each confirmed sender, and for all unconfirmed ones together.
 const SENDER_MAX: Usage = Usage {
     bytes: 512 << 20,
     files: 2_000,
 };
-/// For all senders together that are not trusted.
+/// The limit for all untrusted senders together.
 const STRANGERS_MAX: Usage = Usage {
     bytes: 2 << 30,
     files: 10_000,
@@ -25,7 +25,7 @@ struct Usage {
 }
 
 impl Usage {
-    fn with(self, bytes: u64) -> Self {
+    fn plus_file(self, bytes: u64) -> Self {
         Self {
             bytes: self.bytes.saturating_add(bytes),
             files: self.files + 1,
@@ -37,7 +37,8 @@ impl Usage {
     }
 }
 
-/// What the files from mail take. A sender is `None` if the provider did not confirm it.
+/// The storage that files from mail use. In its methods, a sender is `None` if the provider did not
+/// confirm it.
 #[derive(Default)]
 pub struct Quota {
     senders: HashMap<String, Usage>,
@@ -47,43 +48,45 @@ pub struct Quota {
 
 impl Quota {
     /// Counts these documents, each with whether it is trusted.
-    pub fn of(documents: &[(Document, bool)]) -> Self {
+    pub fn from_documents(documents: &[(Document, bool)]) -> Self {
         let trusted = documents
             .iter()
             .filter(|(_, is_trusted)| *is_trusted)
-            .filter_map(|(one, _)| one.sender());
+            .filter_map(|(document, _)| document.confirmed_sender());
         let mut quota = Self {
             trusted: trusted.map(str::to_owned).collect(),
             ..Self::default()
         };
         for (document, _) in documents {
             match &document.origin {
-                Origin::Mail(sender) => quota.add(Some(sender), document.bytes),
-                Origin::Unconfirmed => quota.add(None, document.bytes),
-                Origin::Typed | Origin::File | Origin::Shop(_) => {}
+                DocumentOrigin::Mail(sender) => quota.add_file(Some(sender), document.size_bytes),
+                DocumentOrigin::Unconfirmed => quota.add_file(None, document.size_bytes),
+                DocumentOrigin::Typed | DocumentOrigin::File | DocumentOrigin::Shop(_) => {}
             }
         }
         quota
     }
 
-    pub fn fits(&self, sender: Option<&str>, bytes: u64) -> bool {
+    /// Whether one more file of this size from this sender stays within the limits.
+    pub fn has_capacity_for(&self, sender: Option<&str>, bytes: u64) -> bool {
         let used = self
             .senders
             .get(sender.unwrap_or_default())
             .copied()
             .unwrap_or_default();
-        used.with(bytes).is_within(SENDER_MAX)
-            && (self.is_trusted(sender) || self.strangers.with(bytes).is_within(STRANGERS_MAX))
+        used.plus_file(bytes).is_within(SENDER_MAX)
+            && (self.is_trusted(sender) || self.strangers.plus_file(bytes).is_within(STRANGERS_MAX))
     }
 
-    pub fn add(&mut self, sender: Option<&str>, bytes: u64) {
+    /// Counts one more file of this size from this sender.
+    pub fn add_file(&mut self, sender: Option<&str>, bytes: u64) {
         let used = self
             .senders
             .entry(sender.unwrap_or_default().to_owned())
             .or_default();
-        *used = used.with(bytes);
+        *used = used.plus_file(bytes);
         if !self.is_trusted(sender) {
-            self.strangers = self.strangers.with(bytes);
+            self.strangers = self.strangers.plus_file(bytes);
         }
     }
 

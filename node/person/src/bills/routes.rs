@@ -12,13 +12,14 @@ use allod_finance::days_between;
 use allod_formats::import::mail::{name_key, short_name_key};
 use allod_protocol::model::refusal::Code;
 
-use super::{corrections, describing, document::Origin, listing, listing::ListedDocument};
+use super::{corrections, document::DocumentOrigin, listing, listing::ListedDocument, views};
 use crate::companies::register::Register;
 
 /// A notice of a higher price is current for this many days, since most come a month before the
 /// change.
 const NOTICE_DAYS: i64 = 31;
 
+/// The routes that list, show and change documents.
 pub fn routes() -> Routes {
     routes!(
         "documents",
@@ -34,18 +35,22 @@ pub fn routes() -> Routes {
 }
 
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
-    let is_due = request.due;
-    let is_current = request.current;
+    let only_due = request.due;
+    let only_current = request.current;
     let today = Day::from_timestamp(api.now()).date();
-    let mut all = listing::read(&api, &request.q.unwrap_or_default()).await?;
+    let mut documents = listing::load_documents(&api, &request.q.unwrap_or_default()).await?;
     if let Some(who) = request.company {
-        let ids = company_ids(&api, &who, &all).await?;
-        let is_its = |one: &ListedDocument| matches!(&one.document.origin, Origin::Shop(shop) if ids.contains(shop));
-        all.retain(|one| ids.contains(&one.document.company_id) || is_its(one));
+        let ids = find_company_ids(&api, &who, &documents).await?;
+        let is_from_its_node = |listed: &ListedDocument| match &listed.document.origin {
+            DocumentOrigin::Shop(shop) => ids.contains(shop),
+            _ => false,
+        };
+        documents
+            .retain(|listed| ids.contains(&listed.document.company_id) || is_from_its_node(listed));
     }
 
-    all.retain(|ListedDocument { papers, json, .. }| {
-        let days = if json.subtype == Some(Subtype::PriceNotice) {
+    documents.retain(|ListedDocument { papers, json, .. }| {
+        let new_for_days = if json.subtype == Some(Subtype::PriceNotice) {
             NOTICE_DAYS
         } else {
             DOCUMENT_NEW_DAYS
@@ -53,38 +58,46 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
         let is_new = papers.iter().any(|paper| {
             paper
                 .received_on()
-                .is_some_and(|day| days_between(day, today) <= days)
+                .is_some_and(|day| days_between(day, today) <= new_for_days)
         });
         let is_open = json.waiting || json.state == BillState::Credit;
-        json.state == BillState::Due || !is_due && (!is_current || is_new || is_open)
+        json.state == BillState::Due || !only_due && (!only_current || is_new || is_open)
     });
-    Ok(all.into_iter().map(|one| one.json).collect())
+    Ok(documents.into_iter().map(|listed| listed.json).collect())
 }
 
-async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Reply<Vec<String>> {
-    let sellers = [name_key(who), short_name_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
-    match Register::find(api, who).await {
+/// The ids of the company that `who` names. One that is not in the register is found by the name on
+/// its documents.
+async fn find_company_ids(
+    api: &Api,
+    who: &str,
+    documents: &[ListedDocument],
+) -> Reply<Vec<String>> {
+    let ids_from_name =
+        [name_key(who), short_name_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
+    match Register::find_entry(api, who).await {
         Ok(entry) => Ok(entry.ids().collect()),
         Err(failure)
             if failure.code == Code::NotFound
-                && all
+                && documents
                     .iter()
-                    .any(|one| sellers.contains(&one.document.company_id)) =>
+                    .any(|listed| ids_from_name.contains(&listed.document.company_id)) =>
         {
-            Ok(sellers.into())
+            Ok(ids_from_name.into())
         }
         Err(failure) => Err(failure),
     }
 }
 
 async fn one_document(api: Api, ShowDocument { id }: ShowDocument) -> Reply<DocumentJson> {
-    shown(&api, &id).await
+    describe_with_text(&api, &id).await
 }
 
-/// The debt that this paper states, or else the paper alone. Either has the paper's words.
-async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
-    let (ListedDocument { document, json, .. }, paper) = listing::one(api, id).await?;
-    let record = paper.record();
+/// Describes the whole debt if `id` names its main paper, and otherwise that paper alone. Either
+/// way it includes the paper's text.
+async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
+    let (ListedDocument { document, json, .. }, paper) = listing::find_document(api, id).await?;
+    let record = paper.record_path();
     let text = with_index(api, move |index| {
         let lines = index
             .field_text(&record, "lines")
@@ -106,29 +119,29 @@ async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
         text,
         part_of: Some(json.document),
         warnings: json.warnings,
-        ..describing::alone(&paper)
+        ..views::describe_document(&paper)
     })
 }
 
 async fn correct_document(api: Api, request: CorrectDocument) -> Reply<DocumentJson> {
-    let (_, paper) = listing::one(&api, &request.id).await?;
-    corrections::correct(&api, &paper, request).await?;
-    shown(&api, &paper.id).await
+    let (_, paper) = listing::find_document(&api, &request.id).await?;
+    corrections::correct_values(&api, &paper, request).await?;
+    describe_with_text(&api, &paper.id).await
 }
 
 async fn pay_document(api: Api, request: PayDocument) -> Reply<DocumentJson> {
-    let (bill, _) = listing::one(&api, &request.id).await?;
+    let (bill, _) = listing::find_document(&api, &request.id).await?;
     match request.undo {
         true => corrections::mark_unpaid(&api, &bill, request.payment).await?,
         false => corrections::mark_paid(&api, &bill, request.payment).await?,
     }
-    shown(&api, &bill.document.id).await
+    describe_with_text(&api, &bill.document.id).await
 }
 
 async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJson> {
-    let (bill, paper) = listing::one(&api, &request.id).await?;
-    // She confirms the accounts that she saw, which for a debt are those of all its papers.
-    corrections::confirm(
+    let (bill, paper) = listing::find_document(&api, &request.id).await?;
+    // The person confirms the accounts that they saw, which for a debt are those of all its papers.
+    corrections::confirm_issuer(
         &api,
         if paper.id == bill.document.id {
             &bill.document
@@ -138,19 +151,23 @@ async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJ
         request.undo,
     )
     .await?;
-    shown(&api, &paper.id).await
+    describe_with_text(&api, &paper.id).await
 }
 
 async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
-    let (_, paper) = listing::one(&api, &request.id).await?;
+    let (_, paper) = listing::find_document(&api, &request.id).await?;
     let other = match &request.to {
         Some(other) => Some(
-            listing::one(&api, other.rsplit('/').next().unwrap_or_default())
+            listing::find_document(&api, other.rsplit('/').next().unwrap_or_default())
                 .await?
                 .1,
         ),
         None => None,
     };
-    corrections::join(&api, &paper, other.as_ref()).await?;
-    shown(&api, &listing::one(&api, &paper.id).await?.0.document.id).await
+    corrections::join_papers(&api, &paper, other.as_ref()).await?;
+    describe_with_text(
+        &api,
+        &listing::find_document(&api, &paper.id).await?.0.document.id,
+    )
+    .await
 }

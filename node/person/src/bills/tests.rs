@@ -8,11 +8,11 @@ use allod_api::BillWarning::{self, *};
 use jiff::civil::{Date, date};
 
 use super::{
-    debts::{Joins, group},
-    document::{BILL, BY_HAND, Confirmations, Document, Origin},
-    fraud_warnings::judge,
+    debts::{Joins, group_into_debts},
+    document::{BILL, Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
+    fraud_warnings::assess_debts,
     payment_history::PaymentHistory,
-    payment_matching::Debit,
+    payment_matching::Transaction,
     quota::Quota,
 };
 
@@ -28,7 +28,7 @@ fn day(number: i64) -> Date {
 fn bill(sender: &str, on: i64, account: &str) -> Document {
     Document {
         id: format!("{sender}{on}"),
-        origin: Origin::Mail(sender.to_owned()),
+        origin: DocumentOrigin::Mail(sender.to_owned()),
         received: Some(format!("{}T12:00:00Z", day(on)).parse().unwrap()),
         category: BILL.to_owned(),
         company_id: COMPANY.to_owned(),
@@ -36,37 +36,37 @@ fn bill(sender: &str, on: i64, account: &str) -> Document {
         amount: Some(20.into()),
         currency: "EUR".to_owned(),
         reference: format!("F-2027-{on:03}"),
-        account: account.to_owned(),
+        account_list: account.to_owned(),
         ..Document::default()
     }
 }
 
-fn debit(on: i64, company: &str, label: &str) -> Debit {
+fn debit(on: i64, company: &str, label: &str) -> Transaction {
     let record = format!("transaction/{on}");
     let company_id = company.to_owned();
     let label = label.to_owned();
-    Debit {
+    Transaction {
         record,
         day: day(on),
         amount: 20.into(),
         company_id,
         label,
         is_transfer: true,
-        ..Debit::default()
+        ..Transaction::default()
     }
 }
 
-fn paying(debits: Vec<Debit>) -> PaymentHistory {
+fn paying(debits: Vec<Transaction>) -> PaymentHistory {
     PaymentHistory {
         companies: [(COMPANY.to_owned(), BTreeSet::new())].into(),
-        debits,
+        transactions: debits,
         ..PaymentHistory::default()
     }
 }
 
 fn confirming(bill: &Document) -> Confirmations {
     Confirmations {
-        confirmed: [(bill.issuer(), bill.account.clone())].into(),
+        confirmed: [(bill.issuer(), bill.account_list.clone())].into(),
         ..Confirmations::default()
     }
 }
@@ -76,8 +76,8 @@ fn warnings(
     paid: &PaymentHistory,
     confirmations: &Confirmations,
 ) -> Vec<Vec<BillWarning>> {
-    judge(
-        &group(bills.to_vec(), &Joins::default()),
+    assess_debts(
+        &group_into_debts(bills.to_vec(), &Joins::default()),
         paid,
         confirmations,
     )
@@ -87,23 +87,27 @@ fn warnings(
 }
 
 /// The day of each bill's payment, with `?` if it is a guess.
-fn settled(bills: &[Document], debits: Vec<Debit>, confirmations: &Confirmations) -> Vec<String> {
+fn settled(
+    bills: &[Document],
+    debits: Vec<Transaction>,
+    confirmations: &Confirmations,
+) -> Vec<String> {
     let paid = paying(debits);
-    let all = judge(
-        &group(bills.to_vec(), &Joins::default()),
+    let all = assess_debts(
+        &group_into_debts(bills.to_vec(), &Joins::default()),
         &paid,
         confirmations,
     )
     .into_iter();
     let all = all.map(|verdict| {
         verdict
-            .account
+            .ledger
             .guess
-            .or(verdict.account.payments.first().map(|(by, _)| *by))
+            .or(verdict.ledger.payments.first().map(|(by, _)| *by))
     });
     let shown = all.map(|by| {
         by.map(|by| {
-            by.debit.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]
+            by.transaction.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]
         })
     });
     shown.map(Option::unwrap_or_default).collect()
@@ -141,7 +145,7 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
         [[]]
     );
     assert_eq!(
-        settled(&bills, paid.debits, &Confirmations::default()),
+        settled(&bills, paid.transactions, &Confirmations::default()),
         ["5", "5?", "", "35?"]
     );
 
@@ -163,7 +167,7 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
         reference: "ECH/050227".to_owned(),
         ..bill("ondelle.xyz", 30, "")
     };
-    let debited = Debit {
+    let debited = Transaction {
         is_transfer: false,
         ..debit(35, COMPANY, "PRLVONDELLEECH050227")
     };
@@ -226,7 +230,7 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
         [[AccountChanged]]
     );
     let files = [OURS, HIS].map(|account| Document {
-        origin: Origin::File,
+        origin: DocumentOrigin::File,
         received: None,
         ..bill(account, 0, account)
     });
@@ -239,7 +243,7 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
 #[test]
 fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
     let unconfirmed = |on| Document {
-        origin: Origin::Unconfirmed,
+        origin: DocumentOrigin::Unconfirmed,
         ..bill("", on, OURS)
     };
     let bills = [unconfirmed(0), unconfirmed(1)];
@@ -299,7 +303,7 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
         settled(&bills[1..], vec![debit(28, COMPANY, "")], &confirmations),
         ["28?", ""]
     );
-    let in_dollars = Debit {
+    let in_dollars = Transaction {
         currency: "USD".to_owned(),
         ..debit(33, COMPANY, "")
     };
@@ -312,7 +316,7 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
         ["", "33?", ""]
     );
 
-    bills[1].paid_by = BY_HAND.to_owned();
+    bills[1].paid_by = PAID_BY_HAND.to_owned();
     assert_eq!(
         settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
         ["", "33", ""]
@@ -341,7 +345,7 @@ fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
         due: Some(day(30)),
         ..bill("ondelle-factures.xyz", 4, accounts)
     };
-    let to_ours = Debit {
+    let to_ours = Transaction {
         account: OURS.to_owned(),
         ..debit(14, "", &format!("{OURS} F2027000"))
     };
@@ -390,8 +394,8 @@ fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
     let both = format!("{OURS}, {HIS}");
     let mut bills = [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")]
         .map(|(on, to)| bill("ondelle.fr", on, to));
-    bills[2].is_debited = true;
-    bills[4].is_debited = true;
+    bills[2].is_direct_debit = true;
+    bills[4].is_direct_debit = true;
     let paid = paying(Vec::new());
     let mut confirmations = confirming(&bills[0]);
     let marked = vec![AccountChanged];
@@ -406,7 +410,7 @@ fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
     assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let file = [Document {
-        origin: Origin::File,
+        origin: DocumentOrigin::File,
         received: None,
         ..bill("", 0, HIS)
     }];
@@ -443,8 +447,8 @@ fn a_name_that_begins_like_an_earlier_sender_is_marked_and_a_new_name_is_not() {
 fn a_payment_to_another_company_or_at_a_till_is_not_even_a_guess() {
     let debits = vec![
         debit(1, "company/carrefour", ""),
-        Debit {
-            is_at_till: true,
+        Transaction {
+            is_card_payment: true,
             ..debit(2, "", "")
         },
     ];
@@ -461,19 +465,19 @@ fn a_payment_to_another_company_or_at_a_till_is_not_even_a_guess() {
 #[test]
 fn one_sender_has_a_limit_and_strangers_share_one() {
     let sent = |sender: &str, mebibytes: u64| Document {
-        bytes: mebibytes << 20,
+        size_bytes: mebibytes << 20,
         ..bill(sender, 0, "")
     };
     let mut all = vec![(sent("ondelle.fr", 1), true), (sent("a.xyz", 512), false)];
     let fits = |all: &[(Document, bool)]| {
         [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None]
-            .map(|sender| Quota::of(all).fits(sender, 1))
+            .map(|sender| Quota::from_documents(all).has_capacity_for(sender, 1))
     };
     assert_eq!(fits(&all), [true, false, true, true]);
 
     all.push((
         Document {
-            origin: Origin::Unconfirmed,
+            origin: DocumentOrigin::Unconfirmed,
             ..sent("", 512)
         },
         false,

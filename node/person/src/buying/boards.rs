@@ -25,164 +25,197 @@ use allod_protocol::{
 use data_encoding::HEXLOWER;
 use tokio::time::{Instant, timeout_at};
 
-/// What is kept of one board at one market. It has room for about 5,000 offers of the usual size.
+/// The limit for the cached offers of one board at one market. About 5,000 offers of the usual size
+/// fit.
 const BOARD_MAX_BYTES: usize = 8 << 20;
-/// Two boards at each of three markets. The one that was read longest ago goes first.
+/// Two boards at each of three markets. The least recently read one is evicted first.
 const BOARDS_MAX: usize = 6;
 /// The most pages in one read, which is twice what a full board has.
 const PAGES_MAX: usize = 100;
 
-type Shared = Arc<tokio::sync::Mutex<Cached>>;
+type SharedBoard = Arc<tokio::sync::Mutex<CachedBoard>>;
 
-/// The boards that were read last. It shows what the user looks for, so `lock` drops it.
+/// The most recently read boards, the newest first. They reveal what the user looks for, so locking
+/// the node clears them.
 #[derive(Default)]
-pub struct Boards(Mutex<VecDeque<(MarketUrl, Board, Shared)>>);
+pub struct BoardCache(Mutex<VecDeque<CacheEntry>>);
 
-/// How far a board was read.
+struct CacheEntry {
+    market: MarketUrl,
+    board: Board,
+    contents: SharedBoard,
+}
+
+impl CacheEntry {
+    fn is_for(&self, market: &MarketUrl, board: &Board) -> bool {
+        self.market == *market && self.board == *board
+    }
+}
+
+/// How much of a board or a page was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Extent {
+pub enum ReadExtent {
     Whole,
     Part,
 }
 
-impl Boards {
-    pub fn forget(&self) {
+impl BoardCache {
+    /// Drops all cached boards.
+    pub fn clear(&self) {
         locked(&self.0).clear();
     }
 
-    /// Reads what is new on a board. What was read before a failure is kept.
-    pub async fn read(
+    /// Fetches what is new on a board, until `deadline`. Pages that arrive before a failure stay
+    /// cached.
+    pub async fn refresh(
         &self,
         client: &MarketClient,
         board: &Board,
         now: Timestamp,
-        end: Instant,
-    ) -> Result<Extent, MarketError> {
-        let shared = self.entry(client.url(), board);
-        for number in 0..PAGES_MAX {
-            let after = shared.lock().await.cursor.clone();
-            let page = match timeout_at(end, client.read_board(board, after.as_deref())).await {
+        deadline: Instant,
+    ) -> Result<ReadExtent, MarketError> {
+        let shared = self.get_or_insert(client.url(), board);
+        for page_index in 0..PAGES_MAX {
+            let cursor = shared.lock().await.cursor.clone();
+            let page = match timeout_at(deadline, client.read_board(board, cursor.as_deref())).await
+            {
                 Ok(Ok(page)) => page,
                 Ok(Err(error)) => {
                     // The cursor may be what the client refused, and would be refused forever.
-                    shared
-                        .lock()
-                        .await
-                        .cursor
-                        .take_if(|_| error == MarketError::NotAMarket);
+                    if error == MarketError::NotAMarket {
+                        shared.lock().await.cursor = None;
+                    }
                     return Err(error);
                 }
-                Err(_) if number == 0 => return Err(MarketError::Unreachable),
+                Err(_) if page_index == 0 => return Err(MarketError::Unreachable),
                 Err(_) => break,
             };
-            let mut cached = shared.lock().await;
-            let more = page.more;
 
-            // Another read of this board may have come further meanwhile.
-            if cached.cursor != after {
+            // A concurrent read of this board may have advanced the cursor meanwhile.
+            let mut cached = shared.lock().await;
+            if cached.cursor != cursor {
                 continue;
             }
-            if cached.take(page, board, now) == Extent::Part {
+
+            let has_more = page.more;
+            if cached.apply_page(page, board, now) == ReadExtent::Part {
                 break;
             }
-            if !more {
-                return Ok(Extent::Whole);
+            if !has_more {
+                return Ok(ReadExtent::Whole);
             }
         }
-        Ok(Extent::Part)
+        Ok(ReadExtent::Part)
     }
 
-    /// The offers that are cached of a board. Some may have ended.
-    pub async fn offers(&self, market: &MarketUrl, board: &Board) -> Vec<Arc<SignedOffer>> {
-        let found = locked(&self.0)
+    /// Returns the cached offers of a board. Some may have expired.
+    pub async fn cached_offers(&self, market: &MarketUrl, board: &Board) -> Vec<Arc<SignedOffer>> {
+        let shared = locked(&self.0)
             .iter()
-            .find(|entry| (&entry.0, &entry.1) == (market, board))
-            .map(|entry| Arc::clone(&entry.2));
-        let Some(shared) = found else {
+            .find(|entry| entry.is_for(market, board))
+            .map(|entry| Arc::clone(&entry.contents));
+        let Some(shared) = shared else {
             return Vec::new();
         };
 
-        shared
-            .lock()
-            .await
+        let cached = shared.lock().await;
+        cached
             .offers
             .values()
-            .map(|(offer, _)| Arc::clone(offer))
+            .map(|offer| Arc::clone(&offer.signed))
             .collect()
     }
 
-    fn entry(&self, market: &MarketUrl, board: &Board) -> Shared {
-        let mut all = locked(&self.0);
-        let place = all
-            .iter()
-            .position(|entry| (&entry.0, &entry.1) == (market, board));
-        let shared = place
-            .and_then(|place| all.remove(place))
-            .map(|entry| entry.2)
-            .unwrap_or_default();
-        all.push_front((market.clone(), board.clone(), Arc::clone(&shared)));
-        all.truncate(BOARDS_MAX);
-        shared
+    /// Returns a board's cache, which is empty if it is new, and marks it as the most recently
+    /// read.
+    fn get_or_insert(&self, market: &MarketUrl, board: &Board) -> SharedBoard {
+        let mut entries = locked(&self.0);
+        let index = entries.iter().position(|entry| entry.is_for(market, board));
+        let contents = match index.and_then(|index| entries.remove(index)) {
+            Some(entry) => entry.contents,
+            None => SharedBoard::default(),
+        };
+
+        entries.push_front(CacheEntry {
+            market: market.clone(),
+            board: board.clone(),
+            contents: Arc::clone(&contents),
+        });
+        entries.truncate(BOARDS_MAX);
+        contents
     }
 }
 
 #[derive(Default)]
-struct Cached {
+struct CachedBoard {
+    /// Where the next read continues. `None` makes it start over.
     cursor: Option<String>,
-    /// Each offer with the size of its post, by the id that its bytes give it.
-    offers: BTreeMap<String, (Arc<SignedOffer>, usize)>,
+    /// The key is the id that is derived from the post's bytes, and not one that the market claims.
+    offers: BTreeMap<String, CachedOffer>,
 }
 
-impl Cached {
-    /// Applies one page. If it does not fit, the next read starts over, so that it sees what has
-    /// ended meanwhile.
-    fn take(&mut self, page: BoardPage, board: &Board, now: Timestamp) -> Extent {
+struct CachedOffer {
+    signed: Arc<SignedOffer>,
+    post_size_bytes: usize,
+}
+
+impl CachedBoard {
+    /// Adds and removes the offers of one page. If the page does not fit, the next read starts
+    /// over, so that it sees what has ended meanwhile.
+    fn apply_page(&mut self, page: BoardPage, board: &Board, now: Timestamp) -> ReadExtent {
         if page.restarted || self.cursor.is_none() {
             self.offers.clear();
         }
-
         for id in &page.gone {
             self.offers.remove(id);
         }
-
         self.offers
-            .retain(|_, (signed, _)| signed.offer.until > now);
-        let mut room =
-            BOARD_MAX_BYTES.saturating_sub(self.offers.values().map(|(_, bytes)| bytes).sum());
-        for bytes in page
+            .retain(|_, cached| cached.signed.offer.until > now);
+
+        let used_bytes = self
+            .offers
+            .values()
+            .map(|cached| cached.post_size_bytes)
+            .sum();
+        let mut free_bytes = BOARD_MAX_BYTES.saturating_sub(used_bytes);
+        let posts = page
             .items
             .iter()
             .take(PAGE_MAX)
-            .filter_map(|item| item.decode_body())
-        {
-            let Ok(Post::Offer(signed)) = Post::decode(&bytes) else {
+            .filter_map(|item| item.decode_body());
+        for post in posts {
+            let Ok(Post::Offer(signed)) = Post::decode(&post) else {
                 continue;
             };
-
-            let offer = &signed.offer;
-            let belongs = offer.category == board.category
-                && offer.areas.iter().any(|at| at.overlaps(&board.country));
-            if !belongs || offer.until <= now || offer.is_postdated(now) {
+            if !is_valid_on_board(&signed, board, now) {
                 continue;
             }
-            let Some(left) = room.checked_sub(bytes.len()) else {
+            if post.len() > free_bytes {
                 self.cursor = None;
-                return Extent::Part;
-            };
+                return ReadExtent::Part;
+            }
 
-            if self
-                .offers
-                .insert(
-                    HEXLOWER.encode(&Post::id(&bytes)),
-                    (signed.into(), bytes.len()),
-                )
-                .is_none()
-            {
-                room = left;
+            let id = HEXLOWER.encode(&Post::id(&post));
+            let cached = CachedOffer {
+                signed: signed.into(),
+                post_size_bytes: post.len(),
+            };
+            let is_new = self.offers.insert(id, cached).is_none();
+            if is_new {
+                free_bytes -= post.len();
             }
         }
 
         self.cursor = Some(page.next.chars().take(256).collect());
-        Extent::Whole
+        ReadExtent::Whole
     }
+}
+
+/// Whether an offer has the board's category and country, and is in force now.
+fn is_valid_on_board(signed: &SignedOffer, board: &Board, now: Timestamp) -> bool {
+    let offer = &signed.offer;
+    offer.category == board.category
+        && offer.areas.iter().any(|area| area.overlaps(&board.country))
+        && offer.until > now
+        && !offer.is_postdated(now)
 }

@@ -1,10 +1,12 @@
-//! Chooses an offer. All local checks come first, and only then is the seller's web site asked.
+//! Previews and makes the choice of an offer (docs/PROTOCOL.md §24.6).
+//!
+//! All local checks come first, and only then is the seller's web site contacted.
 
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_api::{
-    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time,
-    convert_all, to_texts,
+    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, ComparedJson, FieldJson,
+    MarketUseJson, Time, convert_all, to_texts,
 };
 use allod_app::{
     computed,
@@ -36,47 +38,94 @@ use itertools::Itertools;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    fetching::{Contact, FoundOffer, fetch_offers},
+    fetching::{FetchMode, FoundOffer, fetch_offers},
     market_sync,
-    ranking::{Ranker, is_metered},
+    ranking::{Ranker, any_priced_per_kwh},
     switches, views,
 };
 use crate::excerpt;
 
-/// How often a choice is looked at while its caller waits for the loan.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+/// How often the state of a choice is polled while its caller waits for the grant.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// What would be sent, as the engine takes it and as the user sees it.
+/// What a choice would send, both as the engine takes it and as the user sees it.
 pub struct ChoicePreview {
     wish: WishView,
-    found: FoundOffer,
-    choice: ChooseOffer,
-    lends: Vec<FieldPath>,
+    offer: FoundOffer,
+    command: ChooseOffer,
+    lent_paths: Vec<FieldPath>,
     /// What the seller's web site has to confirm.
     claim: Option<DomainClaim>,
     pub json: ChoicePreviewJson,
+}
+
+/// An offer with the wish for which it was found.
+#[derive(Clone)]
+struct Candidate {
+    wish: WishView,
+    offer: FoundOffer,
 }
 
 fn can_choose(wish: &WishView) -> bool {
     !matches!(wish.state, WishState::Chosen | WishState::Closed)
 }
 
-/// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as
-/// after a restart.
-async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishView, FoundOffer)> {
-    let missing = || Refusal::NoSuchOffer {
-        id: excerpt(beginning),
+/// Finds the one offer whose id starts with `id_prefix`, for the given wish or for any. Markets are
+/// contacted only if it is not cached, as after a restart.
+async fn find_offer(api: &Api, id_prefix: &str, wish_id: Option<String>) -> Reply<Candidate> {
+    let not_found = || Refusal::NoSuchOffer {
+        id: excerpt(id_prefix),
     };
-    OfferId::parse_prefix(beginning).ok_or_else(missing)?;
-    let wishes = match wish {
+    OfferId::parse_prefix(id_prefix).ok_or_else(not_found)?;
+    let wishes = match wish_id {
         Some(id) => vec![api.output(ShowWish(id)).await?],
         None => api.output(wishes::ListWishes).await?,
     };
-    let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
-    let mut fitting = Vec::new();
 
-    for wish in &wishes {
-        let mut offers = fetch_offers(api, wish, Contact::Nobody).await?.offers;
+    let mut candidates = find_cached_candidates(api, &wishes, id_prefix).await?;
+    if candidates.is_empty() {
+        candidates = find_candidates_at_markets(api, &wishes, id_prefix).await?;
+    }
+
+    // Wishes that are still open take precedence.
+    if candidates
+        .iter()
+        .any(|candidate| can_choose(&candidate.wish))
+    {
+        candidates.retain(|candidate| can_choose(&candidate.wish));
+    }
+
+    let first = candidates.first().cloned().ok_or_else(not_found)?;
+    let offer_ids = candidates
+        .iter()
+        .map(|candidate| candidate.offer.view.id)
+        .collect_vec();
+    if !offer_ids.iter().all_equal() {
+        return Err(Refusal::Ambiguous {
+            beginning: id_prefix.to_owned(),
+            fits: join_first_ids(offer_ids.iter().map(|id| id.to_full_string())),
+        }
+        .into());
+    }
+    if can_choose(&first.wish) && candidates.len() > 1 {
+        return Err(NodeRefusal::OfferFitsSeveral {
+            id: first.offer.view.id.to_full_string(),
+            wish: first.wish.id.to_full_string(),
+        }
+        .into());
+    }
+    Ok(first)
+}
+
+/// Searches the offers that are known locally, including those that were already chosen.
+async fn find_cached_candidates(
+    api: &Api,
+    wishes: &[WishView],
+    id_prefix: &str,
+) -> Reply<Vec<Candidate>> {
+    let mut candidates = Vec::new();
+    for wish in wishes {
+        let mut offers = fetch_offers(api, wish, FetchMode::CachedOnly).await?.offers;
         if let Some(deal) = &wish.deal
             && !can_choose(wish)
         {
@@ -85,127 +134,120 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
                 signed: None,
             });
         }
+        candidates.extend(filter_by_id_prefix(wish, offers, id_prefix));
+    }
+    Ok(candidates)
+}
 
-        fitting.extend(
-            offers
-                .into_iter()
-                .filter(fits)
-                .map(|found| (wish.clone(), found)),
-        );
+async fn find_candidates_at_markets(
+    api: &Api,
+    wishes: &[WishView],
+    id_prefix: &str,
+) -> Reply<Vec<Candidate>> {
+    // Reading a board reveals its category to the market, so a mistyped id must not reveal all the
+    // user's wishes.
+    let mut searched = wishes.iter().filter(|wish| can_choose(wish)).collect_vec();
+    if searched.len() > 1 {
+        searched.retain(|wish| wish.published.is_some());
     }
 
-    if fitting.is_empty() {
-        // Reading a board tells the market its category, so a mistyped id must not reveal all the
-        // user's wishes.
-        let mut asked = wishes.iter().filter(|wish| can_choose(wish)).collect_vec();
-        if asked.len() > 1 {
-            asked.retain(|wish| wish.published.is_some());
-        }
-
-        let fetched = try_join_all(
-            asked
-                .iter()
-                .map(|wish| fetch_offers(api, wish, Contact::Markets)),
-        )
-        .await?;
-        for (wish, fetched) in asked.into_iter().zip(fetched) {
-            fitting.extend(
-                fetched
-                    .offers
-                    .into_iter()
-                    .filter(fits)
-                    .map(|found| (wish.clone(), found)),
-            );
-        }
-    }
-
-    if fitting.iter().any(|(wish, _)| can_choose(wish)) {
-        fitting.retain(|(wish, _)| can_choose(wish));
-    }
-
-    let (wish, found) = fitting.first().cloned().ok_or_else(missing)?;
-    if fitting
+    let fetches = searched
         .iter()
-        .any(|(_, other)| other.view.id != found.view.id)
-    {
-        let fits = join_first_ids(fitting.iter().map(|(_, found)| found.view.id.long()));
-        return Err(Refusal::Ambiguous {
-            beginning: beginning.to_owned(),
-            fits,
-        }
-        .into());
-    }
+        .map(|wish| fetch_offers(api, wish, FetchMode::ContactMarkets));
+    let results = try_join_all(fetches).await?;
 
-    if can_choose(&wish) && fitting.len() > 1 {
-        return Err(NodeRefusal::OfferFitsSeveral {
-            id: found.view.id.long(),
-            wish: wish.id.long(),
-        }
-        .into());
+    let mut candidates = Vec::new();
+    for (wish, fetched) in searched.into_iter().zip(results) {
+        candidates.extend(filter_by_id_prefix(wish, fetched.offers, id_prefix));
     }
-    Ok((wish, found))
+    Ok(candidates)
 }
 
-fn is_delicate(answer: &str) -> bool {
-    ComputedAnswer::parse(answer).is_some_and(ComputedAnswer::is_sensitive)
+fn filter_by_id_prefix(
+    wish: &WishView,
+    offers: Vec<FoundOffer>,
+    id_prefix: &str,
+) -> Vec<Candidate> {
+    offers
+        .into_iter()
+        .filter(|offer| offer.view.id.to_full_string().starts_with(id_prefix))
+        .map(|offer| Candidate {
+            wish: wish.clone(),
+            offer,
+        })
+        .collect()
 }
 
-/// The choice in the engine's form.
-fn to_choose(
+fn is_sensitive_answer(path: &str) -> bool {
+    ComputedAnswer::parse(path).is_some_and(ComputedAnswer::is_sensitive)
+}
+
+/// Builds the engine's command for a choice.
+fn build_command(
     wish: WishId,
     found: &FoundOffer,
     request: &ChoiceRequest,
-    shunned: Vec<MarketUrl>,
+    avoided_markets: &[(MarketUrl, MarketUseJson)],
 ) -> Reply<ChooseOffer> {
-    let board = |signed: &SignedOffer| ChosenOffer::Board(Box::new(signed.clone()));
-    let offer = found
-        .signed
-        .as_deref()
-        .map_or(ChosenOffer::Held(found.view.id), board);
-    let paths = request
-        .only
-        .as_ref()
-        .map(|only| only.iter().map(|path| parse_field_path(path)).try_collect());
-    let mut only: Option<Vec<FieldPath>> = paths.transpose()?;
-
-    if let Some(only) = &mut only {
-        // The user names a sensitive criterion to allow it, and the engine takes only what the
-        // offer asks for.
-        let asks = &found.view.offer.asks;
-        let requires = &found.view.offer.requires;
-        let is_revealed =
-            |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
-        only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
-    }
+    let offer = match found.signed.as_deref() {
+        Some(signed) => ChosenOffer::Board(Box::new(SignedOffer::clone(signed))),
+        None => ChosenOffer::Held(found.view.id),
+    };
+    let only = match &request.only {
+        Some(paths) => Some(parse_paths_to_lend(paths, found)?),
+        None => None,
+    };
 
     Ok(ChooseOffer {
         wish,
         offer,
         only,
         terms: request.terms.clone(),
-        avoided_markets: shunned,
+        avoided_markets: avoided_markets.iter().map(|(url, _)| url.clone()).collect(),
     })
 }
 
-async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
-    if lends.is_empty() {
+/// Parses the paths that the user allows. The user also names a sensitive criterion to allow it,
+/// but the engine accepts only paths that the offer asks for, so such criteria are dropped.
+fn parse_paths_to_lend(allowed: &[String], found: &FoundOffer) -> Reply<Vec<FieldPath>> {
+    let offer = &found.view.offer;
+    let is_sensitive_criterion = |path: &str| {
+        is_sensitive_answer(path)
+            && offer
+                .requires
+                .iter()
+                .any(|criterion| criterion.answer == path)
+    };
+
+    let mut paths: Vec<FieldPath> = allowed
+        .iter()
+        .map(|path| parse_field_path(path))
+        .try_collect()?;
+    paths.retain(|path| offer.asks.contains(path) || !is_sensitive_criterion(&path.to_string()));
+    Ok(paths)
+}
+
+/// Loads the values that would be lent, including computed answers. Missing fields are skipped.
+async fn preview_values(api: &Api, paths: &[FieldPath]) -> Reply<Vec<FieldJson>> {
+    if paths.is_empty() {
         return Ok(Vec::new());
     }
 
-    let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
+    let selectors = paths.iter().cloned().map(Selector::Field).collect_vec();
     let preview = view::Preview {
         peer: None,
         selectors: selectors.clone(),
         missing: OnMissingField::Skip,
     };
-    let mut views = api.output(preview).await?;
-    computed::add_to_preview(api, &selectors, OnMissingField::Skip, &mut views).await?;
-    Ok(convert_all(views))
+
+    let mut fields = api.output(preview).await?;
+    computed::add_to_preview(api, &selectors, OnMissingField::Skip, &mut fields).await?;
+    Ok(convert_all(fields))
 }
 
-/// The claim that has to be confirmed. A connected company's offer has none, unless its own web
-/// site has denied it.
-fn claim(origin: &Origin) -> Option<DomainClaim> {
+/// The claim that the seller's web site has to confirm. A connected company's offer has none,
+/// unless its site has denied or dropped the key.
+fn claim_to_verify(origin: &Origin) -> Option<DomainClaim> {
     match origin {
         Origin::Market { seller, .. } => Some(seller.clone()),
         Origin::Peer {
@@ -219,107 +261,126 @@ fn claim(origin: &Origin) -> Option<DomainClaim> {
     }
 }
 
-/// The markets of the user and of the seller that are run by another connected company.
-async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJson)>> {
-    let Origin::Market { seller, markets } = origin else {
+/// Finds the markets, the user's and the seller's, that a connected company other than the seller
+/// runs.
+async fn find_markets_to_avoid(
+    api: &Api,
+    origin: &Origin,
+) -> Reply<Vec<(MarketUrl, MarketUseJson)>> {
+    let Origin::Market {
+        seller,
+        markets: seller_markets,
+    } = origin
+    else {
         return Ok(Vec::new());
     };
 
-    let ours = api.output(ManageMarkets::List).await?;
+    let own_markets = api.output(ManageMarkets::List).await?;
     let peers = api.output(command::Peers {}).await?;
-    let all = BTreeSet::from_iter(
-        ours.into_iter()
-            .map(|market| market.url)
-            .chain(markets.iter().cloned()),
-    );
-    let others = all
-        .iter()
-        .filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
-    let each = others.map(|url| (url.clone(), views::market_use(&peers, url)));
-    Ok(each.filter(|(_, usage)| usage.peer.is_some()).collect())
+    let mut urls: BTreeSet<MarketUrl> = own_markets.into_iter().map(|market| market.url).collect();
+    urls.extend(seller_markets.iter().cloned());
+
+    let mut avoided = Vec::new();
+    for url in urls {
+        let is_run_by_seller = registered_domain(url.host()) == registered_domain(&seller.domain);
+        let market = views::describe_market(&peers, &url);
+        if market.peer.is_some() && !is_run_by_seller {
+            avoided.push((url, market));
+        }
+    }
+    Ok(avoided)
 }
 
-/// Runs all local checks. Nothing is sent or stored.
-pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
-    let (wish, found) = find(api, id, request.wish.clone()).await?;
-    let view = &found.view;
-    let id = found.view.id.long();
-    let mut watched = shunned(api, &view.origin).await?;
-    let choice = || {
-        to_choose(
-            wish.id,
-            &found,
-            request,
-            watched.iter().map(|(url, _)| url.clone()).collect(),
-        )
-    };
-    let planned = wishes::PreviewChoice(choice()?);
-    let choice = choice()?;
+/// Prices an offer as the comparison does, and refuses it if the user does not meet its criteria.
+async fn evaluate_eligible_offer(
+    api: &Api,
+    wish: &WishView,
+    found: &FoundOffer,
+) -> Reply<ComparedJson> {
+    let all_offers = fetch_offers(api, wish, FetchMode::CachedOnly).await?.offers;
+    let running = all_offers.iter().filter(|other| !other.has_expired());
+    let is_any_metered = any_priced_per_kwh(running.map(|other| &other.view));
 
-    let (lends, terms, takes_terms, route) = match view.origin {
-        // The company of a typed offer is told nothing, so there is nothing to plan.
-        Origin::Typed {
-            is_current: false, ..
-        } if can_choose(&wish) => (Vec::new(), None, None, Route::default()),
-        _ => {
-            let Plan {
-                lends,
-                terms,
-                takes_terms,
-                route,
-            } = api.output(planned).await?;
-            let terms = (!lends.is_empty()).then_some(terms);
-            (lends, terms, Some(takes_terms), route)
-        }
-    };
-    let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
-
-    let is_metered = is_metered(
-        others
-            .iter()
-            .filter(|other| !other.has_ended())
-            .map(|other| &other.view),
-    );
-    let (mut offer, _) = Ranker::of(api, &wish).await?.judge(view, is_metered);
-    if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
+    let ranker = Ranker::load(api, wish).await?;
+    let (offer, _) = ranker.evaluate(&found.view, is_any_metered);
+    if let Some(unmet) = offer.requires.iter().find(|requirement| !requirement.met) {
         return Err(NodeRefusal::NotEligible {
-            answer: failed.answer.clone(),
-            wish: wish.id.long(),
+            answer: unmet.answer.clone(),
+            wish: wish.id.to_full_string(),
         }
         .into());
     }
+    Ok(offer)
+}
 
-    offer.takes_terms = takes_terms;
-    watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
-    let values = values(api, &lends).await?;
-    let claim = claim(&view.origin);
-    let markets = to_texts(&route.theirs);
-    let those = |is: &dyn Fn(&FieldPath) -> bool| {
-        lends
-            .iter()
-            .filter(|path| is(path))
-            .map(FieldPath::text)
-            .collect()
+/// Runs all local checks for choosing the offer `id`, and describes what would be sent. Nothing is
+/// sent to the seller or stored.
+pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
+    let Candidate { wish, offer: found } = find_offer(api, id, request.wish.clone()).await?;
+    let origin = &found.view.origin;
+    let mut avoided_markets = find_markets_to_avoid(api, origin).await?;
+    let command = build_command(wish.id, &found, request, &avoided_markets)?;
+
+    // The company of a typed offer is sent nothing, so there is nothing to plan.
+    let is_typed_alternative = matches!(
+        origin,
+        Origin::Typed {
+            is_current: false,
+            ..
+        }
+    );
+    let plan: Option<Plan> = if is_typed_alternative && can_choose(&wish) {
+        None
+    } else {
+        let planned = build_command(wish.id, &found, request, &avoided_markets)?;
+        Some(api.output(wishes::PreviewChoice(planned)).await?)
+    };
+
+    let mut offer = evaluate_eligible_offer(api, &wish, &found).await?;
+    offer.takes_terms = plan.as_ref().map(|plan| plan.takes_terms);
+    let (lent_paths, terms, route) = match plan {
+        Some(plan) if plan.lends.is_empty() => (Vec::new(), None, plan.route),
+        Some(plan) => (plan.lends, Some(plan.terms), plan.route),
+        None => (Vec::new(), None, Route::default()),
+    };
+
+    // The user is warned of avoided markets that the route has to use anyway.
+    avoided_markets.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
+
+    let values = preview_values(api, &lent_paths).await?;
+    let missing = lent_paths
+        .iter()
+        .filter(|path| values.iter().all(|field| field.path != path.text()))
+        .map(FieldPath::text)
+        .collect();
+    let sensitive = lent_paths
+        .iter()
+        .filter(|&path| Selector::Field(path.clone()).is_sensitive())
+        .map(FieldPath::text)
+        .collect();
+    let revealed_criteria = offer
+        .requires
+        .iter()
+        .filter(|requirement| !offer.is_typed() && is_sensitive_answer(&requirement.answer))
+        .cloned()
+        .collect();
+
+    let claim = claim_to_verify(origin);
+    let introduced_as = if route.theirs.is_empty() {
+        None
+    } else {
+        Some(api.output(command::Status {}).await?.name)
     };
 
     let mut json = ChoicePreviewJson {
-        wish: wish.id.long(),
-        reveals: offer
-            .requires
-            .iter()
-            .filter(|one| !offer.is_typed() && is_delicate(&one.answer))
-            .cloned()
-            .collect(),
+        wish: wish.id.to_full_string(),
+        reveals: revealed_criteria,
         offer,
-        introduced_as: if markets.is_empty() {
-            None
-        } else {
-            Some(api.output(command::Status {}).await?.name)
-        },
-        missing: those(&|path| values.iter().all(|field| field.path != path.text())),
-        delicate: those(&|path| Selector::Field(path.clone()).is_sensitive()),
+        introduced_as,
+        missing,
+        delicate: sensitive,
         values,
-        until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
+        until: Time(now().after(Duration::from_secs(found.view.offer.keeps_s))),
         clauses: terms
             .iter()
             .flat_map(|terms| &terms.clauses)
@@ -327,165 +388,186 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             .collect(),
         terms: terms.map(|terms| terms.name),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
-        markets,
-        watched: watched.into_iter().map(|(_, usage)| usage).collect(),
+        markets: to_texts(&route.theirs),
+        watched: avoided_markets
+            .into_iter()
+            .map(|(_, market)| market)
+            .collect(),
         digest: String::new(),
     };
-    let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
-
-    let shown = (
-        id,
-        values,
-        &json.introduced_as,
-        &json.clauses,
-        &json.site,
-        &json.markets,
-        &json.watched,
-    );
-    json.digest = views::digest(&shown);
+    json.digest = consent_digest(found.view.id, &json);
 
     Ok(ChoicePreview {
         wish,
-        found,
-        choice,
-        lends,
+        offer: found,
+        command,
+        lent_paths,
         claim,
         json,
     })
 }
 
+/// A digest of the parts of a preview that the user consents to.
+fn consent_digest(offer: OfferId, preview: &ChoicePreviewJson) -> String {
+    let values = preview
+        .values
+        .iter()
+        .map(|field| (&field.path, &field.value))
+        .collect_vec();
+    views::preview_digest(&(
+        offer.to_full_string(),
+        values,
+        &preview.introduced_as,
+        &preview.clauses,
+        &preview.site,
+        &preview.markets,
+        &preview.watched,
+    ))
+}
+
 /// Refuses unless the user has seen and allowed everything that would be sent.
-fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<()> {
-    views::check_digest(request.digest.as_deref(), &preview.digest)?;
+fn require_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<()> {
+    views::require_same_digest(request.digest.as_deref(), &preview.digest)?;
+
     if let Some(path) = preview.missing.first() {
         let how = if path.starts_with("answer/") {
             "computed"
         } else {
             "typed"
-        }
-        .to_owned();
+        };
         return Err(NodeRefusal::OfferAsksMissing {
             path: path.clone(),
-            how,
+            how: how.to_owned(),
         }
         .into());
     }
 
-    match preview.delicate.first() {
-        Some(path) if request.only.is_none() => Err(Refusal::OfferAsksDelicate {
+    // A sensitive field is lent only if the user lists the fields.
+    if let Some(path) = preview.delicate.first()
+        && request.only.is_none()
+    {
+        return Err(Refusal::OfferAsksDelicate {
             id: preview.offer.offer.clone(),
             path: path.clone(),
         }
-        .into()),
-        _ => Ok(()),
+        .into());
     }
+    Ok(())
 }
 
-/// Makes the choice, and waits at most [`WAIT_MAX`] for the loan.
-pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoiceJson> {
-    let seen = preview(api, id, request).await?;
-    check_consent(&seen.json, request)?;
+/// Chooses the offer `id`, and waits at most [`WAIT_MAX`] for the grant.
+pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoiceJson> {
     let ChoicePreview {
         wish,
-        found,
+        offer,
         claim,
         json,
         ..
-    } = seen;
-
+    } = preview(api, id, request).await?;
+    require_consent(&json, request)?;
     if json.offer.is_typed() {
-        switches::begin(api, &wish, Some(found.view.id)).await?;
-        market_sync::run_now(api, wish.id, Instant::now() + WAIT_MAX).await?;
-        return views::wish(api, wish)
-            .await?
-            .choice
-            .ok_or_else(|| internal_failure("choice"));
+        return choose_typed_offer(api, wish, offer.view.id).await;
     }
 
-    if found.signed.is_some() {
-        let there = fetch_offers(api, &wish, Contact::Markets).await?.offers;
-        if there.iter().all(|other| other.view.id != found.view.id) {
-            return Err(NodeRefusal::OfferGone {
-                wish: wish.id.long(),
-            }
-            .into());
-        }
+    if offer.signed.is_some() {
+        require_still_on_board(api, &wish, offer.view.id).await?;
     }
-
     if let Some(claim) = claim {
-        match domain_file::fetch(api.system().environment(), &claim)
-            .await
-            .0
-        {
-            domain::CheckResult::Named => {}
-            domain::CheckResult::NotNamed => {
-                return Err(NodeRefusal::SellerDenied {
-                    domain: claim.domain,
-                }
-                .into());
-            }
-            domain::CheckResult::NoAnswer => {
-                return Err(NodeRefusal::SellerSilent {
-                    domain: claim.domain,
-                }
-                .into());
-            }
-        }
+        verify_seller_domain(api, claim).await?;
     }
+    switches::begin_switch(api, &wish, None).await?;
 
-    switches::begin(api, &wish, None).await?;
     // Those calls took time, in which a value or the user's terms may have changed.
-    let again = ChoiceRequest {
+    let pinned_request = ChoiceRequest {
         wish: Some(json.wish),
         digest: Some(json.digest),
         ..request.clone()
     };
-    let ChoicePreview {
-        choice,
-        lends,
-        json,
-        ..
-    } = preview(api, &json.offer.offer, &again).await?;
-    check_consent(&json, &again)?;
-    let answers =
-        computed::answers_to_lend(api, &Vec::from_iter(lends.into_iter().map(Selector::Field)))
-            .await?;
-    let end = Instant::now() + WAIT_MAX;
-    let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
-    let mut choice = outcome(api, wish.id, end).await?;
+    let fresh = preview(api, &json.offer.offer, &pinned_request).await?;
+    require_consent(&fresh.json, &pinned_request)?;
 
-    if choice.state == ChoiceState::Lent
-        && peers
-            .iter()
-            .any(|peer| peer.obstacle == Some(DeliveryObstacle::Offline))
-    {
+    let selectors = fresh
+        .lent_paths
+        .into_iter()
+        .map(Selector::Field)
+        .collect_vec();
+    let answers = computed::answers_to_lend(api, &selectors).await?;
+    let deadline = Instant::now() + WAIT_MAX;
+    let (_, deliveries) = api.run(WithAnswers(answers, fresh.command)).await?;
+    let mut choice = wait_for_outcome(api, wish.id, deadline).await?;
+
+    let is_seller_offline = deliveries
+        .iter()
+        .any(|delivery| delivery.obstacle == Some(DeliveryObstacle::Offline));
+    if choice.state == ChoiceState::Lent && is_seller_offline {
         choice.state = ChoiceState::Queued.into();
         choice.because = Some("away".to_owned());
     }
     Ok(choice)
 }
 
-async fn outcome(api: &Api, id: WishId, end: Instant) -> Reply<ChoiceJson> {
-    market_sync::run_now(api, id, end).await?;
-    loop {
-        let wish = api.output(ShowWish(id.long())).await?;
-        let state = wish.deal.as_ref().map(|deal| deal.state.clone());
-        if state.as_ref().is_some_and(DealState::is_waiting) && Instant::now() < end {
-            sleep(LOOK_EVERY).await;
-            continue;
-        }
+/// Records the choice of an offer that the user typed in, which closes the wish at its markets.
+async fn choose_typed_offer(api: &Api, wish: WishView, offer: OfferId) -> Reply<ChoiceJson> {
+    switches::begin_switch(api, &wish, Some(offer)).await?;
+    market_sync::run_wish_jobs(api, wish.id, Instant::now() + WAIT_MAX).await?;
+    describe_choice_of(api, wish).await
+}
 
-        let choice = views::wish(api, wish)
-            .await?
-            .choice
-            .ok_or_else(|| internal_failure("choice"))?;
-        return match (state, choice.because.clone()) {
-            (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed {
-                from: choice.from,
-                why,
-            }
-            .into()),
-            _ => Ok(choice),
-        };
+/// Reads the boards again, and refuses an offer that its seller has withdrawn.
+async fn require_still_on_board(api: &Api, wish: &WishView, offer: OfferId) -> Reply<()> {
+    let listed = fetch_offers(api, wish, FetchMode::ContactMarkets)
+        .await?
+        .offers;
+    if listed.iter().any(|found| found.view.id == offer) {
+        return Ok(());
     }
+
+    let wish = wish.id.to_full_string();
+    Err(NodeRefusal::OfferGone { wish }.into())
+}
+
+/// Fetches the domain's file, and refuses unless it names the seller's key.
+async fn verify_seller_domain(api: &Api, claim: DomainClaim) -> Reply<()> {
+    let (result, _) = domain_file::fetch(api.system().environment(), &claim).await;
+    let domain = claim.domain;
+    match result {
+        domain::CheckResult::Named => Ok(()),
+        domain::CheckResult::NotNamed => Err(NodeRefusal::SellerDenied { domain }.into()),
+        domain::CheckResult::NoAnswer => Err(NodeRefusal::SellerSilent { domain }.into()),
+    }
+}
+
+/// Posts a wish's choice, and polls until it is settled or `deadline` passes. A failed choice is an
+/// error.
+async fn wait_for_outcome(api: &Api, id: WishId, deadline: Instant) -> Reply<ChoiceJson> {
+    market_sync::run_wish_jobs(api, id, deadline).await?;
+
+    let wish = loop {
+        let wish = api.output(ShowWish(id.to_full_string())).await?;
+        let is_waiting = wish
+            .deal
+            .as_ref()
+            .is_some_and(|deal| deal.state.is_waiting());
+        if !is_waiting || Instant::now() >= deadline {
+            break wish;
+        }
+        sleep(POLL_INTERVAL).await;
+    };
+
+    let has_failed = wish
+        .deal
+        .as_ref()
+        .is_some_and(|deal| matches!(deal.state, DealState::Failed(_)));
+    let choice = describe_choice_of(api, wish).await?;
+    if has_failed && let Some(why) = choice.because {
+        let from = choice.from;
+        return Err(NodeRefusal::ChoiceFailed { from, why }.into());
+    }
+    Ok(choice)
+}
+
+/// Describes the choice of a wish that is known to have one.
+async fn describe_choice_of(api: &Api, wish: WishView) -> Reply<ChoiceJson> {
+    let json = views::describe_wish(api, wish).await?;
+    json.choice.ok_or_else(|| internal_failure("choice"))
 }

@@ -7,7 +7,6 @@ use allod_app::{
     markets::own_markets::WAIT_MAX,
     server::{Api, Reply},
 };
-use allod_core::market::client::MarketClient;
 use allod_formats::time_text::now;
 use allod_messages::quotable;
 use allod_protocol::{
@@ -23,17 +22,17 @@ use futures::future::join_all;
 use tokio::time::Instant;
 
 use super::{
-    boards::{Boards, Extent},
+    boards::{BoardCache, ReadExtent},
     market_sync,
-    market_sync::{Schedule, Work, problem},
-    views,
+    market_sync::{JobKind, JobSchedule, problem_code},
+    views::{self, OwnMarket},
 };
 
-/// Whether markets are asked first.
+/// Whether markets are contacted, or only cached offers are used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Contact {
-    Markets,
-    Nobody,
+pub enum FetchMode {
+    ContactMarkets,
+    CachedOnly,
 }
 
 /// An offer, with its signed form if only a board has it.
@@ -43,211 +42,248 @@ pub struct FoundOffer {
     pub signed: Option<Arc<SignedOffer>>,
 }
 
+/// What all versions of one standing offer have in common. The seller's key is part of it, so that
+/// a forgery hides no real offer.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct StandingOfferKey {
+    domain: String,
+    seller_key: [u8; 32],
+    name: String,
+}
+
 impl FoundOffer {
-    /// A typed offer lasts as long as its wish.
-    pub fn has_ended(&self) -> bool {
+    /// Whether the offer has expired. A typed offer lasts as long as its wish.
+    pub fn has_expired(&self) -> bool {
         !matches!(self.view.origin, Origin::Typed { .. }) && self.view.offer.until <= now()
     }
 
-    /// What makes two standing offers versions of one. The key is part of it, so that a forgery
-    /// hides no real offer.
-    fn identity(&self) -> Option<(String, [u8; 32], String)> {
-        let (domain, key) = match &self.view.origin {
-            _ if self.view.is_quote => return None,
-            Origin::Typed { .. } => return None,
-            Origin::Peer { domain, .. } => {
-                domain.as_ref().map(|claim| (&claim.domain, claim.key))?
-            }
+    /// Returns `None` for a quote, a typed offer, and the offer of a peer without a domain.
+    fn standing_offer_key(&self) -> Option<StandingOfferKey> {
+        if self.view.is_quote {
+            return None;
+        }
+
+        let (domain, seller_key) = match &self.view.origin {
+            Origin::Typed { .. } | Origin::Peer { domain: None, .. } => return None,
+            Origin::Peer {
+                domain: Some(claim),
+                ..
+            } => (&claim.domain, claim.key),
             Origin::Market { seller, .. } => (&seller.domain, seller.key),
         };
-        Some((domain.clone(), key, self.view.offer.name.clone()))
+        Some(StandingOfferKey {
+            domain: domain.clone(),
+            seller_key,
+            name: self.view.offer.name.clone(),
+        })
     }
 }
 
-/// All that was found for a wish. Offers that have ended are among it.
+/// Everything that was found for a wish.
 pub struct FetchedOffers {
+    /// Expired offers are included.
     pub offers: Vec<FoundOffer>,
+    /// The user's markets, each with its problem if it had one.
     pub markets: Vec<MarketUseJson>,
-    /// How many offers of boards are left out since the user blocked their domain.
-    pub blocked: u64,
+    /// How many offers of boards are left out because the user blocked their domain.
+    pub blocked_count: u64,
 }
 
+/// Whether a wish has neither ended nor expired.
 pub fn is_open(wish: &WishView) -> bool {
     wish.ended.is_none() && now() < wish.until
 }
 
-/// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
-pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply<FetchedOffers> {
-    let board = match &wish.area {
-        Some(at) if is_open(wish) => Some(Board::new(BoardKind::Offers, wish.category, at)),
-        _ => None,
-    };
+/// Collects the offers for a wish that could be chosen. It waits for markets for at most
+/// [`WAIT_MAX`], and contacts none for a wish that has ended.
+pub async fn fetch_offers(api: &Api, wish: &WishView, mode: FetchMode) -> Reply<FetchedOffers> {
     let mut markets = Vec::new();
-    let mut signed = Vec::new();
-    if let Some(board) = board {
-        let mut ours = views::markets(api).await?;
-        if contact == Contact::Markets {
-            ask(api, wish, &board, &mut ours).await?;
+    let mut board_offers = Vec::new();
+    if let Some(area) = &wish.area
+        && is_open(wish)
+    {
+        let board = Board::new(BoardKind::Offers, wish.category, area);
+        let mut own_markets = views::load_own_markets(api).await?;
+        if mode == FetchMode::ContactMarkets {
+            refresh_from_markets(api, wish, &board, &mut own_markets).await?;
         }
-        for (usage, client) in ours {
-            markets.push(usage);
-            if let Some(client) = client {
-                signed.extend(api.state::<Boards>().offers(client.url(), &board).await);
+
+        let cache = api.state::<BoardCache>();
+        for market in own_markets {
+            if let Some(client) = &market.client {
+                board_offers.extend(cache.cached_offers(client.url(), &board).await);
             }
+            markets.push(market.json);
         }
     }
-    let held = api.output(ListWishOffers(wish.id.long())).await?;
-    let mut offers = Vec::from_iter(
-        held.into_iter()
-            .map(|view| FoundOffer { view, signed: None }),
-    );
-    offers.extend(viewed(api, wish, signed).await?);
-    let mut offers = choosable(api, newest(offers)).await?;
 
-    let blocked = api.output(BlockedDomains::List).await?;
-    let before = offers.len();
-    offers.retain(|one| {
-        one.signed
-            .as_ref()
-            .is_none_or(|signed| !BlockedDomains::covers(&blocked, &signed.seller.domain))
+    let stored_offers = api.output(ListWishOffers(wish.id.to_full_string())).await?;
+    let mut offers: Vec<_> = stored_offers
+        .into_iter()
+        .map(|view| FoundOffer { view, signed: None })
+        .collect();
+    offers.extend(convert_board_offers(api, wish, board_offers).await?);
+
+    let mut offers = drop_older_versions(offers);
+    retain_choosable(api, &mut offers).await?;
+
+    let blocked_domains = api.output(BlockedDomains::List).await?;
+    let count_before = offers.len();
+    offers.retain(|offer| match &offer.signed {
+        Some(signed) => !BlockedDomains::covers(&blocked_domains, &signed.seller.domain),
+        None => true,
     });
+
     Ok(FetchedOffers {
-        blocked: (before - offers.len()) as u64,
+        blocked_count: (count_before - offers.len()) as u64,
         offers,
         markets,
     })
 }
 
-/// Whether a seller can ask for this: it can be lent, and it reads as what it is.
+/// Whether a seller may ask for this field: it can be lent, and its path has no characters that
+/// would disguise it on a screen.
 fn can_be_asked(path: &FieldPath) -> bool {
-    let written = path.to_string();
-    !path.record.kind.is_reserved() && quotable(&written) == written
+    let text = path.to_string();
+    !path.record.kind.is_reserved() && quotable(&text) == text
 }
 
-/// Whether a choice can be left at this market. Plain `http` is local, so it must be one of the
+/// Whether a choice may be posted at this market. Plain `http` is local, so it must be one of the
 /// user's markets.
-fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
-    market.as_str().starts_with("https://") || ours.iter().any(|url| url == market.as_str())
+fn may_post_choice_at(market: &MarketUrl, own_urls: &[String]) -> bool {
+    market.as_str().starts_with("https://") || own_urls.iter().any(|url| url == market.as_str())
 }
 
-/// Leaves out the offers of others that could never be chosen.
-async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Reply<Vec<FoundOffer>> {
-    let ours = Vec::from_iter(
-        views::markets(api)
-            .await?
-            .into_iter()
-            .map(|(usage, _)| usage.market),
-    );
+/// Drops the offers that ask for what can't be lent, or whose seller can't be reached.
+async fn retain_choosable(api: &Api, offers: &mut Vec<FoundOffer>) -> Reply<()> {
+    let own_markets = views::load_own_markets(api).await?;
+    let own_urls: Vec<_> = own_markets
+        .into_iter()
+        .map(|market| market.json.market)
+        .collect();
     let peers = api.output(command::Peers {}).await?;
-    let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| Some(peer.domain?.key)));
-    offers.retain(|one| {
-        let is_lendable = one.view.offer.asks.iter().all(can_be_asked);
-        match &one.view.origin {
-            Origin::Typed { .. } => true,
-            Origin::Peer { .. } => is_lendable,
-            Origin::Market { seller, markets } => {
-                let has_box = markets.iter().any(|market| can_be_called(market, &ours));
-                is_lendable && (has_box || connected.contains(&seller.key))
-            }
-        }
-    });
-    Ok(offers)
+    let peer_keys: Vec<_> = peers
+        .into_iter()
+        .filter_map(|peer| peer.domain)
+        .map(|domain| domain.key)
+        .collect();
+
+    offers.retain(|offer| is_choosable(&offer.view, &own_urls, &peer_keys));
+    Ok(())
 }
 
-/// Reads the board and the wish's box at each market, and notes what went wrong.
-async fn ask(
+fn is_choosable(view: &OfferView, own_urls: &[String], peer_keys: &[[u8; 32]]) -> bool {
+    let is_lendable = view.offer.asks.iter().all(can_be_asked);
+    match &view.origin {
+        Origin::Typed { .. } => true,
+        Origin::Peer { .. } => is_lendable,
+        Origin::Market { seller, markets } => {
+            let has_mailbox = markets
+                .iter()
+                .any(|market| may_post_choice_at(market, own_urls));
+            is_lendable && (has_mailbox || peer_keys.contains(&seller.key))
+        }
+    }
+}
+
+/// Reads the board and the wish's mailbox at each usable market, and records each market's problem.
+async fn refresh_from_markets(
     api: &Api,
     wish: &WishView,
     board: &Board,
-    ours: &mut [(MarketUseJson, Option<MarketClient>)],
+    own_markets: &mut [OwnMarket],
 ) -> Reply<()> {
-    let boards = api.state::<Boards>();
-    let end = Instant::now() + WAIT_MAX;
-    let mut asked = Vec::from_iter(
-        ours.iter_mut()
-            .filter_map(|(usage, client)| Some((usage, client.as_ref()?))),
-    );
-    let reads = join_all(
-        asked
-            .iter()
-            .map(|(_, client)| boards.read(client, board, now(), end)),
-    );
-    let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
-    let slow = slow?;
-    let schedule = api.state::<Schedule>();
+    let cache = api.state::<BoardCache>();
+    let deadline = Instant::now() + WAIT_MAX;
 
-    for ((usage, client), read) in asked.iter_mut().zip(reads) {
-        let lacks_quotes = slow.contains(client.url())
-            || schedule.error(wish.id, client.url(), Work::Read).is_some();
-        let problem = match read {
-            Err(error) => Some(problem(&error)),
-            Ok(extent) => (extent == Extent::Part || lacks_quotes).then_some("partly"),
+    let mut usable = Vec::new();
+    let mut board_reads = Vec::new();
+    for OwnMarket { json, client } in own_markets {
+        if let Some(client) = &*client {
+            usable.push((json, client.url()));
+            board_reads.push(cache.refresh(client, board, now(), deadline));
+        }
+    }
+
+    let mailbox_reads = market_sync::run_wish_jobs(api, wish.id, deadline);
+    let (board_results, slow_markets) = tokio::join!(join_all(board_reads), mailbox_reads);
+    let slow_markets = slow_markets?;
+
+    let schedule = api.state::<JobSchedule>();
+    for ((json, url), result) in usable.into_iter().zip(board_results) {
+        let lacks_quotes = slow_markets.contains(url)
+            || schedule.last_error(wish.id, url, JobKind::Read).is_some();
+        let code = match result {
+            Err(error) => Some(problem_code(&error)),
+            Ok(ReadExtent::Whole) if !lacks_quotes => None,
+            Ok(_) => Some("partly"),
         };
-        usage.problem = problem.map(str::to_owned);
+        json.problem = code.map(str::to_owned);
     }
     Ok(())
 }
 
-/// The offers of boards that can be had in the wish's area. None takes terms that the user has
-/// removed.
-async fn viewed(
+/// Converts the offers of boards that are available in the wish's area, and compares each with the
+/// user's terms. If the user has removed those terms, no offer counts as accepting them.
+async fn convert_board_offers(
     api: &Api,
     wish: &WishView,
-    signed: Vec<Arc<SignedOffer>>,
+    board_offers: Vec<Arc<SignedOffer>>,
 ) -> Reply<Vec<FoundOffer>> {
-    let mut found = Vec::new();
-    let mut terms = BTreeMap::new();
-    for signed in signed {
-        if !signed
-            .offer
-            .areas
-            .iter()
-            .any(|there| wish.area.as_ref().is_some_and(|here| here.overlaps(there)))
-        {
+    let is_wish_area = |other: &_| wish.area.as_ref().is_some_and(|area| area.overlaps(other));
+
+    let mut offers = Vec::new();
+    let mut terms_by_purpose = BTreeMap::new();
+    for signed in board_offers {
+        if !signed.offer.areas.iter().any(is_wish_area) {
             continue;
         }
 
-        // A stranger can invent purposes, and all unknown ones have the same terms.
+        // A stranger can invent purposes. All unknown ones have the same terms, and share one key.
         let purpose = &signed.offer.purpose;
-        let name = if purpose.is_known() {
-            Some(purpose.as_str().to_owned())
-        } else {
-            None
-        };
-        if !terms.contains_key(&name) {
-            let set = api
-                .find(TermsFor {
-                    named: wish.terms.clone(),
-                    purpose: purpose.clone(),
-                })
-                .await?;
-            terms.insert(name.clone(), set);
+        let key = purpose.is_known().then(|| purpose.as_str().to_owned());
+        if !terms_by_purpose.contains_key(&key) {
+            let query = TermsFor {
+                named: wish.terms.clone(),
+                purpose: purpose.clone(),
+            };
+            let terms = api.find(query).await?;
+            terms_by_purpose.insert(key.clone(), terms);
         }
 
-        found.push(FoundOffer {
-            view: OfferView::from_board(&signed, terms[&name].as_ref()),
+        offers.push(FoundOffer {
+            view: OfferView::from_board(&signed, terms_by_purpose[&key].as_ref()),
             signed: Some(signed),
         });
     }
-    Ok(found)
+    Ok(offers)
 }
 
-/// Keeps the newest version of each standing offer. Of two that are equally new the first stays,
-/// which is a peer's.
-fn newest(offers: Vec<FoundOffer>) -> Vec<FoundOffer> {
-    let mut kept = Vec::<FoundOffer>::new();
-    let mut places = BTreeMap::new();
-    for one in offers {
-        let place = one.identity().map_or(kept.len(), |identity| {
-            *places.entry(identity).or_insert(kept.len())
-        });
-        match kept.get_mut(place) {
-            Some(known) if known.view.offer.issued < one.view.offer.issued => *known = one,
-            Some(_) => {}
-            None => kept.push(one),
+/// Leaves only the newest version of each standing offer. Of two that are equally new the first
+/// stays, which is a peer's.
+fn drop_older_versions(offers: Vec<FoundOffer>) -> Vec<FoundOffer> {
+    let mut newest = Vec::<FoundOffer>::new();
+    let mut index_by_key = BTreeMap::new();
+    for offer in offers {
+        let Some(key) = offer.standing_offer_key() else {
+            newest.push(offer);
+            continue;
+        };
+
+        match index_by_key.get(&key).copied() {
+            None => {
+                index_by_key.insert(key, newest.len());
+                newest.push(offer);
+            }
+            Some(index) => {
+                let known: &mut FoundOffer = &mut newest[index];
+                if known.view.offer.issued < offer.view.offer.issued {
+                    *known = offer;
+                }
+            }
         }
     }
-    kept
+    newest
 }
 
 #[cfg(test)]
@@ -269,8 +305,8 @@ mod tests {
     fn a_market_on_this_machine_is_called_only_if_it_is_the_users() {
         let url = |text: &str| MarketUrl::parse(text).unwrap();
         let ours = ["http://127.0.0.1:8080".to_owned()];
-        assert!(can_be_called(&url("market.example"), &ours));
-        assert!(can_be_called(&url("http://127.0.0.1:8080"), &ours));
-        assert!(!can_be_called(&url("http://127.0.0.1:631"), &ours));
+        assert!(may_post_choice_at(&url("market.example"), &ours));
+        assert!(may_post_choice_at(&url("http://127.0.0.1:8080"), &ours));
+        assert!(!may_post_choice_at(&url("http://127.0.0.1:631"), &ours));
     }
 }

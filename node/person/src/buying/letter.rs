@@ -7,50 +7,48 @@ use allod_app::server::{Api, Reply};
 use allod_messages::{Lang, Messages, buying, letter_format::long_date};
 use jiff::civil::Date;
 
-use crate::letters::terms::addressed;
+use crate::letters::terms::blank_letter_to;
 
-/// Composes the letter, with the clauses of the user's terms if it has any.
-pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Reply<Letter> {
+/// Composes the letter, with the clauses of the user's terms if the preview has any.
+pub async fn compose(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Reply<Letter> {
     let messages = Messages::of(lang);
+    let category = buying::category(lang, &wish.category);
     let day = wish
         .last_day
         .parse::<Date>()
         .map(|day| long_date(day, lang))
         .unwrap_or_default();
-    let category = buying::category(lang, &wish.category);
-    let facts = facts!(category = &category, day);
-    let word = |part: &str| messages.text(msg!(format!("wishes-letter-{part}"), ..facts));
-    let item = |(name, value): (String, String)| {
-        format!("– {name}{}{value}", messages.text("label-colon"))
-    };
+    let subject = messages.text(msg!("wishes-letter-subject", category = &category));
 
+    let colon = messages.text("label-colon");
+    let bullet = |name: &str, value: &str| format!("– {name}{colon}{value}");
     let mut body = vec![
         messages.text("terms-letter-greeting"),
-        word("opening"),
-        item((messages.text("wishes-column-category"), category)),
-        item((word("area"), wish.area.clone())),
+        messages.text("wishes-letter-opening"),
+        bullet(&messages.text("wishes-column-category"), &category),
+        bullet(&messages.text("wishes-letter-area"), &wish.area),
     ];
-    body.extend(
-        wish.tells
-            .iter()
-            .map(|(path, value)| item(buying::describe_answer(lang, path, value))),
-    );
-    body.extend(wish.says.clone());
-    body.push(word("wanted"));
-    if !wish.clauses.is_empty() {
-        body.push(word("terms"));
-        body.extend(
-            wish.clauses
-                .iter()
-                .map(|clause| format!("– {}", clause.text_in(lang))),
-        );
+    for (path, value) in &wish.tells {
+        let (name, value) = buying::describe_answer(lang, path, value);
+        body.push(bullet(&name, &value));
     }
-    body.extend([word("only"), messages.text("terms-letter-closing")]);
+    body.extend(wish.says.clone());
+    body.push(messages.text(msg!("wishes-letter-wanted", day)));
 
-    // A mailbox for privacy requests makes no offers.
+    if !wish.clauses.is_empty() {
+        body.push(messages.text("wishes-letter-terms"));
+        for clause in &wish.clauses {
+            body.push(format!("– {}", clause.text_in(lang)));
+        }
+    }
+    body.push(messages.text("wishes-letter-only"));
+    body.push(messages.text("terms-letter-closing"));
+
+    // The company's address for privacy requests makes no offers.
+    let recipient = company.with_contract_addresses();
     Ok(Letter {
-        subject: word("subject"),
+        subject,
         body,
-        ..addressed(api, company.with_contract_addresses(), lang).await?
+        ..blank_letter_to(api, recipient, lang).await?
     })
 }

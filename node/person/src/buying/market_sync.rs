@@ -1,9 +1,9 @@
 //! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and
-//! closing boxes.
+//! closing mailboxes.
 //!
-//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only
-//! when each job is due and why it failed last. One visit at a time goes to a market, so that no
-//! box is opened after it was closed.
+//! The pending jobs are durable in the engine, so they continue after a restart. Memory holds only
+//! when each job is due and why it last failed. A lock for each market lets one job run there at a
+//! time, so that no mailbox is opened after it was closed.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,161 +39,200 @@ use tokio::{
     time::{Instant, sleep, timeout_at},
 };
 
-use super::boards::Boards;
+use super::boards::BoardCache;
 
-/// Quotes wait in their box, so there is no hurry.
-const READ_EVERY: Duration = Duration::from_secs(3_600);
-/// The first and the longest pause after a market gave no answer. It doubles in between.
-const SILENT_PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(600));
-/// The same after it refused.
-const REFUSED_PAUSES: (Duration, Duration) = (Duration::from_secs(60), READ_EVERY);
+/// Quotes wait in their mailbox, so there is no hurry.
+const READ_INTERVAL: Duration = Duration::from_secs(3_600);
+/// The delay before retrying a market that gave no answer.
+const UNREACHABLE_BACKOFF: Backoff = Backoff {
+    min: Duration::from_secs(2),
+    max: Duration::from_secs(600),
+};
+/// The delay before retrying a market that refused.
+const REFUSED_BACKOFF: Backoff = Backoff {
+    min: Duration::from_secs(60),
+    max: READ_INTERVAL,
+};
 /// Timers pause while the computer sleeps, so no wait is longer than this.
-const WAIT_MAX: Duration = Duration::from_secs(600);
-/// The pause after the engine was too busy to answer.
-const BUSY_PAUSE: Duration = Duration::from_secs(10);
-/// A box holds one page of quotes. A market that sends more is not read to its end.
+const SLEEP_MAX: Duration = Duration::from_secs(600);
+/// The delay after the engine was too busy to answer.
+const BUSY_DELAY: Duration = Duration::from_secs(10);
+/// A mailbox holds one page of quotes. A market that sends more is not read to its end.
 const READS_MAX: usize = 4;
 /// The events after which the engine may have new jobs.
-const EVENTS: [&str; 4] = [
+const JOB_EVENTS: [&str; 4] = [
     "intent_changed",
     "choice_due",
     "choice_lent",
     "choice_failed",
 ];
 
+/// The bounds of a delay that doubles with each failure.
+struct Backoff {
+    min: Duration,
+    max: Duration,
+}
+
 /// One piece of work at a market.
 enum Job {
-    Box(WishBox),
+    Mailbox(WishBox),
     Choice(ChoicePost),
 }
 
-/// What a job does. A renewed choice is another job.
+/// What a job does.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Work {
+pub enum JobKind {
+    /// Opens a wish's mailbox, and posts the wish.
     Post,
+    /// Reads the quotes in that mailbox.
     Read,
+    /// Closes that mailbox.
     Close,
+    /// Posts the choice with this post id, so a renewed choice is another job.
     Choose([u8; 16]),
 }
 
-type Key = (WishId, MarketUrl, Work);
+/// Identifies a job across its attempts.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct JobKey {
+    wish: WishId,
+    market: MarketUrl,
+    kind: JobKind,
+}
 
 impl Job {
-    async fn all(api: &Api) -> Reply<Vec<Self>> {
-        let (boxes, choices) = api.output(ListMarketWork).await?;
+    /// Loads the engine's pending jobs, the choices first.
+    async fn load_all(api: &Api) -> Reply<Vec<Self>> {
+        let (mailboxes, choices) = api.output(ListMarketWork).await?;
         Ok(choices
             .into_iter()
             .map(Self::Choice)
-            .chain(boxes.into_iter().map(Self::Box))
+            .chain(mailboxes.into_iter().map(Self::Mailbox))
             .collect())
     }
 
-    fn market(&self) -> &MarketAccess {
-        let (Self::Box(WishBox { market, .. }) | Self::Choice(ChoicePost { market, .. })) = self;
-        market
-    }
-
-    fn key(&self) -> Key {
-        let (wish, work) = match self {
-            Self::Choice(choice) => (choice.wish, Work::Choose(Post::id(&choice.post))),
-            Self::Box(WishBox {
-                wish,
-                state: BoxState::ToPost,
-                ..
-            }) => (*wish, Work::Post),
-            Self::Box(WishBox {
-                wish,
-                state: BoxState::ToRead,
-                ..
-            }) => (*wish, Work::Read),
-            Self::Box(WishBox {
-                wish,
-                state: BoxState::ToClose,
-                ..
-            }) => (*wish, Work::Close),
-        };
-        (wish, self.market().url.clone(), work)
-    }
-}
-
-/// How a job went last.
-struct Attempt {
-    at: Timestamp,
-    pause: Duration,
-    error: Option<MarketError>,
-}
-
-/// When jobs are due, and whose turn it is at each market.
-#[derive(Default)]
-pub struct Schedule {
-    tried: Mutex<BTreeMap<Key, Attempt>>,
-    turns: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<()>>>>,
-    wake: Notify,
-}
-
-impl Schedule {
-    /// Why a job failed when it was last tried.
-    pub fn error(&self, wish: WishId, market: &MarketUrl, work: Work) -> Option<MarketError> {
-        locked(&self.tried)
-            .get(&(wish, market.clone(), work))?
-            .error
-            .clone()
-    }
-
-    /// The time until a job is due. One that seems to have been tried in the future is due now.
-    fn wait(&self, job: &Job) -> Duration {
-        let tried = locked(&self.tried);
-        let now = now();
-        let last = tried.get(&job.key()).filter(|last| last.at <= now);
-        last.map_or(Duration::ZERO, |last| {
-            last.pause.saturating_sub(now.since(last.at))
-        })
-    }
-
-    fn note(&self, key: Key, error: Option<MarketError>) {
-        let mut tried = locked(&self.tried);
-        let before = tried
-            .get(&key)
-            .filter(|last| last.error.is_some())
-            .map_or(Duration::ZERO, |last| last.pause);
-        let pause = error.as_ref().map_or(READ_EVERY, |error| {
-            let (first, longest) = if is_refusal(error) {
-                REFUSED_PAUSES
-            } else {
-                SILENT_PAUSES
-            };
-            (before * 2).clamp(first, longest)
-        });
-
-        // Only reading is repeated after it has succeeded.
-        if error.is_some() || key.2 == Work::Read {
-            tried.insert(
-                key,
-                Attempt {
-                    at: now(),
-                    pause,
-                    error,
-                },
-            );
-        } else {
-            tried.remove(&key);
+    fn wish(&self) -> WishId {
+        match self {
+            Self::Mailbox(mailbox) => mailbox.wish,
+            Self::Choice(choice) => choice.wish,
         }
     }
 
-    /// Forgets all jobs but these.
-    fn keep(&self, jobs: &[Job]) {
-        let keys: BTreeSet<Key> = jobs.iter().map(Job::key).collect();
-        locked(&self.tried).retain(|key, _| keys.contains(key));
-        locked(&self.turns).retain(|_, turn| Arc::strong_count(turn) > 1);
+    fn market(&self) -> &MarketAccess {
+        match self {
+            Self::Mailbox(mailbox) => &mailbox.market,
+            Self::Choice(choice) => &choice.market,
+        }
     }
 
-    async fn turn(&self, market: &MarketUrl) -> OwnedMutexGuard<()> {
-        let turn = Arc::clone(locked(&self.turns).entry(market.clone()).or_default());
-        turn.lock_owned().await
+    fn key(&self) -> JobKey {
+        let kind = match self {
+            Self::Choice(choice) => JobKind::Choose(Post::id(&choice.post)),
+            Self::Mailbox(mailbox) => match mailbox.state {
+                BoxState::ToPost => JobKind::Post,
+                BoxState::ToRead => JobKind::Read,
+                BoxState::ToClose => JobKind::Close,
+            },
+        };
+        JobKey {
+            wish: self.wish(),
+            market: self.market().url.clone(),
+            kind,
+        }
     }
 }
 
-/// Whether a market said no. One that is silent or broken may well say yes soon.
+/// The last attempt at a job.
+struct Attempt {
+    at: Timestamp,
+    /// How long after `at` the job is due again.
+    delay: Duration,
+    error: Option<MarketError>,
+}
+
+/// When jobs are due, and the lock of each market.
+#[derive(Default)]
+pub struct JobSchedule {
+    attempts: Mutex<BTreeMap<JobKey, Attempt>>,
+    market_locks: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<()>>>>,
+    wake: Notify,
+}
+
+impl JobSchedule {
+    /// The error of a job's last attempt, if that failed.
+    pub fn last_error(
+        &self,
+        wish: WishId,
+        market: &MarketUrl,
+        kind: JobKind,
+    ) -> Option<MarketError> {
+        let market = market.clone();
+        let key = JobKey { wish, market, kind };
+        locked(&self.attempts).get(&key)?.error.clone()
+    }
+
+    /// The time until a job is due. If the clock was set back before its last attempt, it is due
+    /// now.
+    fn time_until_due(&self, job: &Job) -> Duration {
+        let attempts = locked(&self.attempts);
+        let now = now();
+        match attempts.get(&job.key()) {
+            Some(last) if last.at <= now => last.delay.saturating_sub(now.since(last.at)),
+            _ => Duration::ZERO,
+        }
+    }
+
+    fn is_due(&self, job: &Job) -> bool {
+        self.time_until_due(job).is_zero()
+    }
+
+    /// Records the result of an attempt, and schedules the next one.
+    fn record_attempt(&self, key: JobKey, error: Option<MarketError>) {
+        let mut attempts = locked(&self.attempts);
+        let previous_backoff = match attempts.get(&key) {
+            Some(last) if last.error.is_some() => last.delay,
+            _ => Duration::ZERO,
+        };
+
+        let delay = match &error {
+            Some(error) => {
+                let backoff = if is_refusal(error) {
+                    REFUSED_BACKOFF
+                } else {
+                    UNREACHABLE_BACKOFF
+                };
+                (previous_backoff * 2).clamp(backoff.min, backoff.max)
+            }
+            // Only reading is repeated after it has succeeded.
+            None if key.kind == JobKind::Read => READ_INTERVAL,
+            None => {
+                attempts.remove(&key);
+                return;
+            }
+        };
+
+        let at = now();
+        attempts.insert(key, Attempt { at, delay, error });
+    }
+
+    /// Drops the attempts of all other jobs, and the locks that nobody holds or awaits.
+    fn retain_jobs(&self, jobs: &[Job]) {
+        let keys: BTreeSet<JobKey> = jobs.iter().map(Job::key).collect();
+        locked(&self.attempts).retain(|key, _| keys.contains(key));
+        locked(&self.market_locks).retain(|_, lock| Arc::strong_count(lock) > 1);
+    }
+
+    async fn lock_market(&self, market: &MarketUrl) -> OwnedMutexGuard<()> {
+        let lock = Arc::clone(
+            locked(&self.market_locks)
+                .entry(market.clone())
+                .or_default(),
+        );
+        lock.lock_owned().await
+    }
+}
+
+/// Whether a market refused on purpose. One that is unreachable or broken may soon succeed.
 pub fn is_refusal(error: &MarketError) -> bool {
     match error {
         MarketError::Refused { code, .. } => *code != ProblemCode::Failed,
@@ -202,8 +241,8 @@ pub fn is_refusal(error: &MarketError) -> bool {
     }
 }
 
-/// The word of [`allod_api::MarketUseJson::problem`].
-pub fn problem(error: &MarketError) -> &'static str {
+/// The value of [`allod_api::MarketUseJson::problem`] for an error.
+pub fn problem_code(error: &MarketError) -> &'static str {
     match error {
         MarketError::Refused {
             code: ProblemCode::Limit,
@@ -214,214 +253,268 @@ pub fn problem(error: &MarketError) -> &'static str {
     }
 }
 
-/// Runs the jobs that are due, until the node stops.
-pub async fn keep_running(api: Api) {
-    let schedule = api.state::<Schedule>();
-    let events = api.event_buffer();
-    let running = async {
+/// Runs each job when it is due, until the node stops.
+pub async fn run_scheduler(api: Api) {
+    let scheduler = async {
         loop {
-            let mut changes = markets::own_markets::changes(&api);
-            let seen = events.newest_number();
-            let work = async {
-                let wait = match run_due(&api).await {
-                    Ok(wait) => wait,
-                    Err(failure) if failure.code == Code::Locked => {
-                        schedule.keep(&[]);
-                        api.state::<Boards>().forget();
-                        WAIT_MAX
-                    }
-                    Err(_) => BUSY_PAUSE,
-                };
-                tokio::select! {
-                    _ = select_all(EVENTS.map(|event| Box::pin(events.wait_for(event, seen)))) => {}
-                    () = schedule.wake.notified() => {}
-                    () = sleep(wait) => {}
-                }
-            };
-
+            // A change of the user's markets interrupts the round, and a new one begins.
+            let mut market_changes = markets::own_markets::changes(&api);
             tokio::select! {
-                () = work => {}
-                _ = changes.changed() => {}
+                () = run_due_jobs_and_wait(&api) => {}
+                _ = market_changes.changed() => {}
             }
         }
     };
-    api.until_stopped(running).await;
+    api.until_stopped(scheduler).await;
 }
 
-/// Returns how long nothing more is due.
-async fn run_due(api: &Api) -> Reply<Duration> {
-    let schedule = api.state::<Schedule>();
-    let jobs = Job::all(api).await?;
-    schedule.keep(&jobs);
-    let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
-    let markets: BTreeSet<MarketUrl> = due.map(|job| job.market().url.clone()).collect();
-    if markets.is_empty() {
+/// Runs the jobs that are due, and then waits until more may be.
+async fn run_due_jobs_and_wait(api: &Api) {
+    let schedule = api.state::<JobSchedule>();
+    let events = api.event_buffer();
+    let last_event = events.newest_number();
+
+    let idle_time = match run_due_jobs(api).await {
+        Ok(idle_time) => idle_time,
+        Err(failure) if failure.code == Code::Locked => {
+            schedule.retain_jobs(&[]);
+            api.state::<BoardCache>().clear();
+            SLEEP_MAX
+        }
+        Err(_) => BUSY_DELAY,
+    };
+
+    let job_events = JOB_EVENTS.map(|event| Box::pin(events.wait_for(event, last_event)));
+    tokio::select! {
+        _ = select_all(job_events) => {}
+        () = schedule.wake.notified() => {}
+        () = sleep(idle_time) => {}
+    }
+}
+
+/// Runs the jobs that are due, at all markets concurrently. Returns how long to wait before the
+/// next call.
+async fn run_due_jobs(api: &Api) -> Reply<Duration> {
+    let schedule = api.state::<JobSchedule>();
+    let jobs = Job::load_all(api).await?;
+    schedule.retain_jobs(&jobs);
+
+    let due_markets: BTreeSet<MarketUrl> = jobs
+        .iter()
+        .filter(|job| schedule.is_due(job))
+        .map(|job| job.market().url.clone())
+        .collect();
+    if due_markets.is_empty() {
         return Ok(jobs
             .iter()
-            .map(|job| schedule.wait(job))
-            .fold(WAIT_MAX, Duration::min));
+            .map(|job| schedule.time_until_due(job))
+            .fold(SLEEP_MAX, Duration::min));
     }
 
-    let visits = markets
-        .iter()
-        .map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
-    join_all(visits).await.into_iter().collect::<Reply<()>>()?;
+    let runs = due_markets.iter().map(|market| async {
+        let guard = schedule.lock_market(market).await;
+        run_jobs_at_market(api, market, JobFilter::Due, guard).await
+    });
+    for result in join_all(runs).await {
+        result?;
+    }
     Ok(Duration::ZERO)
 }
 
-/// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took
-/// longer.
-pub async fn run_now(api: &Api, wish: WishId, end: Instant) -> Reply<Vec<MarketUrl>> {
-    let keys = Job::all(api).await?.into_iter().map(|job| job.key());
-    let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
-    let visits = markets.into_iter().map(|market| async move {
-        // It has a task of its own, so that it ends in order after its caller has stopped waiting.
-        let task = tokio::spawn(visit_now(api.clone(), market.clone(), wish, end));
-        (!matches!(timeout_at(end, task).await, Ok(Ok(true)))).then_some(market)
+/// Runs the jobs of one wish now, and waits for them until `deadline`. Returns the markets at which
+/// they did not finish.
+pub async fn run_wish_jobs(api: &Api, wish: WishId, deadline: Instant) -> Reply<Vec<MarketUrl>> {
+    let jobs = Job::load_all(api).await?;
+    let markets: BTreeSet<MarketUrl> = jobs
+        .iter()
+        .filter(|job| job.wish() == wish)
+        .map(|job| job.market().url.clone())
+        .collect();
+
+    let runs = markets.into_iter().map(|market| async move {
+        // As a task of its own, it finishes even after the caller has stopped waiting.
+        let task = tokio::spawn(run_wish_jobs_at_market(
+            api.clone(),
+            market.clone(),
+            wish,
+            deadline,
+        ));
+        let has_finished = matches!(timeout_at(deadline, task).await, Ok(Ok(true)));
+        if has_finished { None } else { Some(market) }
     });
-    Ok(join_all(visits).await.into_iter().flatten().collect())
+    Ok(join_all(runs).await.into_iter().flatten().collect())
 }
 
-/// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran
-/// to their end.
-async fn visit_now(api: Api, market: MarketUrl, wish: WishId, end: Instant) -> bool {
-    let schedule = api.state::<Schedule>();
-    let mut changes = markets::own_markets::changes(&api);
-    let visited = match timeout_at(end, schedule.turn(&market)).await {
-        Ok(turn) => tokio::select! {
-            visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
-            _ = changes.changed() => false,
-        },
+/// Runs the jobs of one wish at a market, if it gets that market's lock before `deadline`. Returns
+/// whether they finished.
+async fn run_wish_jobs_at_market(
+    api: Api,
+    market: MarketUrl,
+    wish: WishId,
+    deadline: Instant,
+) -> bool {
+    let schedule = api.state::<JobSchedule>();
+    let mut market_changes = markets::own_markets::changes(&api);
+
+    let has_finished = match timeout_at(deadline, schedule.lock_market(&market)).await {
+        Ok(guard) => {
+            let run = run_jobs_at_market(&api, &market, JobFilter::OfWish(wish), guard);
+            tokio::select! {
+                result = run => result.is_ok(),
+                _ = market_changes.changed() => false,
+            }
+        }
         Err(_) => false,
     };
+
+    // The scheduler retries what failed, and runs what is left.
     schedule.wake.notify_one();
-    visited
+    has_finished
 }
 
-/// Takes back a wish that every market refused, so that it is not posted after its failure was
+/// Withdraws a wish that every market refused, so that it is not posted after its failure was
 /// reported.
-pub async fn unpublish(api: &Api, wish: WishId, end: Instant) -> Reply<()> {
-    let schedule = api.state::<Schedule>();
-    for one in api
-        .output(ListMarketWork)
-        .await?
-        .0
-        .into_iter()
-        .filter(|one| one.wish == wish)
-    {
-        let _turn = schedule.turn(&one.market.url).await;
-        api.run(MarketReport::Closed(wish, one.market.url.clone()))
+pub async fn unpublish(api: &Api, wish: WishId, deadline: Instant) -> Reply<()> {
+    let schedule = api.state::<JobSchedule>();
+    let (mailboxes, _) = api.output(ListMarketWork).await?;
+
+    for mailbox in mailboxes.into_iter().filter(|mailbox| mailbox.wish == wish) {
+        let market = &mailbox.market;
+        let _guard = schedule.lock_market(&market.url).await;
+        api.run(MarketReport::Closed(wish, market.url.clone()))
             .await?;
-        // An empty box that stays open harms nobody, and ends by itself.
-        let _ = timeout_at(end, api.markets().get(&one.market).close_box(&one.secret)).await;
+
+        // An empty mailbox that stays open harms nobody, and expires by itself.
+        let client = api.markets().get(market);
+        let _ = timeout_at(deadline, client.close_box(&mailbox.secret)).await;
     }
     Ok(())
 }
 
-/// Runs all jobs of one wish at a market, or else those that are due there.
-async fn visit(
+/// Which of a market's jobs to run.
+#[derive(Clone, Copy)]
+enum JobFilter {
+    Due,
+    /// All jobs of this wish, whether they are due or not.
+    OfWish(WishId),
+}
+
+/// Runs the selected jobs at one market in turn, under that market's lock. Once the market is found
+/// unreachable, the remaining jobs fail without being tried.
+async fn run_jobs_at_market(
     api: &Api,
     market: &MarketUrl,
-    wish: Option<WishId>,
-    _: OwnedMutexGuard<()>,
+    filter: JobFilter,
+    _guard: OwnedMutexGuard<()>,
 ) -> Reply<()> {
-    let schedule = api.state::<Schedule>();
-    let mut is_silent = false;
-    for job in Job::all(api).await? {
-        let key = job.key();
-        if key.1 != *market
-            || !wish.map_or_else(|| schedule.wait(&job).is_zero(), |wish| wish == key.0)
-        {
+    let schedule = api.state::<JobSchedule>();
+    let mut is_unreachable = false;
+
+    for job in Job::load_all(api).await? {
+        let is_selected = match filter {
+            JobFilter::Due => schedule.is_due(&job),
+            JobFilter::OfWish(wish) => job.wish() == wish,
+        };
+        if !is_selected || job.market().url != *market {
             continue;
         }
 
-        let outcome = if is_silent {
+        let outcome = if is_unreachable {
             Err(MarketError::Unreachable)
         } else {
-            run(api, &job).await?
+            run_job(api, &job).await?
         };
-        is_silent = outcome == Err(MarketError::Unreachable);
-        schedule.note(key, outcome.err());
+        is_unreachable = outcome == Err(MarketError::Unreachable);
+        schedule.record_attempt(job.key(), outcome.err());
     }
     Ok(())
 }
 
-/// What the market answered, unless the engine failed.
-type Outcome = Reply<Result<(), MarketError>>;
+/// The outer error is the engine's, and the inner one is the market's.
+type JobOutcome = Reply<Result<(), MarketError>>;
 
-async fn run(api: &Api, job: &Job) -> Outcome {
+async fn run_job(api: &Api, job: &Job) -> JobOutcome {
     let client = api.markets().get(job.market());
-    let (wish, market, _) = job.key();
     match job {
-        Job::Choice(ChoicePost { to, post, .. }) => {
-            let posted = client.post_to_box(*to, post.clone()).await.map(drop);
-            report(
-                api,
-                posted,
-                MarketReport::ChoicePosted(wish, market, Post::id(post)),
-            )
-            .await
-        }
-        Job::Box(one) => match one.state {
-            BoxState::ToPost => post(api, &client, one).await,
-            BoxState::ToRead => read(api, &client, one).await,
-            BoxState::ToClose => {
-                // After its last day a wish ends by itself, so a market that has gone is not tried
-                // forever.
-                let is_over = matches!(Post::decode(&one.post), Ok(Post::Wish(wish)) if wish.need.until() <= now());
-                let closed = client.close_box(&one.secret).await;
-                report(
-                    api,
-                    if is_over { Ok(()) } else { closed },
-                    MarketReport::Closed(wish, market),
-                )
-                .await
-            }
+        Job::Choice(choice) => post_choice(api, &client, choice).await,
+        Job::Mailbox(mailbox) => match mailbox.state {
+            BoxState::ToPost => post_wish(api, &client, mailbox).await,
+            BoxState::ToRead => read_quotes(api, &client, mailbox).await,
+            BoxState::ToClose => close_mailbox(api, &client, mailbox).await,
         },
     }
 }
 
-async fn report(api: &Api, outcome: Result<(), MarketError>, success: MarketReport) -> Outcome {
+/// Passes `report` to the engine if the call to the market succeeded.
+async fn report_if_ok(
+    api: &Api,
+    outcome: Result<(), MarketError>,
+    report: MarketReport,
+) -> JobOutcome {
     if outcome.is_ok() {
-        api.run(success).await?;
+        api.run(report).await?;
     }
     Ok(outcome)
 }
 
-async fn post(api: &Api, client: &MarketClient, one: &WishBox) -> Outcome {
-    let posting = async {
-        client.open_box(&one.secret).await?;
-        client
-            .post_to_board(&one.board, one.post.clone(), Some(&one.secret))
-            .await
-            .map(drop)
-    };
-    report(
-        api,
-        posting.await,
-        MarketReport::Posted(one.wish, one.market.url.clone()),
-    )
-    .await
+async fn post_choice(api: &Api, client: &MarketClient, choice: &ChoicePost) -> JobOutcome {
+    let outcome = client
+        .post_to_box(choice.to, choice.post.clone())
+        .await
+        .map(drop);
+
+    let market = choice.market.url.clone();
+    let report = MarketReport::ChoicePosted(choice.wish, market, Post::id(&choice.post));
+    report_if_ok(api, outcome, report).await
 }
 
-async fn read(api: &Api, client: &MarketClient, one: &WishBox) -> Outcome {
-    let name = HEXLOWER.encode(&one.secret.name().0);
-    let market = &one.market.url;
-    let mut cursor = one.cursor.clone();
+/// Opens the mailbox for quotes, and posts the wish to its board.
+async fn post_wish(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+    if let Err(error) = client.open_box(&mailbox.secret).await {
+        return Ok(Err(error));
+    }
+    let outcome = client
+        .post_to_board(&mailbox.board, mailbox.post.clone(), Some(&mailbox.secret))
+        .await
+        .map(drop);
+
+    let report = MarketReport::Posted(mailbox.wish, mailbox.market.url.clone());
+    report_if_ok(api, outcome, report).await
+}
+
+async fn close_mailbox(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+    // After its last day a wish expires by itself, so a market that has gone is not tried forever.
+    let has_expired = match Post::decode(&mailbox.post) {
+        Ok(Post::Wish(wish)) => wish.need.until() <= now(),
+        _ => false,
+    };
+    let closed = client.close_box(&mailbox.secret).await;
+    let outcome = if has_expired { Ok(()) } else { closed };
+
+    let report = MarketReport::Closed(mailbox.wish, mailbox.market.url.clone());
+    report_if_ok(api, outcome, report).await
+}
+
+/// Passes the new quotes in a wish's mailbox to the engine. If the market has lost the mailbox, the
+/// wish is posted again.
+async fn read_quotes(api: &Api, client: &MarketClient, mailbox: &WishBox) -> JobOutcome {
+    let name = HEXLOWER.encode(&mailbox.secret.name().0);
+    let market = &mailbox.market.url;
+    let mut cursor = mailbox.cursor.clone();
+
     for _ in 0..READS_MAX {
-        let mail = match client
-            .read_boxes(&[(one.secret.clone(), cursor)], Duration::ZERO)
-            .await
-        {
-            Ok(mail) => mail,
+        let query = [(mailbox.secret.clone(), cursor)];
+        let response = match client.read_boxes(&query, Duration::ZERO).await {
+            Ok(response) => response,
             Err(error) => return Ok(Err(error)),
         };
-        if mail.missing.contains(&name) {
-            api.run(MarketReport::Lost(one.wish, market.clone()))
+
+        if response.missing.contains(&name) {
+            api.run(MarketReport::Lost(mailbox.wish, market.clone()))
                 .await?;
-            return post(api, client, one).await;
+            return post_wish(api, client, mailbox).await;
         }
-        let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else {
+        let Some(page) = response.boxes.into_iter().find(|page| page.name == name) else {
             break;
         };
 
@@ -431,9 +524,9 @@ async fn read(api: &Api, client: &MarketClient, one: &WishBox) -> Outcome {
             .take(PAGE_MAX)
             .filter_map(Item::decode_body)
             .collect();
-        cursor = Some(page.next).filter(|next| is_cursor(next));
+        cursor = is_cursor(&page.next).then_some(page.next);
         api.run(StoreQuotes {
-            wish: one.wish,
+            wish: mailbox.wish,
             market: market.clone(),
             posts,
             cursor: cursor.clone(),

@@ -1,11 +1,11 @@
-//! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its
+//! Sends a wish to markets, to a connected company, or as a letter. Each of these begins with a
 //! preview.
 
 use std::time::Duration;
 
 use allod_api::{
-    MarketUseJson, SendWish, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson,
-    deliveries_json, needs_letter,
+    MarketUseJson, SendWish, TellRequest, Who, WishChannel, WishJson, WishPreviewJson,
+    WishSentJson, deliveries_json, needs_letter,
 };
 use allod_app::{
     computed,
@@ -26,7 +26,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    record::answers::FixAnswers,
+    record::answers::PinAnswers,
     sharing::clauses::sets::BUILT_IN,
     step::command::WithAnswers,
     wire::post::Need,
@@ -35,12 +35,12 @@ use tokio::time::Instant;
 
 use super::{
     letter, market_sync,
-    market_sync::{Schedule, Work, is_refusal},
+    market_sync::{JobKind, JobSchedule, is_refusal},
     views,
 };
 use crate::{companies::lookup, excerpt, non_empty};
 
-/// What would be sent, as the engine takes it and as the user sees it.
+/// What a wish would send, both as the engine takes it and as the user sees it.
 pub struct WishPreview {
     wish: WishView,
     need: Need,
@@ -50,110 +50,65 @@ pub struct WishPreview {
     pub json: WishPreviewJson,
 }
 
-/// The named answers, with the values that would leave. None is fixed yet.
-async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
+/// Computes the answers at `paths` that a wish would disclose, without fixing their values yet.
+///
+/// # Errors
+/// Fails if a path names no computed answer, or a sensitive one.
+async fn compute_disclosed_answers(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
     let mut selectors = Vec::new();
     for path in paths {
-        match ComputedAnswer::parse(path) {
-            None => {
-                return Err(Refusal::NoSuchAnswer {
-                    path: excerpt(path),
-                }
-                .into());
-            }
-            Some(answer) if answer.is_sensitive() => {
-                return Err(Refusal::BadTells {
-                    most: WISH_ANSWERS_MAX as u64,
-                }
-                .into());
-            }
-            Some(answer) => selectors.push(answer.selector()),
+        let answer = ComputedAnswer::parse(path).ok_or_else(|| Refusal::NoSuchAnswer {
+            path: excerpt(path),
+        })?;
+        if answer.is_sensitive() {
+            let most = WISH_ANSWERS_MAX as u64;
+            return Err(Refusal::BadTells { most }.into());
         }
+        selectors.push(answer.selector());
     }
+
     computed::answers_to_lend(api, &selectors).await
 }
 
-/// Runs all local checks. Nothing is sent or stored.
+/// Runs all local checks for sending the wish `id`, and describes what would be sent. Nothing is
+/// sent or stored.
 pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
     let wish = api.output(ShowWish(id)).await?;
-    let answers = tells(api, &request.tell).await?;
-    let says = request.say.clone().unwrap_or_default();
-    let draft = |peer| DraftNeed {
-        wish: wish.id.long(),
-        peer,
-        tells: answers.values.clone(),
-        says: says.clone(),
-    };
+    let answers = compute_disclosed_answers(api, &request.tell).await?;
     let company = match &request.who {
-        Some(name) => Some(lookup::one(api, name).await?.who),
+        Some(name) => Some(lookup::find_company(api, name).await?.who),
         None => None,
     };
-    let mut peer = company.as_ref().and_then(|company| company.peer.clone());
 
-    let drafted = match api.output(draft(peer.clone())).await {
+    let draft_for = |peer| DraftNeed {
+        wish: wish.id.to_full_string(),
+        peer,
+        tells: answers.values.clone(),
+        says: request.say.clone().unwrap_or_default(),
+    };
+    let mut peer = company.as_ref().and_then(|company| company.peer.clone());
+    let drafted = match api.output(draft_for(peer.clone())).await {
+        // This peer can't receive the wish over Allod, so it gets a letter.
         Err(failure) if needs_letter(failure.id) => {
             peer = None;
-            api.output(draft(None)).await
+            api.output(draft_for(None)).await
         }
         drafted => drafted,
     };
     let need = drafted.map_err(|failure| match failure.id {
-        "text-too-long" => views::misuse(failure.id, failure),
+        "text-too-long" => views::usage_error(failure.id, failure),
         _ => failure,
     })?;
 
-    let mut json = WishPreviewJson {
-        via: WishChannel::Market.into(),
-        category: need.category.as_str().to_owned(),
-        area: need.area.to_string(),
-        last_day: format_sortable(need.until().before(Duration::from_secs(1)))
-            .chars()
-            .take(10)
-            .collect(),
-        tells: need
-            .tells
-            .iter()
-            .map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value)))
-            .collect(),
-        says: non_empty(&need.says),
-        ..WishPreviewJson::default()
-    };
-
-    if let Some(company) = company {
-        let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
-        let set = api
-            .output(TermsFor {
-                named: wish.terms.clone(),
-                purpose,
-            })
-            .await?;
-
-        // The built-in terms describe what Allod does, and mean nothing to a company without it.
-        if peer.is_some() || set.name != BUILT_IN {
-            json.clauses = set.clauses.iter().map(Into::into).collect();
+    let mut json = describe_need(&need);
+    match company {
+        Some(company) => {
+            add_recipient(api, &mut json, &wish, company, peer.as_deref(), request).await?
         }
-
-        json.published_at = wish
-            .markets
-            .iter()
-            .map(|(market, _)| market.to_string())
-            .collect();
-        json.to = Some(peer.clone().unwrap_or_else(|| company.company.clone()));
-        json.via = if peer.is_some() {
-            WishChannel::Allod
-        } else {
-            WishChannel::Letter
-        }
-        .into();
-        if peer.is_none() {
-            let lang = Lang::from_locale(request.lang.as_deref().unwrap_or_default());
-            json.letter = Some(letter::write(api, company, &json, lang).await?);
-        }
-    } else {
-        json.markets = markets_for(api, &wish).await?;
+        None => json.markets = select_markets(api, &wish).await?,
     }
+    json.digest = views::preview_digest(&json);
 
-    json.digest = views::digest(&json);
     Ok(WishPreview {
         wish,
         need,
@@ -163,9 +118,71 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     })
 }
 
-/// The markets that a wish would go to. One that is out already names its markets in its bytes, and
-/// keeps them.
-async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
+/// The part of a preview that does not depend on the recipient.
+fn describe_need(need: &Need) -> WishPreviewJson {
+    let last_second = need.until().before(Duration::from_secs(1));
+    let last_day = format_sortable(last_second)
+        .chars()
+        .take("YYYY-MM-DD".len())
+        .collect();
+
+    WishPreviewJson {
+        via: WishChannel::Market.into(),
+        category: need.category.as_str().to_owned(),
+        area: need.area.to_string(),
+        last_day,
+        tells: need
+            .tells
+            .iter()
+            .map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value)))
+            .collect(),
+        says: non_empty(&need.says),
+        ..WishPreviewJson::default()
+    }
+}
+
+/// Completes a preview for one company, with the user's terms. The wish goes over Allod if `peer`
+/// has the company's petname, and otherwise as a letter.
+async fn add_recipient(
+    api: &Api,
+    json: &mut WishPreviewJson,
+    wish: &WishView,
+    company: Who,
+    peer: Option<&str>,
+    request: &TellRequest,
+) -> Reply<()> {
+    let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
+    let named = wish.terms.clone();
+    let terms = api.output(TermsFor { named, purpose }).await?;
+
+    // The built-in terms describe what Allod does, and mean nothing to a company without it.
+    if peer.is_some() || terms.name != BUILT_IN {
+        json.clauses = terms.clauses.iter().map(Into::into).collect();
+    }
+    json.published_at = wish
+        .markets
+        .iter()
+        .map(|(market, _)| market.to_string())
+        .collect();
+
+    if let Some(peer) = peer {
+        json.to = Some(peer.to_owned());
+        json.via = WishChannel::Allod.into();
+    } else {
+        let lang = Lang::from_locale(request.lang.as_deref().unwrap_or_default());
+        json.to = Some(company.company.clone());
+        json.via = WishChannel::Letter.into();
+        json.letter = Some(letter::compose(api, company, json, lang).await?);
+    }
+    Ok(())
+}
+
+/// The markets that a wish would go to. A published wish names its markets in its bytes, so they
+/// can't change.
+///
+/// # Errors
+/// Fails if the user has no market, or only markets that peers run.
+async fn select_markets(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
     if !wish.markets.is_empty() {
         return Ok(wish
             .markets
@@ -174,39 +191,39 @@ async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
             .collect());
     }
 
-    let markets = Vec::from_iter(
-        views::markets(api)
-            .await?
-            .into_iter()
-            .map(|(usage, _)| usage),
-    );
-    match markets
+    let own_markets = views::load_own_markets(api).await?;
+    let markets: Vec<_> = own_markets.into_iter().map(|market| market.json).collect();
+    let best = markets
         .iter()
-        .find(|one| one.problem.is_none())
+        .find(|market| market.problem.is_none())
         .or(markets.first())
-    {
-        None => Err(Refusal::NoMarketToUse {}.into()),
-        Some(MarketUseJson {
-            market,
-            peer: Some(peer),
-            ..
-        }) => Err(NodeRefusal::MarketOfPeer {
-            market: market.clone(),
+        .ok_or(Refusal::NoMarketToUse {})?;
+
+    if let Some(peer) = &best.peer {
+        return Err(NodeRefusal::MarketOfPeer {
+            market: best.market.clone(),
             peer: peer.clone(),
         }
-        .into()),
-        Some(_) => Ok(markets),
+        .into());
     }
+    Ok(markets)
 }
 
-/// The preview, if it is the one that the user saw.
-async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
-    let previewed = preview(api, id, request).await?;
-    views::check_digest(request.digest.as_deref(), &previewed.json.digest)?;
-    Ok(previewed)
+/// Builds the preview again, and refuses if it differs from the one that the user saw.
+async fn require_unchanged_preview(
+    api: &Api,
+    id: String,
+    request: &TellRequest,
+) -> Reply<WishPreview> {
+    let fresh = preview(api, id, request).await?;
+    views::require_same_digest(request.digest.as_deref(), &fresh.json.digest)?;
+    Ok(fresh)
 }
 
-/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays
+/// Posts a wish to the user's markets at once. If no market answers it stays queued.
+///
+/// # Errors
+/// Fails if the preview has changed. If all markets refuse, it fails and the wish stays
 /// unpublished.
 pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<WishJson> {
     if request.who.is_some() {
@@ -215,50 +232,59 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
             "goes with sending, not with publishing",
         ));
     }
+
     let WishPreview {
         wish,
-        need: Need { tells, says, .. },
+        need,
         answers,
         json,
         ..
-    } = as_seen(api, id, request).await?;
-    let usable = json.markets.iter().filter(|one| one.problem.is_none());
-    let markets = usable
-        .filter_map(|one| MarketUrl::parse(&one.market))
+    } = require_unchanged_preview(api, id, request).await?;
+    let markets = json
+        .markets
+        .iter()
+        .filter(|market| market.problem.is_none())
+        .filter_map(|market| MarketUrl::parse(&market.market))
         .collect();
-    api.run(WithAnswers(
-        answers,
-        PublishWish {
-            wish: wish.id.long(),
-            tells,
-            says,
-            markets,
-        },
-    ))
-    .await?;
-
-    let end = Instant::now() + WAIT_MAX;
-    market_sync::run_now(api, wish.id, end).await?;
-    let wish = api.output(ShowWish(wish.id.long())).await?;
-    let schedule = api.state::<Schedule>();
-    let refusal = |(market, has): &(MarketUrl, bool)| {
-        let error = schedule
-            .error(wish.id, market, Work::Post)
-            .filter(|error| !has && is_refusal(error))?;
-        Some(NodeRefusal::WishRefused {
-            market: market.to_string(),
-            problem: market_sync::problem(&error).to_owned(),
-        })
+    let command = PublishWish {
+        wish: wish.id.to_full_string(),
+        tells: need.tells,
+        says: need.says,
+        markets,
     };
-    let refusals: Option<Vec<_>> = wish.markets.iter().map(refusal).collect();
-    if let Some(first) = refusals.into_iter().flatten().next() {
-        market_sync::unpublish(api, wish.id, end).await?;
-        return Err(first.into());
+    api.run(WithAnswers(answers, command)).await?;
+
+    let deadline = Instant::now() + WAIT_MAX;
+    market_sync::run_wish_jobs(api, wish.id, deadline).await?;
+
+    let wish = api.output(ShowWish(wish.id.to_full_string())).await?;
+    if let Some(refusal) = refusal_if_all_markets_refused(api, &wish) {
+        market_sync::unpublish(api, wish.id, deadline).await?;
+        return Err(refusal.into());
     }
-    views::wish(api, wish).await
+    views::describe_wish(api, wish).await
 }
 
-/// Asks one company in the user's name. A letter is only written, and they send it themselves.
+/// Returns the first market's refusal, if every market refused to post the wish.
+fn refusal_if_all_markets_refused(api: &Api, wish: &WishView) -> Option<NodeRefusal> {
+    let schedule = api.state::<JobSchedule>();
+    let mut refusals = Vec::new();
+    for (market, is_posted) in &wish.markets {
+        let error = schedule.last_error(wish.id, market, JobKind::Post)?;
+        if *is_posted || !is_refusal(&error) {
+            return None;
+        }
+
+        refusals.push(NodeRefusal::WishRefused {
+            market: market.to_string(),
+            problem: market_sync::problem_code(&error).to_owned(),
+        });
+    }
+    refusals.into_iter().next()
+}
+
+/// Sends a wish to one company in the user's name. For a company without Allod it only writes a
+/// letter, which the user sends.
 pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Reply<WishSentJson> {
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
@@ -266,32 +292,30 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
 
     let WishPreview {
         wish,
-        need: Need { tells, says, .. },
+        need,
         answers,
         peer,
         json,
-    } = as_seen(&api, id, &request).await?;
-    let peers = match peer {
-        Some(peer) => {
-            api.run(WithAnswers(
-                answers,
-                SendWishTask {
-                    wish: wish.id.long(),
-                    peer,
-                    tells,
-                    says,
-                },
-            ))
-            .await?
-            .1
-        }
-        None => api.run(FixAnswers(answers)).await?.1,
+    } = require_unchanged_preview(&api, id, &request).await?;
+    let deliveries = if let Some(peer) = peer {
+        let command = SendWishTask {
+            wish: wish.id.to_full_string(),
+            peer,
+            tells: need.tells,
+            says: need.says,
+        };
+        let (_, deliveries) = api.run(WithAnswers(answers, command)).await?;
+        deliveries
+    } else {
+        // The letter discloses these answers too, so their values are fixed.
+        let (_, deliveries) = api.run(PinAnswers(answers)).await?;
+        deliveries
     };
 
     Ok(WishSentJson {
         via: json.via,
         files: Vec::new(),
-        told: deliveries_json(peers),
+        told: deliveries_json(deliveries),
         letter: json.letter,
     })
 }

@@ -4,7 +4,8 @@ use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use allod_api::{
     CheckedBy, ComparedJson, EstimateReason, MonthCostJson, OfferNumber, OfferSource,
-    READING_DAYS_ENOUGH, RequirementJson, TariffJson, TariffRateJson, Time, UsageJson, to_texts,
+    READING_DAYS_ENOUGH, RequirementJson, TariffJson, TariffRateJson, Time, UsageJson, Word,
+    to_texts,
 };
 use allod_app::{
     books::books,
@@ -39,44 +40,59 @@ use super::{views, views::is_proven};
 /// The user's data by which offers are priced and ranked.
 pub struct Ranker {
     books: Arc<Books>,
-    /// The yearly kWh that the user typed and the year made of it, while there are too few
-    /// readings.
-    typed: Option<(u32, ReadingYear)>,
+    /// Stands in for the meter readings while there are too few.
+    typed_usage: Option<TypedUsage>,
+    /// The user's computed answers, against which the sellers' criteria are tested.
     answers: Vec<(ComputedAnswer, Option<Scalar>)>,
-    /// The domains and keys that this node has checked.
-    proven: Vec<Standing>,
-    highest: Option<Amount>,
+    /// The domains and keys that this node has verified.
+    proven_domains: Vec<Standing>,
+    price_max: Option<Amount>,
     is_for_energy: bool,
 }
 
-/// Offers in their order, and the currency in which they are compared.
+/// A yearly consumption that the user typed.
+struct TypedUsage {
+    kwh: u32,
+    /// That consumption, spread evenly over a year.
+    year: ReadingYear,
+}
+
+/// Offers in their order, and the basis on which they are compared.
 pub struct Ranking {
+    /// The best offer comes first.
     pub items: Vec<ComparedJson>,
     pub currency: Option<String>,
+    /// The readings by which tariffs are priced.
     pub usage: Option<UsageJson>,
+    /// The yearly consumption that the user typed, if it is used instead of readings.
     pub typed_kwh: Option<u64>,
 }
 
 impl Ranker {
-    pub async fn of(api: &Api, wish: &WishView) -> Reply<Self> {
+    /// Loads the data for ranking the offers for `wish`.
+    pub async fn load(api: &Api, wish: &WishView) -> Reply<Self> {
         let peers = api.output(command::Peers {}).await?;
         let books = books(api).await?;
-        let kwh = with_index(api, |index| computed::typed_kwh(index)).await?;
-        let kwh = if books.newest_year().days() < READING_DAYS_ENOUGH {
-            kwh
-        } else {
-            None
+
+        let typed_kwh = with_index(api, |index| computed::typed_kwh(index)).await?;
+        let typed_usage = match typed_kwh {
+            Some(kwh) if books.newest_year().days() < READING_DAYS_ENOUGH => Some(TypedUsage {
+                kwh,
+                year: spread_over_year(api, kwh),
+            }),
+            _ => None,
         };
+
         Ok(Self {
             books,
-            typed: kwh.map(|kwh| (kwh, even_year(api, kwh))),
+            typed_usage,
             answers: computed::current_values(api).await?,
-            proven: peers
+            proven_domains: peers
                 .into_iter()
                 .filter_map(|peer| peer.domain)
                 .filter(is_proven)
                 .collect(),
-            highest: views::highest_price(wish),
+            price_max: views::highest_price(wish),
             is_for_energy: wish.category == Category::Energy,
         })
     }
@@ -84,175 +100,133 @@ impl Ranker {
     /// Ranks offers against each other. A thousand tariffs take most of a second, so call it where
     /// blocking is allowed.
     pub fn rank(&self, offers: &[OfferView]) -> Ranking {
-        let current = offers.iter().find(|view| is_current(view));
-        let currency = current.map(|view| &view.offer.price.currency);
-        let currency = currency
-            .or(self.highest.as_ref().map(|most| &most.currency))
-            .or_else(|| commonest(offers));
-        let present = current
-            .and_then(|view| self.cost(&view.offer.price).ok())
+        let current_offer = offers.iter().find(|view| is_current(view));
+        let currency = current_offer
+            .map(|view| &view.offer.price.currency)
+            .or(self.price_max.as_ref().map(|max| &max.currency))
+            .or_else(|| most_common_currency(offers));
+        let current_total = current_offer
+            .and_then(|view| self.compute_cost(&view.offer.price).ok())
             .map(|cost| cost.total);
-        let is_metered = is_metered(offers);
+        let is_any_metered = any_priced_per_kwh(offers);
 
-        let judged = offers.iter().zip(twins(offers)).map(|(view, twin)| {
-            let (mut json, total) = self.judge(view, is_metered);
-            json.same_as = twin.map(|twin| twin.id.long());
+        let mut evaluated = Vec::new();
+        for (view, duplicate) in offers.iter().zip(find_earlier_duplicates(offers)) {
+            let (mut json, total) = self.evaluate(view, is_any_metered);
+            json.same_as = duplicate.map(|duplicate| duplicate.id.to_full_string());
             json.other_currency = currency != Some(&view.offer.price.currency);
-            let saves = present
-                .as_ref()
-                .zip(total.as_ref())
-                .and_then(|(present, total)| present.minus(total));
-            if !json.current && !json.omits_kwh {
-                json.saves = saves.map(Into::into);
+
+            if let (Some(current_total), Some(total)) = (&current_total, &total)
+                && !json.current
+                && !json.omits_kwh
+            {
+                json.saves = current_total.minus(total).map(Into::into);
             }
-            (json, total)
-        });
+            evaluated.push((json, total));
+        }
+        evaluated.sort_by_cached_key(|(json, total)| ranking_key(json, total.as_ref()));
 
-        let ranked = judged.sorted_by_cached_key(|(json, total)| {
-            let price = total
-                .as_ref()
-                .map(|total| (total.currency.clone(), total.cents));
-            (
-                !json.eligible,
-                total.is_none(),
-                json.other_currency,
-                price,
-                json.from.clone(),
-                json.offer.clone(),
-            )
-        });
-
-        let usage = if is_metered && self.typed.is_none() {
-            self.usage()
-        } else {
-            None
-        };
-        let typed_kwh = match &self.typed {
-            Some((kwh, _)) if is_metered => Some(u64::from(*kwh)),
-            _ => None,
+        let (usage, typed_kwh) = match &self.typed_usage {
+            _ if !is_any_metered => (None, None),
+            Some(typed) => (None, Some(u64::from(typed.kwh))),
+            None => (self.describe_readings(), None),
         };
 
         Ranking {
-            items: ranked.map(|(json, _)| json).collect(),
+            items: evaluated.into_iter().map(|(json, _)| json).collect(),
             currency: currency.cloned(),
             usage,
             typed_kwh,
         }
     }
 
-    fn cost(&self, price: &Price) -> Result<Cost, PricingError> {
-        let Some((_, year)) = &self.typed else {
+    /// Computes what a price would cost the user, from the readings or from the typed consumption.
+    fn compute_cost(&self, price: &Price) -> Result<Cost, PricingError> {
+        let Some(typed) = &self.typed_usage else {
             return self.books.cost(price);
         };
+
         // One figure for the year says nothing about its months.
-        tariff::compute_cost(price, year, &self.books.off_peak).map(|cost| Cost {
+        let cost = tariff::compute_cost(price, &typed.year, &self.books.off_peak)?;
+        Ok(Cost {
             months_cents: Vec::new(),
             ..cost
         })
     }
 
-    fn usage(&self) -> Option<UsageJson> {
+    /// Summarises the newest year of meter readings, if there are any.
+    fn describe_readings(&self) -> Option<UsageJson> {
         let year = self.books.newest_year();
-        let from = month(year.months().first()?);
-        let to = month(year.months().last()?);
         Some(UsageJson {
-            from,
-            to,
+            from: format_month(year.months().first()?),
+            to: format_month(year.months().last()?),
             days: year.days().into(),
             kwh: OfferNumber(year.kwh()),
         })
     }
 
-    /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers
-    /// beside it.
-    pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
+    /// Describes one offer and tests its criteria. Also returns its total cost, if it can be
+    /// priced.
+    ///
+    /// `is_any_metered` is whether any of the compared offers has a price per kWh.
+    pub fn evaluate(
+        &self,
+        view: &OfferView,
+        is_any_metered: bool,
+    ) -> (ComparedJson, Option<Amount>) {
         let offer = &view.offer;
-        let cost = self.cost(&view.offer.price);
-        let unpriced = cost.as_ref().err().map(|why| why.as_str().to_owned());
-        let cost = cost.ok();
+        let price = &offer.price;
+        let (cost, unpriced_because) = match self.compute_cost(price) {
+            Ok(cost) => (Some(cost), None),
+            Err(error) => (None, Some(error.as_str().to_owned())),
+        };
         let total = cost.as_ref().map(|cost| cost.total.clone());
-        let (via, peer, checked_by) = match &view.origin {
-            Origin::Typed { .. } => (OfferSource::Typed, None, None),
-            Origin::Peer { peer, domain } => (
-                OfferSource::Peer,
-                Some(peer),
-                domain
-                    .as_ref()
-                    .is_some_and(is_proven)
-                    .then_some(CheckedBy::Me),
-            ),
-            Origin::Market { seller, .. } => {
-                let is_known = self
-                    .proven
-                    .iter()
-                    .any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
-                (
-                    OfferSource::Market,
-                    None,
-                    Some(if is_known {
-                        CheckedBy::Me
-                    } else {
-                        CheckedBy::Market
-                    }),
-                )
-            }
-        };
 
-        let requires = Vec::from_iter(
-            offer
-                .requires
-                .iter()
-                .map(|one| self.requirement(one, &offer.price.currency)),
-        );
-        let spread = if self.typed.is_some() {
-            EstimateReason::TypedUsage
-        } else {
-            EstimateReason::CoarseReadings
+        let (source, peer) = match &view.origin {
+            Origin::Typed { .. } => (OfferSource::Typed, None),
+            Origin::Peer { peer, .. } => (OfferSource::Peer, Some(peer.clone())),
+            Origin::Market { .. } => (OfferSource::Market, None),
         };
-
-        let reasons = cost.iter().flat_map(|cost| {
-            [
-                cost.scaled_from_days.map(|_| EstimateReason::FewDays),
-                cost.is_spread.then_some(spread),
-                cost.has_cut_readings.then_some(EstimateReason::CutReadings),
-            ]
-        });
-        let room = self
-            .highest
-            .as_ref()
-            .zip(total.as_ref())
-            .and_then(|(most, total)| most.minus(total));
-        let is_typed = via == OfferSource::Typed;
+        let is_typed = source == OfferSource::Typed;
         let current = is_current(view);
 
+        let requires: Vec<_> = offer
+            .requires
+            .iter()
+            .map(|criterion| self.test_criterion(criterion, &price.currency))
+            .collect();
+        let foreign_zone = tariff::foreign_zone(price, self.books.newest_year());
+
         let mut json = ComparedJson {
-            offer: view.id.long(),
+            offer: view.id.to_full_string(),
             name: offer.name.clone(),
-            from: views::seller(&view.origin).to_owned(),
-            peer: peer.cloned(),
-            via: via.into(),
+            from: views::seller_label(&view.origin).to_owned(),
+            peer,
+            via: source.into(),
             quote: view.is_quote,
             current,
-            checked_by: checked_by.map(Into::into),
+            checked_by: self.domain_checked_by(&view.origin).map(Into::into),
             price: total.clone().map(Into::into),
-            unpriced_because: unpriced,
+            unpriced_because,
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
-            estimated_because: reasons.flatten().map(Into::into).collect(),
-            tariff: stated(
-                &offer.price,
-                tariff::foreign_zone(&offer.price, self.books.newest_year()),
-            ),
+            estimated_because: match &cost {
+                Some(cost) => self.reasons_for_estimate(cost),
+                None => Vec::new(),
+            },
+            tariff: describe_tariff(price, foreign_zone),
             months: match &cost {
-                Some(cost) if offer.price.kwh.is_some() => self.months(cost).collect(),
+                Some(cost) if price.kwh.is_some() => self.monthly_costs(cost),
                 _ => Vec::new(),
             },
             other_currency: false,
             // What the user pays now may be a monthly sum that covers their consumption.
-            omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,
+            omits_kwh: self.is_for_energy && is_any_metered && price.kwh.is_none() && !current,
             same_as: None,
-            over_max: room.is_some_and(|room| room.cents < 0),
-            eligible: requires.iter().all(|one| one.met),
+            over_max: total
+                .as_ref()
+                .is_some_and(|total| self.exceeds_price_max(total)),
+            eligible: requires.iter().all(|requirement| requirement.met),
             requires,
             facts: offer
                 .facts
@@ -271,90 +245,152 @@ impl Ranker {
         };
 
         if !is_typed {
-            clean(&mut json);
+            sanitize_seller_texts(&mut json);
         }
         (json, total)
     }
 
-    fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
-        self.books
-            .newest_year()
-            .months()
-            .iter()
-            .zip(&cost.months_cents)
-            .map(|(one, cents)| MonthCostJson {
-                month: month(one),
-                cost: OfferNumber::from_cents(*cents),
-                partial: one.is_partial(),
-            })
+    /// Who has verified that the seller owns its domain, if anybody has.
+    fn domain_checked_by(&self, origin: &Origin) -> Option<CheckedBy> {
+        match origin {
+            Origin::Peer {
+                domain: Some(domain),
+                ..
+            } if is_proven(domain) => Some(CheckedBy::Me),
+            Origin::Peer { .. } | Origin::Typed { .. } => None,
+            Origin::Market { seller, .. } => {
+                let is_proven_here = self
+                    .proven_domains
+                    .iter()
+                    .any(|proven| proven.domain == seller.domain && proven.key == seller.key);
+                Some(if is_proven_here {
+                    CheckedBy::Me
+                } else {
+                    CheckedBy::Market
+                })
+            }
+        }
     }
 
-    fn requirement(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
+    /// The values of [`ComparedJson::estimated_because`] for a cost.
+    fn reasons_for_estimate(&self, cost: &Cost) -> Vec<Word<EstimateReason>> {
+        let mut reasons = Vec::new();
+        if cost.scaled_from_days.is_some() {
+            reasons.push(EstimateReason::FewDays.into());
+        }
+        if cost.is_spread {
+            reasons.push(match self.typed_usage {
+                Some(_) => EstimateReason::TypedUsage.into(),
+                None => EstimateReason::CoarseReadings.into(),
+            });
+        }
+        if cost.has_cut_readings {
+            reasons.push(EstimateReason::CutReadings.into());
+        }
+        reasons
+    }
+
+    /// Whether a total is above the user's highest price, if the two can be compared.
+    fn exceeds_price_max(&self, total: &Amount) -> bool {
+        let margin = self.price_max.as_ref().and_then(|max| max.minus(total));
+        margin.is_some_and(|margin| margin.cents < 0)
+    }
+
+    fn monthly_costs(&self, cost: &Cost) -> Vec<MonthCostJson> {
+        let months = self.books.newest_year().months();
+        months
+            .iter()
+            .zip(&cost.months_cents)
+            .map(|(month, cents)| MonthCostJson {
+                month: format_month(month),
+                cost: OfferNumber::from_cents(*cents),
+                partial: month.is_partial(),
+            })
+            .collect()
+    }
+
+    /// Tests a seller's criterion against the user's own answer.
+    fn test_criterion(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
         let verdict = tariff::evaluate_criterion(criterion, currency, &self.answers);
-        let own = self
+        let is_met = verdict == Verdict::Met;
+        let own_value = self
             .answers
             .iter()
-            .find(|(answer, _)| answer.as_str() == criterion.answer);
+            .find(|(answer, _)| answer.as_str() == criterion.answer)
+            .and_then(|(_, value)| value.as_ref());
+
         RequirementJson {
             answer: criterion.answer.clone(),
-            met: verdict == Verdict::Met,
+            met: is_met,
             min: criterion.min.map(Into::into),
             max: criterion.max.map(Into::into),
             is: criterion.is.as_ref().map(scalar_to_json),
-            value: own
-                .and_then(|(_, value)| value.as_ref())
-                .map(scalar_to_json),
-            because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
+            value: own_value.map(scalar_to_json),
+            because: (!is_met).then(|| verdict.as_str().to_owned()),
         }
     }
 }
 
-/// The 365 days before this month, each with the same share of a yearly figure.
-fn even_year(api: &Api, kwh: u32) -> ReadingYear {
-    let as_of = computed::current_month(api);
-    let kwh = Decimal::from(kwh) / Decimal::from(365);
-    let midnight = |back: i32| {
-        as_of
-            .start_of(as_of.first_day.saturating_sub(back.days()))
-            .as_millis()
-            .cast_signed()
-            / 1_000
+/// Sorts eligible offers first, then priced ones, then those in the comparison's currency, and then
+/// by price. The seller and the id break ties.
+fn ranking_key(json: &ComparedJson, total: Option<&Amount>) -> impl Ord + use<> {
+    let price = total.map(|total| (total.currency.clone(), total.cents));
+    (
+        !json.eligible,
+        total.is_none(),
+        json.other_currency,
+        price,
+        json.from.clone(),
+        json.offer.clone(),
+    )
+}
+
+/// Makes up readings for the 365 days before this month, each with the same share of `yearly_kwh`.
+fn spread_over_year(api: &Api, yearly_kwh: u32) -> ReadingYear {
+    let month = computed::current_month(api);
+    let daily_kwh = Decimal::from(yearly_kwh) / Decimal::from(365);
+    let midnight_s = |days_back: i32| {
+        let day = month.first_day.saturating_sub(days_back.days());
+        month.start_of(day).as_millis().cast_signed() / 1_000
     };
 
-    let days = (0..=365)
+    let readings = (0..=365)
         .rev()
-        .map(midnight)
+        .map(midnight_s)
         .tuple_windows()
         .map(|(start_s, end_s)| MeterReading {
             start_s,
             end_s,
-            kwh,
-        });
-    ReadingYear::from_readings(&days.collect_vec(), &api.system().zone())
+            kwh: daily_kwh,
+        })
+        .collect_vec();
+    ReadingYear::from_readings(&readings, &api.system().zone())
 }
 
 /// Makes each text that the seller chose [`quotable`], once for the terminal, the page and
 /// programs.
-fn clean(json: &mut ComparedJson) {
-    let cleaned = |value: &serde_json::Value| match value.as_str() {
+fn sanitize_seller_texts(json: &mut ComparedJson) {
+    let sanitize_value = |value: &serde_json::Value| match value.as_str() {
         Some(text) => serde_json::Value::String(quotable(text)),
         None => value.clone(),
     };
+
     json.name = quotable(&json.name);
     json.facts = json
         .facts
         .iter()
-        .map(|(name, value)| (quotable(name), cleaned(value)))
+        .map(|(name, value)| (quotable(name), sanitize_value(value)))
         .collect();
     json.terms = json.terms.iter().map(|code| quotable(code)).collect();
     json.tariff.zone = json.tariff.zone.as_deref().map(quotable);
-    for one in &mut json.requires {
-        one.answer = quotable(&one.answer);
-        one.is = one.is.as_ref().map(cleaned);
+
+    for requirement in &mut json.requires {
+        requirement.answer = quotable(&requirement.answer);
+        requirement.is = requirement.is.as_ref().map(sanitize_value);
     }
 }
 
-/// Whether this is what the user has now.
+/// Whether the user typed this offer in as their current contract.
 fn is_current(view: &OfferView) -> bool {
     matches!(
         view.origin,
@@ -366,50 +402,59 @@ fn is_current(view: &OfferView) -> bool {
 }
 
 /// Whether any of these offers has a price per kWh.
-pub fn is_metered<'v>(offers: impl IntoIterator<Item = &'v OfferView>) -> bool {
+pub fn any_priced_per_kwh<'v>(offers: impl IntoIterator<Item = &'v OfferView>) -> bool {
     offers
         .into_iter()
         .any(|view| view.offer.price.kwh.is_some())
 }
 
-/// For each offer, the first one before it that says the same. A seller includes its key, so a
-/// forgery has no twin.
-fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
-    let is_same = |one: &Offer, other: &Offer| {
-        (&one.price, &one.facts, &one.asks, &one.purpose, one.keeps_s)
-            == (
-                &other.price,
-                &other.facts,
-                &other.asks,
-                &other.purpose,
-                other.keeps_s,
-            )
-    };
-    let mut earlier = BTreeMap::<_, Vec<&OfferView>>::new();
+/// For each offer, finds the first earlier one with the same seller, name and conditions. A seller
+/// is identified by its key too, so a forgery never counts as a duplicate of a real offer.
+fn find_earlier_duplicates(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
+    let mut duplicates = Vec::new();
+    let mut earlier_by_name = BTreeMap::<_, Vec<&OfferView>>::new();
 
-    Vec::from_iter(offers.iter().map(|view| {
-        let key = match &view.origin {
-            Origin::Typed { .. } => return None,
+    for view in offers {
+        let seller_key = match &view.origin {
+            Origin::Typed { .. } => {
+                duplicates.push(None);
+                continue;
+            }
             Origin::Peer { domain, .. } => domain.as_ref().map(|claim| claim.key),
             Origin::Market { seller, .. } => Some(seller.key),
         };
-        let named = earlier
-            .entry((views::seller(&view.origin), key, &view.offer.name))
+
+        let earlier = earlier_by_name
+            .entry((
+                views::seller_label(&view.origin),
+                seller_key,
+                &view.offer.name,
+            ))
             .or_default();
-        let twin = named
+        let duplicate = earlier
             .iter()
             .copied()
-            .find(|other| is_same(&other.offer, &view.offer));
-        named.push(view);
-        twin
-    }))
+            .find(|other| have_same_conditions(&other.offer, &view.offer));
+        duplicates.push(duplicate);
+        earlier.push(view);
+    }
+    duplicates
 }
 
-fn month(month: &tariff::CoveredMonth) -> String {
+fn have_same_conditions(first: &Offer, second: &Offer) -> bool {
+    first.price == second.price
+        && first.facts == second.facts
+        && first.asks == second.asks
+        && first.purpose == second.purpose
+        && first.keeps_s == second.keeps_s
+}
+
+fn format_month(month: &tariff::CoveredMonth) -> String {
     month.first_day.strftime("%Y-%m").to_string()
 }
 
-fn commonest(offers: &[OfferView]) -> Option<&String> {
+/// The currency of the most offers. A tie goes to the first in alphabetical order.
+fn most_common_currency(offers: &[OfferView]) -> Option<&String> {
     let counts = offers.iter().counts_by(|view| &view.offer.price.currency);
     counts
         .into_iter()
@@ -417,28 +462,36 @@ fn commonest(offers: &[OfferView]) -> Option<&String> {
         .map(|(currency, _)| currency)
 }
 
-fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
-    let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
-    let rate = |rate: &Rate| TariffRateJson {
-        hours: match rate.hours {
-            Hours::Between {
-                from_minute,
-                to_minute,
-            } => format!("{}-{}", time(from_minute), time(to_minute)),
-            Hours::Meter => TariffRateJson::METER.to_owned(),
-        },
-        days: (1..=7)
-            .filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0)
-            .collect(),
-        kwh: rate.kwh.into(),
-    };
-
+/// Describes a price as the seller states it.
+fn describe_tariff(price: &Price, foreign_zone: Option<&str>) -> TariffJson {
     TariffJson {
         currency: price.currency.clone(),
         once: price.once.into(),
         monthly: price.monthly.into(),
         kwh: price.kwh.map(Into::into),
-        rates: price.rates.iter().map(rate).collect(),
-        zone: zone.map(str::to_owned),
+        rates: price.rates.iter().map(describe_rate).collect(),
+        zone: foreign_zone.map(str::to_owned),
+    }
+}
+
+fn describe_rate(rate: &Rate) -> TariffRateJson {
+    let clock_time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
+    let hours = match rate.hours {
+        Hours::Between {
+            from_minute,
+            to_minute,
+        } => format!("{}-{}", clock_time(from_minute), clock_time(to_minute)),
+        Hours::Meter => TariffRateJson::METER.to_owned(),
+    };
+
+    // `rate.days` has one bit for each weekday. A rate for every day lists none.
+    let days = (1..=7)
+        .filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0)
+        .collect();
+
+    TariffRateJson {
+        hours,
+        days,
+        kwh: rate.kwh.into(),
     }
 }

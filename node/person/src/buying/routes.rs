@@ -1,4 +1,4 @@
-//! The routes for buying.
+//! The routes for wishes, offers and choices, and for blocking and following sellers.
 
 use allod_api::{
     AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer,
@@ -40,15 +40,16 @@ use tokio::time::Instant;
 
 use super::{
     choosing,
-    fetching::{Contact, fetch_offers},
+    fetching::{FetchMode, fetch_offers},
     market_sync, publishing,
     publishing::send_wish,
-    ranking::{Ranker, Ranking},
+    ranking::Ranker,
     switches::{self, Switches},
     views,
 };
 use crate::{companies::lookup, excerpt};
 
+/// The routes for buying.
 pub fn routes() -> Routes {
     routes!(
         "wishes",
@@ -79,88 +80,96 @@ pub fn routes() -> Routes {
 
 /// The countries of ISO 3166-1, and Kosovo.
 const COUNTRIES: &str = "\
-    AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY BZ \
-    CA CC CD CF CG CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO \
-    FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW GY HK HM HN HR HT HU ID IE IL IM IN IO IQ IR IS IT JE \
-    JM JO JP KE KG KH KI KM KN KP KR KW KY KZ LA LB LC LI LK LR LS LT LU LV LY MA MC MD ME MF MG MH MK ML MM MN MO \
-    MP MQ MR MS MT MU MV MW MX MY MZ NA NC NE NF NG NI NL NO NP NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT PW \
-    PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM \
-    TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS XK YE YT ZA ZM ZW";
+    AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR \
+    BS BT BV BW BY BZ CA CC CD CF CG CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ \
+    EC EE EG EH ER ES ET FI FJ FK FM FO FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW \
+    GY HK HM HN HR HT HU ID IE IL IM IN IO IQ IR IS IT JE JM JO JP KE KG KH KI KM KN KP KR KW KY \
+    KZ LA LB LC LI LK LR LS LT LU LV LY MA MC MD ME MF MG MH MK ML MM MN MO MP MQ MR MS MT MU MV \
+    MW MX MY MZ NA NC NE NF NG NI NL NO NP NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT PW PY \
+    QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG \
+    TH TJ TK TL TM TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS XK YE YT ZA \
+    ZM ZW";
 
-fn exists(area: &Area) -> bool {
+fn is_in_known_country(area: &Area) -> bool {
     COUNTRIES
         .split(' ')
         .any(|code| area.as_str().starts_with(code))
 }
 
-fn category(word: &str) -> Result<Category, NodeRefusal> {
-    Category::parse(&word.to_ascii_lowercase()).ok_or(NodeRefusal::BadCategory {})
+fn parse_category(text: &str) -> Result<Category, NodeRefusal> {
+    Category::parse(&text.to_ascii_lowercase()).ok_or(NodeRefusal::BadCategory {})
 }
 
-fn amount(text: &str) -> Result<Amount, NodeRefusal> {
+fn parse_amount(text: &str) -> Result<Amount, NodeRefusal> {
     Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount {
         text: excerpt(text),
     })
 }
 
 async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
+    let wishes = api.output(wishes::ListWishes).await?;
     Ok(Items::single_page(
-        views::wishes(&api, api.output(wishes::ListWishes).await?).await?,
+        views::describe_wishes(&api, wishes).await?,
     ))
 }
 
-async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
-    let category = category(new.category.as_str())?;
-    let until = parse_optional_timestamp(&new.until)?;
-    let most = new.max.as_deref().map(amount).transpose()?;
-    let most = most.map(|most| wishes::Amount {
-        value: most.to_decimal(),
-        currency: most.currency,
+async fn add_wish(api: Api, request: AddWish) -> Reply<WishJson> {
+    let category = parse_category(request.category.as_str())?;
+    let until = parse_optional_timestamp(&request.until)?;
+    let max = request.max.as_deref().map(parse_amount).transpose()?;
+    let price_max = max.map(|max| wishes::Amount {
+        value: max.to_decimal(),
+        currency: max.currency,
     });
-    let area = match new.area {
+
+    // The area defaults to the country in which the user lives.
+    let area = match request.area {
         Some(area) => Area::parse(area.trim()),
         None => {
-            let written = load_sender(&api).await?.country;
-            Area::parse(country::find_code(&written).unwrap_or(written.trim()))
+            let own_country = load_sender(&api).await?.country;
+            Area::parse(country::find_code(&own_country).unwrap_or(own_country.trim()))
         }
     };
-    let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
+    let area = area
+        .filter(is_in_known_country)
+        .ok_or(NodeRefusal::BadArea {})?;
 
-    let wish = api
-        .output(wishes::AddWish {
-            text: new.text,
-            category,
-            area,
-            price_max: most,
-            until,
-            terms: new.terms,
-        })
-        .await?;
-    views::wish(&api, wish).await
+    let command = wishes::AddWish {
+        text: request.text,
+        category,
+        area: Some(area),
+        price_max,
+        until,
+        terms: request.terms,
+    };
+    let wish = api.output(command).await?;
+    views::describe_wish(&api, wish).await
 }
 
 async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
-    views::wish(&api, api.output(ShowWishTask(id)).await?).await
+    let wish = api.output(ShowWishTask(id)).await?;
+    views::describe_wish(&api, wish).await
 }
 
 async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
     let wish = api.output(wishes::CloseWish(id)).await?;
-    market_sync::run_now(&api, wish.id, Instant::now() + WAIT_MAX).await?;
-    views::wish(&api, wish).await
+    market_sync::run_wish_jobs(&api, wish.id, Instant::now() + WAIT_MAX).await?;
+    views::describe_wish(&api, wish).await
 }
 
 async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<WishJson> {
-    views::wish(&api, api.output(wishes::CancelChoice(id)).await?).await
+    let wish = api.output(wishes::CancelChoice(id)).await?;
+    views::describe_wish(&api, wish).await
 }
 
 async fn note_switch(api: Api, request: NoteSwitch) -> Reply<WishJson> {
-    views::wish(&api, switches::note(&api, request).await?).await
+    let wish = switches::update_switch(&api, request).await?;
+    views::describe_wish(&api, wish).await
 }
 
 async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
-    Ok(publishing::preview(&api, request.id, &request.body)
-        .await?
-        .json)
+    let preview = publishing::preview(&api, request.id, &request.body).await?;
+    Ok(preview.json)
 }
 
 async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
@@ -174,68 +183,65 @@ async fn compare_offers(
     api: Api,
     CompareOffers { id, offline }: CompareOffers,
 ) -> Reply<ComparisonJson> {
-    let contact = if offline {
-        Contact::Nobody
+    let mode = if offline {
+        FetchMode::CachedOnly
     } else {
-        Contact::Markets
+        FetchMode::ContactMarkets
     };
     let wish = api.output(ShowWishTask(id)).await?;
     let (fetched, ranker) =
-        tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
-    let mut offers = Vec::from_iter(
-        fetched
-            .offers
-            .into_iter()
-            .filter(|one| !one.has_ended())
-            .map(|one| one.view),
-    );
+        tokio::try_join!(fetch_offers(&api, &wish, mode), Ranker::load(&api, &wish))?;
+
+    let mut offers = fetched
+        .offers
+        .into_iter()
+        .filter(|offer| !offer.has_expired())
+        .map(|offer| offer.view)
+        .collect_vec();
 
     // The chosen offer stays listed after its seller withdraws it.
     if let Some(deal) = wish.deal
         && !matches!(deal.state, DealState::Failed(_))
-        && offers.iter().all(|one| one.id != deal.offer.id)
+        && offers.iter().all(|offer| offer.id != deal.offer.id)
     {
         offers.push(deal.offer);
     }
 
-    let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
-    let Ranking {
-        items,
-        currency,
-        usage,
-        typed_kwh,
-    } = ranking.map_err(|_| internal_failure("comparison"))?;
-    let wish = views::wish(&api, api.output(ShowWishTask(wish.id.long())).await?).await?;
+    let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers))
+        .await
+        .map_err(|_| internal_failure("comparison"))?;
+
+    // Contacting the markets may have changed the wish.
+    let wish = api.output(ShowWishTask(wish.id.to_full_string())).await?;
     Ok(ComparisonJson {
-        items,
-        wish,
-        currency,
-        usage,
-        typed_kwh,
+        items: ranking.items,
+        wish: views::describe_wish(&api, wish).await?,
+        currency: ranking.currency,
+        usage: ranking.usage,
+        typed_kwh: ranking.typed_kwh,
         markets: fetched.markets,
-        blocked: fetched.blocked,
+        blocked: fetched.blocked_count,
     })
 }
 
-async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
-    let wish = api.output(ShowWishTask(new.id)).await?;
-    let from = new.from.trim().to_owned();
+/// Adds an offer that the user typed in, either as one price or as an offer file.
+async fn type_offer(api: Api, request: TypeOffer) -> Reply<OfferIdJson> {
+    let wish = api.output(ShowWishTask(request.id)).await?;
+    let from = request.from.trim().to_owned();
+    if from.is_empty() {
+        let failure = bad_parameter("from", "is missing");
+        return Err(views::usage_error("wishes-from-missing", failure));
+    }
+
     let defaults = Defaults {
         category: Some(wish.category),
         ..Defaults::default()
     };
-    let offer = match (new.price, new.file) {
-        _ if from.is_empty() => {
-            return Err(views::misuse(
-                "wishes-from-missing",
-                bad_parameter("from", "is missing"),
-            ));
+    let offer = match (request.price, request.file) {
+        (Some(price), None) => {
+            let file = offer::single_payment_file(&from, &parse_amount(&price)?);
+            offer::from_value(&file, now(), &defaults)?
         }
-        (Some(price), None) => offer::from_value(
-            &offer::single_payment_file(&from, &amount(&price)?),
-            now(),
-            &defaults,
-        )?,
         (None, Some(file)) => offer::read(file.as_bytes(), now(), &defaults)?,
         _ => {
             return Err(bad_parameter(
@@ -245,34 +251,34 @@ async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
         }
     };
 
-    let id = api
-        .output(AddOffer {
-            wish: wish.id.long(),
-            from,
-            offer,
-            is_current: new.current,
-        })
-        .await?;
-    Ok(OfferIdJson { offer: id.long() })
+    let command = AddOffer {
+        wish: wish.id.to_full_string(),
+        from,
+        offer,
+        is_current: request.current,
+    };
+    let id = api.output(command).await?;
+    Ok(OfferIdJson {
+        offer: id.to_full_string(),
+    })
 }
 
 async fn remove_typed_offer(api: Api, request: RemoveTypedOffer) -> Reply<OfferIdJson> {
-    let (_, offer) = api.output(RemoveOffer(request.offer)).await?;
-    api.change_row(move |all: &mut Switches| all.forget_choice_of(offer))
+    let (_, id) = api.output(RemoveOffer(request.offer)).await?;
+    api.change_row(move |switches: &mut Switches| switches.remove_for_typed_offer(id))
         .await?;
     Ok(OfferIdJson {
-        offer: offer.long(),
+        offer: id.to_full_string(),
     })
 }
 
 async fn preview_choice(api: Api, request: PreviewChoice) -> Reply<ChoicePreviewJson> {
-    Ok(choosing::preview(&api, &request.offer, &request.body)
-        .await?
-        .json)
+    let preview = choosing::preview(&api, &request.offer, &request.body).await?;
+    Ok(preview.json)
 }
 
 async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
-    choosing::accept(&api, &request.offer, &request.body).await
+    choosing::choose(&api, &request.offer, &request.body).await
 }
 
 async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
@@ -283,35 +289,33 @@ async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
         .collect())
 }
 
-fn written(name: &str) -> Reply<String> {
-    let bad = || {
-        views::misuse(
-            "wishes-bad-site",
-            Refusal::BadDomain {
-                name: name.chars().take(253).collect(),
-            },
-        )
-    };
-    parse_domain(name).ok_or_else(bad)
+fn parse_seller_domain(text: &str) -> Reply<String> {
+    parse_domain(text).ok_or_else(|| {
+        // The refusal quotes no more than the longest domain name.
+        let name = text.chars().take(253).collect();
+        views::usage_error("wishes-bad-site", Refusal::BadDomain { name })
+    })
 }
 
 async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
-    let domain = written(&request.domain)?;
+    let domain = parse_seller_domain(&request.domain)?;
+
+    // Blocking a public suffix would block unrelated sellers.
     if registered_domain(&domain).is_none() {
-        return Err(views::misuse(
-            "wishes-shared-ending",
-            Refusal::BadDomain { name: domain },
-        ));
+        let refusal = Refusal::BadDomain { name: domain };
+        return Err(views::usage_error("wishes-shared-ending", refusal));
     }
+
     api.run(BlockedDomains::Add(domain.clone())).await?;
     Ok(BlockedJson { domain })
 }
 
 async fn unblock_domain(api: Api, request: UnblockDomain) -> Reply<BlockedJson> {
-    let domain = written(&request.domain)?;
+    let domain = parse_seller_domain(&request.domain)?;
     if !api.output(BlockedDomains::List).await?.contains(&domain) {
         return Err(NodeRefusal::NotBlocked { domain }.into());
     }
+
     api.run(BlockedDomains::Remove(domain.clone())).await?;
     Ok(BlockedJson { domain })
 }
@@ -320,55 +324,49 @@ async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> 
     Ok(Items::single_page(api.output(ListFollowedTask).await?))
 }
 
-async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<FollowedJson> {
-    let peer = api
-        .output(command::Peer {
-            name: lookup::peer(api, name).await?,
-        })
-        .await?
-        .peer;
-    let ((), peers) = api
-        .run(Follow {
-            peer: peer.clone(),
-            categories,
-        })
-        .await?;
-    let now = api
-        .output(ListFollowedTask)
-        .await?
-        .into_iter()
-        .find(|one| one.peer == peer);
-    let now = now.unwrap_or(FollowView {
+/// Sets the categories in which the user follows a company's offers. An empty list stops following.
+async fn set_followed_categories(
+    api: &Api,
+    name: String,
+    categories: Vec<Category>,
+) -> Reply<FollowedJson> {
+    let name = lookup::resolve_petname(api, name).await?;
+    let peer = api.output(command::Peer { name }).await?.peer;
+
+    let command = Follow {
+        peer: peer.clone(),
+        categories,
+    };
+    let ((), deliveries) = api.run(command).await?;
+
+    let followed = api.output(ListFollowedTask).await?;
+    let view = followed.into_iter().find(|view| view.peer == peer);
+    let view = view.unwrap_or(FollowView {
         peer,
         categories: Vec::new(),
         offers: Vec::new(),
     });
     Ok(FollowedJson {
-        told: deliveries_json(peers),
-        ..now.into()
+        told: deliveries_json(deliveries),
+        ..view.into()
     })
 }
 
-async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
-    let named: Vec<Category> = new
+async fn follow_offers(api: Api, request: FollowOffers) -> Reply<FollowedJson> {
+    let mut categories: Vec<Category> = request
         .categories
         .iter()
-        .map(|word| category(word))
+        .map(|text| parse_category(text))
         .try_collect()?;
-    follow(
-        &api,
-        new.name,
-        if named.is_empty() {
-            Category::iter().collect()
-        } else {
-            named
-        },
-    )
-    .await
+    if categories.is_empty() {
+        categories = Category::iter().collect();
+    }
+
+    set_followed_categories(&api, request.name, categories).await
 }
 
 async fn unfollow_offers(api: Api, UnfollowOffers { name }: UnfollowOffers) -> Reply<FollowedJson> {
-    follow(&api, name, Vec::new()).await
+    set_followed_categories(&api, name, Vec::new()).await
 }
 
 #[cfg(test)]
@@ -377,7 +375,7 @@ mod tests {
 
     #[test]
     fn an_area_lies_in_a_country_that_exists() {
-        let is_real = |text: &str| exists(&Area::parse(text).unwrap());
+        let is_real = |text: &str| is_in_known_country(&Area::parse(text).unwrap());
         assert!(is_real("AD") && is_real("fr-69") && is_real("ZW"));
         assert!(!is_real("ZZ") && !is_real("ZZ-69"));
     }

@@ -1,9 +1,9 @@
-//! What follows a choice: which contract it replaces, and how far the user has come with the
-//! switch.
+//! Tracks the switch that follows a choice: which contract the chosen offer replaces, and how far
+//! the user has come.
 //!
-//! The engine keeps a choice that a seller is told of. The choice of a typed offer is kept here,
-//! since it only closes the wish. The row holds ids and no names, so it keeps nothing of a company
-//! or a payment that is removed.
+//! The engine stores a choice of which a seller is notified. The choice of a typed offer is stored
+//! here, since it only closes the wish. The row holds ids and no names, so nothing remains in it of
+//! a company or a payment that is removed.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ use crate::{companies::lookup, letters::cancellations::Cancellation};
 
 /// In these categories an offer usually replaces a contract. In the others it is more often a
 /// purchase.
-const REPLACING: [Category; 4] = [
+const CONTRACT_CATEGORIES: [Category; 4] = [
     Category::Energy,
     Category::Phone,
     Category::Insurance,
@@ -44,7 +44,7 @@ const REPLACING: [Category; 4] = [
 /// An old contract that is paid more than this many days after the choice has not ended.
 const FINAL_BILL_DAYS: i64 = 45;
 
-/// At most one switch for each wish that the engine keeps.
+/// The stored switches, at most one for each wish that the engine has.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Switches(BTreeMap<WishId, Switch>);
 
@@ -54,35 +54,38 @@ impl SingletonRow for Switches {
     const NAME: &'static str = "wishes.switches";
 }
 
+/// The change from an old contract to the offer that was chosen for a wish.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Switch {
     /// The chosen offer, if it was typed in.
     typed: Option<OfferId>,
-    old: Option<Old>,
+    /// The contract that the offer replaces.
+    old: Option<ReplacedContract>,
+    /// Whether Allod guessed `old`, and the user has not set it.
     is_guessed: bool,
-    /// The word of the stage that the user last named, if any.
+    /// The name of the stage that the user last set. It is empty until they set one.
     stage: String,
 }
 
+/// Identifies the contract that a chosen offer replaces.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-enum Old {
-    /// The contract that has the payment with this fingerprint. That outlasts a new name and a new
-    /// price.
+enum ReplacedContract {
+    /// The contract with the payment whose record id has this digest. That stays true when the
+    /// contract's name or price changes.
     Paid(u64),
     /// The offer that was typed in as the current one.
     Current,
 }
 
-impl Old {
-    fn of(record: &str) -> Self {
-        Self::Paid(short_digest(record.as_bytes()))
+impl ReplacedContract {
+    fn from_payment(record_id: &str) -> Self {
+        Self::Paid(short_digest(record_id.as_bytes()))
     }
 
-    fn contract(self, books: &Books) -> Option<&Contract> {
-        books
-            .contracts
-            .iter()
-            .find(|contract| records(books, contract).any(|record| Self::of(record) == self))
+    fn find_in(self, books: &Books) -> Option<&Contract> {
+        books.contracts.iter().find(|contract| {
+            payment_ids_newest_first(books, contract).any(|id| Self::from_payment(id) == self)
+        })
     }
 }
 
@@ -94,164 +97,227 @@ impl Switch {
 
 impl Switches {
     /// Drops the switch to a typed offer that was removed.
-    pub fn forget_choice_of(&mut self, offer: OfferId) {
+    pub fn remove_for_typed_offer(&mut self, offer: OfferId) {
         self.0.retain(|_, switch| switch.typed != Some(offer));
     }
 
-    /// The switch of a wish whose choice stands.
-    fn of(&self, wish: &WishView) -> Option<Switch> {
+    /// Returns the switch of a wish, or `None` if no offer is chosen for it.
+    fn for_wish(&self, wish: &WishView) -> Option<Switch> {
         let switch = self.0.get(&wish.id).cloned().unwrap_or_default();
-        (switch.typed.is_some() || wish.state == WishState::Chosen).then_some(switch)
+        let is_chosen = switch.typed.is_some() || wish.state == WishState::Chosen;
+        is_chosen.then_some(switch)
     }
 
-    /// The choice for this wish, if it is of a typed offer.
-    pub async fn typed_choice(&self, api: &Api, wish: &WishView) -> Reply<Option<ChoiceJson>> {
-        let Some(id) = self.of(wish).and_then(|switch| switch.typed) else {
+    /// Describes the choice for this wish, if it is of a typed offer.
+    pub async fn describe_typed_choice(
+        &self,
+        api: &Api,
+        wish: &WishView,
+    ) -> Reply<Option<ChoiceJson>> {
+        let Some(id) = self.for_wish(wish).and_then(|switch| switch.typed) else {
             return Ok(None);
         };
-        Ok(api
-            .output(ListWishOffers(wish.id.long()))
-            .await?
-            .into_iter()
-            .find_map(|view| match view.origin {
-                Origin::Typed { from, .. } if view.id == id => Some(ChoiceJson {
-                    offer: id.long(),
+
+        for view in api.output(ListWishOffers(wish.id.to_full_string())).await? {
+            if view.id == id
+                && let Origin::Typed { from, .. } = view.origin
+            {
+                return Ok(Some(ChoiceJson {
+                    offer: id.to_full_string(),
                     state: ChoiceState::Noted.into(),
                     name: view.offer.name,
                     from,
                     peer: None,
                     grant: None,
                     because: None,
-                }),
-                _ => None,
-            }))
+                }));
+            }
+        }
+        Ok(None)
     }
 
-    /// Describes the switch of a wish, if it has one.
+    /// Describes the switch of a wish, if it has one. It counts as done once the old contract is
+    /// cancelled, whether or not the user has marked it so.
     pub async fn describe(&self, api: &Api, wish: &WishView) -> Reply<Option<SwitchJson>> {
-        let Some(switch) = self.of(wish) else {
+        let Some(switch) = self.for_wish(wish) else {
             return Ok(None);
         };
 
-        let (old, cancelled) = old_contract(api, wish, &switch).await?.unzip();
-        let stage = match (switch.stage(), cancelled.flatten()) {
-            (SwitchStage::Confirmed, sent) if sent.is_some() || old.is_none() => SwitchStage::Done,
-            // Whoever cancelled before choosing still needs the new contract.
-            (SwitchStage::Chosen, Some(sent))
-                if wish.ended.is_some_and(|at| Day::from_timestamp(at) <= sent) =>
-            {
-                SwitchStage::Done
-            }
-            (stage, _) => stage,
+        let old = load_old_contract(api, wish, &switch).await?;
+        let cancelled_on = old.as_ref().and_then(|old| old.cancelled_on);
+        let is_done = match switch.stage() {
+            SwitchStage::Confirmed => old.is_none() || cancelled_on.is_some(),
+            // A user who cancelled before choosing still needs the new contract.
+            SwitchStage::Chosen => match (wish.ended, cancelled_on) {
+                (Some(chosen_at), Some(cancelled_on)) => {
+                    Day::from_timestamp(chosen_at) <= cancelled_on
+                }
+                _ => false,
+            },
+            _ => false,
         };
 
+        let stage = if is_done {
+            SwitchStage::Done
+        } else {
+            switch.stage()
+        };
         Ok(Some(SwitchJson {
             stage: stage.into(),
-            replaces: old,
+            replaces: old.map(|old| old.json),
         }))
     }
 }
 
-/// The ids of a contract's payments, newest first.
-fn records<'b>(books: &'b Books, contract: &'b Contract) -> impl Iterator<Item = &'b str> {
+/// The record ids of a contract's payments.
+fn payment_ids_newest_first<'b>(
+    books: &'b Books,
+    contract: &'b Contract,
+) -> impl Iterator<Item = &'b str> {
     contract
         .payments
         .iter()
         .rev()
-        .filter_map(|place| Some(&*books.payments.get(*place)?.record))
+        .filter_map(|index| books.payments.get(*index))
+        .map(|payment| &*payment.record)
 }
 
-/// The name of the company that the user typed in as the current one, and its ids.
-async fn current_company(api: &Api, wish: &WishView) -> Reply<Option<(String, Vec<String>)>> {
-    for view in api.output(ListWishOffers(wish.id.long())).await? {
+/// The company whose offer the user typed in as their current contract.
+struct CurrentCompany {
+    name: String,
+    ids: Vec<String>,
+}
+
+async fn find_current_company(api: &Api, wish: &WishView) -> Reply<Option<CurrentCompany>> {
+    for view in api.output(ListWishOffers(wish.id.to_full_string())).await? {
         if let Origin::Typed {
-            from,
+            from: name,
             is_current: true,
         } = view.origin
         {
-            let ids = lookup::names(api, &from)
-                .await
-                .map_or_else(|_| vec![addressee_id("", &from)], |(_, ids)| ids);
-            return Ok(Some((from, ids)));
+            // A company that is not in the register has the id that its name gives it.
+            let ids = match lookup::find_name_and_ids(api, &name).await {
+                Ok((_, ids)) => ids,
+                Err(_) => vec![addressee_id("", &name)],
+            };
+            return Ok(Some(CurrentCompany { name, ids }));
         }
     }
     Ok(None)
 }
 
-/// The contract that is replaced, with the day on which it was cancelled. There is none once its
-/// payments have stopped.
-async fn old_contract(
+/// What is known about the contract that a switch replaces.
+struct OldContract {
+    json: OldContractJson,
+    cancelled_on: Option<Day>,
+}
+
+/// Loads the contract that a switch replaces. There is none once its payments have stopped.
+async fn load_old_contract(
     api: &Api,
     wish: &WishView,
     switch: &Switch,
-) -> Reply<Option<(OldContractJson, Option<Day>)>> {
-    let Some(old) = switch.old else {
+) -> Reply<Option<OldContract>> {
+    let Some(replaced) = switch.old else {
         return Ok(None);
     };
 
     let books = books(api).await?;
-    let cancellations = Cancellation::all(api, &books).await?;
+    let cancellations = Cancellation::load_all(api, &books).await?;
     let mut json = OldContractJson {
         guessed: switch.is_guessed,
         ..OldContractJson::default()
     };
-    let cancellation = if old == Old::Current {
-        let Some((company, ids)) = current_company(api, wish).await? else {
+
+    let cancellation = if replaced == ReplacedContract::Current {
+        let Some(company) = find_current_company(api, wish).await? else {
             return Ok(None);
         };
-        json.company = company;
+        json.company = company.name;
+
         // An earlier cancellation was of another contract, since the user called this one current.
-        cancellations
-            .iter()
-            .find(|one| one.went_to(&ids) && Day::from_timestamp(wish.added) <= one.sent)
+        let wish_added_on = Day::from_timestamp(wish.added);
+        cancellations.iter().find(|cancellation| {
+            cancellation.was_sent_to(&company.ids) && wish_added_on <= cancellation.sent_on
+        })
     } else {
-        let Some(contract) = old.contract(&books) else {
+        let Some(contract) = replaced.find_in(&books) else {
             return Ok(None);
         };
         json.company.clone_from(&contract.name);
-        json.record = records(&books, contract).next().map(str::to_owned);
+        json.record = payment_ids_newest_first(&books, contract)
+            .next()
+            .map(str::to_owned);
         json.price = Some(decimal_text(contract.price));
         json.currency = Some(contract.currency.clone());
-        cancellations.iter().find(|one| one.ends(contract))
+
+        cancellations
+            .iter()
+            .find(|cancellation| cancellation.ends_contract(contract))
     };
-    json.cancellation = cancellation.map(|one| one.request.clone());
-    Ok(Some((json, cancellation.map(|one| one.sent))))
+
+    json.cancellation = cancellation.map(|cancellation| cancellation.request.clone());
+    Ok(Some(OldContract {
+        json,
+        cancelled_on: cancellation.map(|cancellation| cancellation.sent_on),
+    }))
 }
 
-/// Picks the old contract among those with the current company, or else among those of the wish's
-/// category.
-async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
+/// Guesses the replaced contract among those with the current company, or else among those of the
+/// wish's category.
+async fn guess_replaced_contract(api: &Api, wish: &WishView) -> Reply<Option<ReplacedContract>> {
     let books = books(api).await?;
-    let current = current_company(api, wish).await?;
-    let is_alike = |contract: &Contract| contract.category == wish.category.as_str();
-    let fitting = books.contracts.iter().filter(|contract| match &current {
-        Some((_, ids)) => ids.contains(&addressee_id("", &contract.name)),
-        None => REPLACING.contains(&wish.category) && is_alike(contract),
-    });
-    let likeliest = fitting.max_by_key(|one| {
+    let current_company = find_current_company(api, wish).await?;
+
+    let has_wish_category = |contract: &Contract| contract.category == wish.category.as_str();
+    let candidates = books
+        .contracts
+        .iter()
+        .filter(|contract| match &current_company {
+            Some(company) => company.ids.contains(&addressee_id("", &contract.name)),
+            None => CONTRACT_CATEGORIES.contains(&wish.category) && has_wish_category(contract),
+        });
+
+    // The likeliest reasons to switch are a recent price rise, and then a high cost.
+    let likeliest = candidates.max_by_key(|contract| {
+        let price_rose_on = contract.price_rise.map(|(_, since)| since);
         (
-            is_alike(one),
-            one.price_rise.map(|(_, since)| since),
-            one.yearly_cost(),
+            has_wish_category(contract),
+            price_rose_on,
+            contract.yearly_cost(),
         )
     });
-    let paid = likeliest
-        .and_then(|contract| records(&books, contract).next())
-        .map(Old::of);
-    Ok(paid.or(current.map(|_| Old::Current)))
+
+    let last_payment =
+        likeliest.and_then(|contract| payment_ids_newest_first(&books, contract).next());
+    Ok(match last_payment {
+        Some(id) => Some(ReplacedContract::from_payment(id)),
+        None if current_company.is_some() => Some(ReplacedContract::Current),
+        None => None,
+    })
 }
 
-/// Begins the switch for a choice that is being made. A `typed` offer is chosen by this, which
-/// closes the wish.
-pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<()> {
+/// Stores a new switch for a choice that is being made. With a `typed_offer`, this is the choice
+/// itself, and closes the wish.
+///
+/// # Errors
+/// [`Refusal::CaseIsOver`] if the wish is closed, or an offer is already chosen.
+pub async fn begin_switch(api: &Api, wish: &WishView, typed_offer: Option<OfferId>) -> Reply<()> {
     let id = wish.id;
-    let old = guess(api, wish).await?;
+    let old = guess_replaced_contract(api, wish).await?;
+    let switch = Switch {
+        typed: typed_offer,
+        old,
+        is_guessed: matches!(old, Some(ReplacedContract::Paid(_))),
+        stage: String::new(),
+    };
+
     api.step(move |tx| {
-        let kept = wishes::ListWishes.run(tx)?;
-        let key = Key::meta(Switches::NAME);
-        if kept.iter().any(|wish| {
+        let all_wishes = wishes::ListWishes.run(tx)?;
+        let is_over = all_wishes.iter().any(|wish| {
             wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)
-        }) {
+        });
+        if is_over {
             return Err(Refusal::CaseIsOver {
                 id: id.to_string(),
                 verb: "intent".to_owned(),
@@ -259,45 +325,39 @@ pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<
             .into());
         }
 
-        if typed.is_some() {
-            wishes::CloseWish(id.long()).run(tx)?;
+        if typed_offer.is_some() {
+            wishes::CloseWish(id.to_full_string()).run(tx)?;
         }
 
-        let mut all: Switches = tx.get(&key)?.unwrap_or_default();
-        all.0.retain(|id, _| kept.iter().any(|wish| wish.id == *id));
-        all.0.insert(
-            id,
-            Switch {
-                typed,
-                old,
-                is_guessed: matches!(old, Some(Old::Paid(_))),
-                stage: String::new(),
-            },
-        );
-        tx.put(&key, &all);
+        // The switches of wishes that the engine has dropped are removed on the way.
+        let key = Key::meta(Switches::NAME);
+        let mut switches: Switches = tx.get(&key)?.unwrap_or_default();
+        switches
+            .0
+            .retain(|id, _| all_wishes.iter().any(|wish| wish.id == *id));
+        switches.0.insert(id, switch);
+        tx.put(&key, &switches);
         Ok(())
     })
     .await
 }
 
-/// Stores what the user says of a switch, and returns its wish.
-pub async fn note(
-    api: &Api,
-    NoteSwitch {
+/// Stores the stage or the replaced contract that the user sets for a switch, and returns its wish.
+pub async fn update_switch(api: &Api, request: NoteSwitch) -> Reply<WishView> {
+    let NoteSwitch {
         id,
         stage,
         replaces,
-    }: NoteSwitch,
-) -> Reply<WishView> {
+    } = request;
     let wish = api.output(ShowWish(id)).await?;
-    if api.load_row::<Switches>().await?.of(&wish).is_none() {
+    if api.load_row::<Switches>().await?.for_wish(&wish).is_none() {
         return Err(bad_parameter(
             "id",
             "names a quote request without a chosen offer",
         ));
     }
 
-    if stage.as_ref().is_some_and(|word| word.known().is_none()) {
+    if stage.as_ref().is_some_and(|stage| stage.known().is_none()) {
         return Err(bad_parameter(
             "stage",
             "is not chosen, confirmed, done or dropped",
@@ -306,16 +366,20 @@ pub async fn note(
 
     let old = match replaces.as_deref() {
         None | Some(OldContractJson::NONE) => None,
-        Some(OldContractJson::CURRENT) => Some(Old::Current),
-        Some(record) if Old::of(record).contract(&*books(api).await?).is_some() => {
-            Some(Old::of(record))
+        Some(OldContractJson::CURRENT) => Some(ReplacedContract::Current),
+        Some(payment_id) => {
+            let books = books(api).await?;
+            let replaced = ReplacedContract::from_payment(payment_id);
+            if replaced.find_in(&books).is_none() {
+                return Err(bad_parameter("replaces", "names no contract"));
+            }
+            Some(replaced)
         }
-        Some(_) => return Err(bad_parameter("replaces", "names no contract")),
     };
-    let id = wish.id;
 
-    api.change_row(move |all: &mut Switches| {
-        let switch = all.0.entry(id).or_default();
+    let id = wish.id;
+    api.change_row(move |switches: &mut Switches| {
+        let switch = switches.0.entry(id).or_default();
         if let Some(stage) = stage {
             switch.stage = stage.to_string();
         }
@@ -328,43 +392,44 @@ pub async fn note(
     Ok(wish)
 }
 
-/// Marks the contracts that chosen offers replace.
+/// Marks those of `contracts` that chosen offers replace, and whether each switch is complete.
 pub async fn mark_replaced(
     api: &Api,
     books: &Books,
-    mut described: Vec<ContractJson>,
+    mut contracts: Vec<ContractJson>,
 ) -> Reply<Vec<ContractJson>> {
-    let all = api.load_row::<Switches>().await?;
-    if all.0.is_empty() {
-        return Ok(described);
+    let switches = api.load_row::<Switches>().await?;
+    if switches.0.is_empty() {
+        return Ok(contracts);
     }
 
     for wish in api.output(wishes::ListWishes).await?.iter().rev() {
-        let Some(switch) = all
-            .of(wish)
-            .filter(|switch| switch.stage() != SwitchStage::Dropped)
-        else {
+        let Some(switch) = switches.for_wish(wish) else {
             continue;
         };
-        let Some(contract) = switch.old.and_then(|old| old.contract(books)) else {
+        if switch.stage() == SwitchStage::Dropped {
+            continue;
+        }
+        let Some(contract) = switch.old.and_then(|old| old.find_in(books)) else {
             continue;
         };
 
-        let last = records(books, contract).next();
-        let Some(json) = described
+        let last_payment = payment_ids_newest_first(books, contract).next();
+        let Some(json) = contracts
             .iter_mut()
-            .find(|json| Some(json.record.as_str()) == last)
+            .find(|json| Some(json.record.as_str()) == last_payment)
         else {
             continue;
         };
 
         // A payment for a quarter or longer is a renewal, and never a final bill.
-        let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
-        let paid_after_days = Day(contract.last_day)
-            .days_since(Day::from_timestamp(wish.ended.unwrap_or(wish.added)));
-        json.replaced_by = Some(wish.id.long());
-        json.switched = switch.stage() == SwitchStage::Done && paid_after_days <= allowed;
+        let grace_days = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
+        let chosen_on = Day::from_timestamp(wish.ended.unwrap_or(wish.added));
+        let paid_after_days = Day(contract.last_day).days_since(chosen_on);
+
+        json.replaced_by = Some(wish.id.to_full_string());
+        json.switched = switch.stage() == SwitchStage::Done && paid_after_days <= grace_days;
         json.last_payment_ahead = json.switched && json.months == 1 && paid_after_days <= 0;
     }
-    Ok(described)
+    Ok(contracts)
 }

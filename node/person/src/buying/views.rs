@@ -1,4 +1,5 @@
-//! Turns the engine's wishes and choices into JSON, and says which markets may be used for a wish.
+//! Converts the engine's wishes and choices to JSON, and decides which markets may be used for a
+//! wish.
 
 use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
 use allod_app::{
@@ -14,7 +15,10 @@ use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
         wishes,
-        wishes::{BoxState, DealState, DealView, ListMarketWork, Origin, WishState, WishView},
+        wishes::{
+            BoxState, ChoicePost, DealState, DealView, ListMarketWork, Origin, WishBox, WishState,
+            WishView,
+        },
     },
     model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
@@ -23,45 +27,60 @@ use allod_protocol::{
 use serde::Serialize;
 
 use super::{
-    market_sync::{Schedule, Work, problem},
+    market_sync::{JobKind, JobSchedule, problem_code},
     switches::Switches,
 };
 
-/// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer
-/// could shut one out.
-fn runs(domain: &Standing, market: &MarketUrl) -> bool {
-    let site = registered_domain(market.host());
-    domain.checked.is_some() && site.is_some() && registered_domain(&domain.domain) == site
+/// One of the user's markets.
+pub struct OwnMarket {
+    pub json: MarketUseJson,
+    /// It is `None` if a peer runs the market, since that peer could link a network address to the
+    /// user.
+    pub client: Option<MarketClient>,
 }
 
-/// A market, with the problem `of_peer` if one of these peers runs it.
-pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
-    let peer = peers.iter().find(|peer| {
+/// Whether a market is under a peer's registered domain. An unverified claim does not count, or any
+/// peer could exclude a market.
+fn hosts_market(domain: &Standing, market: &MarketUrl) -> bool {
+    let market_domain = registered_domain(market.host());
+    domain.checked.is_some()
+        && market_domain.is_some()
+        && registered_domain(&domain.domain) == market_domain
+}
+
+/// Describes a market, with the problem `of_peer` if one of these peers runs it.
+pub fn describe_market(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
+    let operator = peers.iter().find(|peer| {
         peer.domain
             .as_ref()
-            .is_some_and(|domain| runs(domain, market))
+            .is_some_and(|domain| hosts_market(domain, market))
     });
-    MarketUseJson {
-        peer: peer.map(|peer| peer.peer.clone()),
-        ..MarketUseJson::new(market, peer.map(|_| "of_peer"))
+
+    match operator {
+        Some(operator) => MarketUseJson {
+            peer: Some(operator.peer.clone()),
+            ..MarketUseJson::new(market, Some("of_peer"))
+        },
+        None => MarketUseJson::new(market, None),
     }
 }
 
-/// The user's markets. One that a peer runs gets no client, since that peer could link an address
-/// to the user.
-pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<MarketClient>)>> {
-    let ours = markets::own_markets::clients(api).await?;
+/// Loads the user's markets, with a client for each that no peer runs.
+pub async fn load_own_markets(api: &Api) -> Reply<Vec<OwnMarket>> {
+    let clients = markets::own_markets::clients(api).await?;
     let peers = api.output(command::Peers {}).await?;
-    let each = ours.into_iter().map(|(market, client)| {
-        let usage = market_use(&peers, &market.url);
-        let client = usage.peer.is_none().then_some(client);
-        (usage, client)
-    });
-    Ok(each.collect())
+
+    let mut own_markets = Vec::new();
+    for (market, client) in clients {
+        let json = describe_market(&peers, &market.url);
+        let client = json.peer.is_none().then_some(client);
+        own_markets.push(OwnMarket { json, client });
+    }
+    Ok(own_markets)
 }
 
-/// Turns a failure into wrong usage with this message, which gets the same facts.
-pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
+/// Turns a failure into a usage error with the message `id`, which gets the same facts.
+pub fn usage_error(id: &'static str, failure: impl Into<Failure>) -> Failure {
     Failure {
         id,
         code: Code::Usage,
@@ -69,30 +88,29 @@ pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
     }
 }
 
-/// A short name for what a preview shows.
-pub fn digest(shown: &impl Serialize) -> String {
-    format!(
-        "{:016x}",
-        short_digest(&serde_json::to_vec(shown).expect("it is plain data"))
-    )
+/// A short digest of what a preview shows, in hexadecimal.
+pub fn preview_digest(contents: &impl Serialize) -> String {
+    let bytes = serde_json::to_vec(contents).expect("it is plain data");
+    format!("{:016x}", short_digest(&bytes))
 }
 
-/// Refuses if the user saw another preview than this one.
-pub fn check_digest(seen: Option<&str>, digest: &str) -> Reply<()> {
-    if seen.is_some_and(|seen| seen != digest) {
+/// Refuses if the caller gave the digest of a preview, and it is not the current one.
+pub fn require_same_digest(approved: Option<&str>, current: &str) -> Reply<()> {
+    if approved.is_some_and(|approved| approved != current) {
         Err(NodeRefusal::PreviewChanged {}.into())
     } else {
         Ok(())
     }
 }
 
-/// Whether our own node has seen the domain name this key, and has heard nothing else since.
+/// Whether this node has verified that the domain names this key, and no later check contradicts
+/// it.
 pub fn is_proven(domain: &Standing) -> bool {
     matches!(domain.state, State::Proven | State::Stale)
 }
 
-/// The seller's domain, unless nobody checked it, and else its name.
-pub fn seller(origin: &Origin) -> &str {
+/// How a seller is shown: by its domain if somebody verified that, and otherwise by its name.
+pub fn seller_label(origin: &Origin) -> &str {
     match origin {
         Origin::Typed { from, .. } => from,
         Origin::Peer {
@@ -104,117 +122,131 @@ pub fn seller(origin: &Origin) -> &str {
     }
 }
 
+/// The user's highest price for a wish, in whole cents.
 pub fn highest_price(wish: &WishView) -> Option<Amount> {
-    let most = wish.price_max.as_ref()?;
+    let max = wish.price_max.as_ref()?;
     Some(Amount {
-        cents: most.value.millionths()? / 10_000,
-        currency: most.currency.clone(),
+        cents: max.value.millionths()? / 10_000,
+        currency: max.currency.clone(),
     })
 }
 
-pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
-    Ok(wishes(api, vec![wish]).await?.remove(0))
+/// Describes one wish, as [`describe_wishes()`] does.
+pub async fn describe_wish(api: &Api, wish: WishView) -> Reply<WishJson> {
+    Ok(describe_wishes(api, vec![wish]).await?.remove(0))
 }
 
-pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
-    let schedule = api.state::<Schedule>();
-    let (boxes, choices) = api.output(ListMarketWork).await?;
-    let one = |wish: WishView| {
-        let waits = |market| {
-            MarketUseJson::new(
-                market,
-                schedule
-                    .error(wish.id, market, Work::Post)
-                    .as_ref()
-                    .map(problem),
-            )
-        };
-
-        let having = boxes
-            .iter()
-            .filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
-        let unposted = choices
-            .iter()
-            .filter(|choice| choice.wish == wish.id)
-            .count();
-        WishJson {
-            intent: wish.id.long(),
-            category: wish.category.into(),
-            area: wish
-                .area
-                .as_ref()
-                .map(ToString::to_string)
-                .unwrap_or_default(),
-            until: Time(wish.until),
-            state: wish.state.into(),
-            max: highest_price(&wish).map(Into::into),
-            markets: having.map(|one| one.market.url.to_string()).collect(),
-            waits_for: wish
-                .markets
-                .iter()
-                .filter(|(_, has)| !has)
-                .map(|(market, _)| waits(market))
-                .collect(),
-            sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
-            choice: wish.deal.as_ref().map(|deal| choice(deal, unposted)),
-            switch: None,
-            terms: wish.terms,
-            text: wish.text,
-        }
-    };
+/// Describes wishes, each with its state at the markets, its choice and its switch.
+pub async fn describe_wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
+    let schedule = api.state::<JobSchedule>();
+    let (mailboxes, unposted_choices) = api.output(ListMarketWork).await?;
     let switches = api.load_row::<Switches>().await?;
-    let mut all = Vec::new();
 
+    let mut descriptions = Vec::new();
     for wish in wishes {
-        let typed = switches.typed_choice(api, &wish).await?;
+        let typed_choice = switches.describe_typed_choice(api, &wish).await?;
         let switch = switches.describe(api, &wish).await?;
-        let mut json = WishJson {
-            switch,
-            ..one(wish)
-        };
-        if typed.is_some() {
+
+        let mut json = describe_without_switch(wish, &schedule, &mailboxes, &unposted_choices);
+        json.switch = switch;
+
+        // To the engine, a wish whose typed offer was chosen is only closed.
+        if typed_choice.is_some() {
             json.state = WishState::Chosen.into();
-            json.choice = typed;
+            json.choice = typed_choice;
         }
-        all.push(json);
+        descriptions.push(json);
     }
-    Ok(all)
+    Ok(descriptions)
 }
 
-/// Describes a choice that has yet to be posted at this many markets.
-fn choice(deal: &DealView, unposted: usize) -> ChoiceJson {
+/// Describes a wish as the engine has it. `mailboxes` and `unposted_choices` are those of all
+/// wishes.
+fn describe_without_switch(
+    wish: WishView,
+    schedule: &JobSchedule,
+    mailboxes: &[WishBox],
+    unposted_choices: &[ChoicePost],
+) -> WishJson {
+    let posted_at = mailboxes
+        .iter()
+        .filter(|mailbox| mailbox.wish == wish.id && mailbox.state != BoxState::ToPost)
+        .map(|mailbox| mailbox.market.url.to_string())
+        .collect();
+
+    let mut waits_for = Vec::new();
+    for (market, is_posted) in &wish.markets {
+        if !is_posted {
+            let error = schedule.last_error(wish.id, market, JobKind::Post);
+            waits_for.push(MarketUseJson::new(market, error.as_ref().map(problem_code)));
+        }
+    }
+
+    let unposted_count = unposted_choices
+        .iter()
+        .filter(|choice| choice.wish == wish.id)
+        .count();
+
+    WishJson {
+        intent: wish.id.to_full_string(),
+        category: wish.category.into(),
+        area: wish
+            .area
+            .as_ref()
+            .map(ToString::to_string)
+            .unwrap_or_default(),
+        until: Time(wish.until),
+        state: wish.state.into(),
+        max: highest_price(&wish).map(Into::into),
+        markets: posted_at,
+        waits_for,
+        sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
+        choice: wish
+            .deal
+            .as_ref()
+            .map(|deal| describe_choice(deal, unposted_count)),
+        switch: None,
+        terms: wish.terms,
+        text: wish.text,
+    }
+}
+
+/// Describes a choice that has yet to be posted at `unposted_count` markets.
+fn describe_choice(deal: &DealView, unposted_count: usize) -> ChoiceJson {
+    let is_posted_nowhere = unposted_count > 0 && unposted_count == deal.route.theirs.len();
     let (state, because) = match &deal.state {
         DealState::Lent(_) => (ChoiceState::Lent, None),
-        DealState::AwaitsSeller if unposted > 0 && unposted == deal.route.theirs.len() => {
-            (ChoiceState::Queued, Some("unposted"))
-        }
+        DealState::AwaitsSeller if is_posted_nowhere => (ChoiceState::Queued, Some("unposted")),
         DealState::AwaitsSeller => (ChoiceState::Queued, Some("seller")),
         DealState::AwaitsTerms(_) => (ChoiceState::Queued, Some("terms")),
-        DealState::Failed(why) => (
-            ChoiceState::Failed,
-            Some(match why {
-                wishes::DealFailure::Cancelled => ChoiceJson::CANCELLED,
-                wishes::DealFailure::OfferEnded => "ended",
-                wishes::DealFailure::TermsDeclined => "declined",
-                wishes::DealFailure::SellerGone => "gone",
-                wishes::DealFailure::CannotLend => "impossible",
-                wishes::DealFailure::TimedOut => "late",
-                wishes::DealFailure::Unproven => "unproven",
-            }),
-        ),
+        DealState::Failed(failure) => (ChoiceState::Failed, Some(deal_failure_code(failure))),
     };
+    let grant = match &deal.state {
+        DealState::Lent(grants) => grants.first().map(|id| id.to_full_string()),
+        _ => None,
+    };
+
     ChoiceJson {
-        offer: deal.offer.id.long(),
+        offer: deal.offer.id.to_full_string(),
         state: state.into(),
         name: quotable(&deal.offer.offer.name),
-        from: seller(&deal.offer.origin).to_owned(),
+        from: seller_label(&deal.offer.origin).to_owned(),
         peer: deal.peer.clone(),
-        grant: if let DealState::Lent(grants) = &deal.state {
-            grants.first().map(|id| id.long())
-        } else {
-            None
-        },
+        grant,
         because: because.map(str::to_owned),
+    }
+}
+
+/// The value of [`ChoiceJson::because`] for a failed choice.
+fn deal_failure_code(failure: &wishes::DealFailure) -> &'static str {
+    match failure {
+        wishes::DealFailure::Cancelled => ChoiceJson::CANCELLED,
+        wishes::DealFailure::OfferEnded => "ended",
+        wishes::DealFailure::TermsDeclined => "declined",
+        wishes::DealFailure::SellerGone => "gone",
+        wishes::DealFailure::CannotLend => "impossible",
+        wishes::DealFailure::TimedOut => "late",
+        wishes::DealFailure::Unproven => "unproven",
     }
 }
 
@@ -235,8 +267,8 @@ mod tests {
             checked: None,
             moved: None,
         };
-        assert!(!runs(&claimed, &market));
-        assert!(runs(
+        assert!(!hosts_market(&claimed, &market));
+        assert!(hosts_market(
             &Standing {
                 state: State::Gone,
                 checked: Some(now()),

@@ -19,54 +19,62 @@ pub const MARKS_MAX: usize = 500;
 /// How many files of a folder are listed as waiting. The newest are kept.
 pub const WAITING_MAX: usize = 20;
 
+/// The collected folders, by their canonical path.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Folders(pub BTreeMap<String, Folder>);
+pub struct CollectedFolders(pub BTreeMap<String, CollectedFolder>);
 
-impl Coded for Folders {}
+impl Coded for CollectedFolders {}
 
-impl SingletonRow for Folders {
+impl SingletonRow for CollectedFolders {
     const NAME: &'static str = "collect";
 }
 
+/// What has been imported from one folder.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Folder {
+pub struct CollectedFolder {
     /// When a file last added or changed a record.
-    pub last: Option<Timestamp>,
-    pub records: u64,
+    pub last_import_at: Option<Timestamp>,
+    /// How many records its files have added.
+    pub record_count: u64,
     /// The one import for all mail in this folder. Otherwise each new mail would add a line to the
     /// list of imports.
     pub mail_import: Option<String>,
     /// The files that were read, by the fingerprint of their name.
-    pub marks: BTreeMap<u64, Mark>,
-    pub waiting: Vec<Waiting>,
+    pub marks: BTreeMap<u64, ReadMark>,
+    /// The files that need the person's decision, newest first.
+    pub waiting: Vec<WaitingFile>,
 }
 
-/// A file as it was when it was read.
+/// The state of a file when it was read, by which a later scan sees whether it changed or grew.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Mark {
+pub struct ReadMark {
     /// The fingerprint of its name, size and time.
     pub stamp: u64,
     pub size_bytes: u64,
     /// The fingerprint of its last bytes, which stay in place if the file only grows.
-    pub tail: u64,
+    pub tail_digest: u64,
     /// Its import, if the file ended in the middle of a line. If the file grows, that line was
     /// incomplete, and the import is undone.
-    pub open_ended: Option<String>,
+    pub open_ended_import: Option<String>,
 }
 
 /// A file that is not imported until the person acts.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct Waiting {
+pub struct WaitingFile {
     /// Its path within the folder.
     pub file: String,
     /// The last part of its name, or of the name of the file inside it.
     pub name: String,
-    pub why: CollectWhy,
+    pub reason: CollectWhy,
+    /// When it began to wait.
     pub at: Timestamp,
 }
 
-/// Why a file is given up after its reader was stopped. It fails if the file is not to blame.
-pub fn why_given_up(stopped: Stopped, file: &str) -> Result<CollectWhy, Failure> {
+/// Converts the reason why a file's reader was stopped into the reason why the file is given up.
+///
+/// # Errors
+/// The reader could not be started, which is not the file's fault.
+pub fn give_up_reason(stopped: Stopped, file: &str) -> Result<CollectWhy, Failure> {
     Ok(match stopped {
         Stopped::Memory => CollectWhy::Memory,
         Stopped::Time => CollectWhy::Time,

@@ -14,7 +14,7 @@ use allod_app::server::{Api, Reply, rows::SingletonRow};
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use super::folders::Waiting;
+use super::folders::WaitingFile;
 
 /// This many notes fit in one row, even with the longest paths. A file whose note was dropped is
 /// read again after a restart.
@@ -22,72 +22,75 @@ const NOTES_MAX: usize = 200;
 
 /// The notes, newest first.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct GivenUp(Vec<Note>);
+pub struct UnfinishedFiles(Vec<GivenUpNote>);
 
-impl Coded for GivenUp {}
+impl Coded for UnfinishedFiles {}
 
-impl SingletonRow for GivenUp {
+impl SingletonRow for UnfinishedFiles {
     const NAME: &'static str = "collect.given_up";
 }
 
+/// One file that was given up, or that is being read.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct Note {
+pub struct GivenUpNote {
+    /// The path of its collected folder.
     pub folder: String,
     /// The stamp of the file as it was read.
     pub stamp: u64,
-    pub waiting: Waiting,
-    run: u64,
+    pub waiting: WaitingFile,
+    /// The run of the node that wrote this note.
+    run_id: u64,
 }
 
 /// A random number that distinguishes this run of the node from earlier ones.
-struct Run(u64);
+struct RunId(u64);
 
-impl Default for Run {
+impl Default for RunId {
     fn default() -> Self {
         Self(RandomState::new().hash_one(()))
     }
 }
 
-impl Note {
+impl GivenUpNote {
+    /// The file's absolute path.
     pub fn path(&self) -> std::path::PathBuf {
         Path::new(&self.folder).join(&self.waiting.file)
     }
 }
 
-impl GivenUp {
-    /// The notes, without those of files that this run is reading, or was reading when it was
+impl UnfinishedFiles {
+    /// Loads the notes, except those of files that this run is reading, or was reading when it was
     /// locked.
-    pub async fn all(api: &Api) -> Reply<Vec<Note>> {
+    pub async fn load(api: &Api) -> Reply<Vec<GivenUpNote>> {
         let Self(mut notes) = api.load_row().await?;
-        let run = api.state::<Run>().0;
-        notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
+        let run = api.state::<RunId>().0;
+        notes.retain(|note| note.waiting.reason != CollectWhy::Interrupted || note.run_id != run);
         Ok(notes)
     }
 
     /// Stores a note about a file durably, replacing any earlier one.
-    pub async fn note(api: &Api, folder: &str, stamp: u64, waiting: Waiting) -> Reply<()> {
-        let new = Note {
+    pub async fn add(api: &Api, folder: &str, stamp: u64, waiting: WaitingFile) -> Reply<()> {
+        let new = GivenUpNote {
             folder: folder.to_owned(),
             stamp,
             waiting,
-            run: api.state::<Run>().0,
+            run_id: api.state::<RunId>().0,
         };
+
         let change = move |Self(notes): &mut Self| {
-            notes.retain(|note| {
-                (&note.folder, &note.waiting.file) != (&new.folder, &new.waiting.file)
-            });
+            notes.retain(|note| note.folder != new.folder || note.waiting.file != new.waiting.file);
             notes.truncate(NOTES_MAX - 1);
             notes.insert(0, new);
         };
         api.change_row(change).await.map(drop)
     }
 
-    /// Removes these notes, so that their files count as new.
-    pub async fn forget(
+    /// Removes the notes for which `predicate` is true, so that their files count as new.
+    pub async fn remove_where(
         api: &Api,
-        is_it: impl Fn(&Note) -> bool + Send + Sync + 'static,
+        predicate: impl Fn(&GivenUpNote) -> bool + Send + Sync + 'static,
     ) -> Reply<()> {
-        api.change_row(move |Self(notes): &mut Self| notes.retain(|note| !is_it(note)))
+        api.change_row(move |Self(notes): &mut Self| notes.retain(|note| !predicate(note)))
             .await
             .map(drop)
     }

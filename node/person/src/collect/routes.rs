@@ -1,6 +1,6 @@
 //! Handlers that manage the collected folders, and list the files that wait for the person.
 
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use allod_api::{
     AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, Items, ListFolders, RemoveFolder,
@@ -11,8 +11,8 @@ use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
 use allod_protocol::{operations::import::ListImports, step::command::Page};
 
 use super::{
-    folders::{FOLDERS_MAX, Folder, Folders, Waiting},
-    given_up::{GivenUp, Note},
+    folders::{CollectedFolder, CollectedFolders, FOLDERS_MAX, WaitingFile},
+    given_up::{GivenUpNote, UnfinishedFiles},
     watcher,
 };
 
@@ -23,84 +23,107 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Lists the folders, each with the files that wait for the person.
 async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
-    let Folders(mut folders) = api.load_row().await?;
-    for note in GivenUp::all(&api).await?.into_iter().rev() {
-        folders
-            .entry(note.folder)
-            .and_modify(|folder| folder.waiting.insert(0, note.waiting));
+    let CollectedFolders(mut folders) = api.load_row().await?;
+    for note in UnfinishedFiles::load(&api).await?.into_iter().rev() {
+        if let Some(folder) = folders.get_mut(&note.folder) {
+            folder.waiting.insert(0, note.waiting);
+        }
     }
 
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
-        let page = Page {
-            limit: PAGE_MAX,
-            after: None,
-        };
-        let imports = api.output(ListImports { page }).await?;
-        let is_imported = |waiting: &Waiting| {
-            let mut later = imports
-                .items
-                .iter()
-                .filter(|import| import.at > waiting.at)
-                .flat_map(|import| &import.sources);
-            later.any(|source| {
-                source
-                    .strip_suffix(&waiting.name)
-                    .is_some_and(|rest| rest.ends_with([':', '/']))
-            })
-        };
-
-        // An interrupted file may have been imported only in part, so it still waits.
-        let waits =
-            |waiting: &Waiting| waiting.why == CollectWhy::Interrupted || !is_imported(waiting);
-        folders
-            .values_mut()
-            .for_each(|folder| folder.waiting.retain(waits));
+        hide_imported_files(&api, &mut folders).await?;
     }
     blocking(move || Ok(folders.into_iter().map(folder_json).collect())).await
 }
 
-fn folder_json((path, folder): (String, Folder)) -> CollectedJson {
-    let still_there = |waiting: Waiting| {
-        let file = Path::new(&path).join(waiting.file);
-        let inside = Some(waiting.name).filter(|name| !file.ends_with(name));
-        file.exists().then(|| CollectWaitingJson {
-            file: file.display().to_string(),
-            why: waiting.why,
-            inside,
-        })
+/// Takes the files that the person has since imported by hand off the waiting lists.
+async fn hide_imported_files(
+    api: &Api,
+    folders: &mut BTreeMap<String, CollectedFolder>,
+) -> Reply<()> {
+    let page = Page {
+        limit: PAGE_MAX,
+        after: None,
     };
+    let imports = api.output(ListImports { page }).await?.items;
+
+    let is_imported = |waiting: &WaitingFile| {
+        let later_imports = imports.iter().filter(|import| import.at > waiting.at);
+        let mut sources = later_imports.flat_map(|import| &import.sources);
+        sources.any(|source| ends_with_file_name(source, &waiting.name))
+    };
+
+    for folder in folders.values_mut() {
+        // An interrupted file may have been imported only in part, so it still waits.
+        folder
+            .waiting
+            .retain(|waiting| waiting.reason == CollectWhy::Interrupted || !is_imported(waiting));
+    }
+    Ok(())
+}
+
+/// Whether the last part of an import's source is `name`.
+fn ends_with_file_name(source: &str, name: &str) -> bool {
+    source
+        .strip_suffix(name)
+        .is_some_and(|rest| rest.ends_with([':', '/']))
+}
+
+/// Describes a folder. It reads the disk, and so may block.
+fn folder_json((path, folder): (String, CollectedFolder)) -> CollectedJson {
     CollectedJson {
-        last: folder.last.map(Time),
-        records: folder.records,
+        last: folder.last_import_at.map(Time),
+        records: folder.record_count,
         readable: fs::read_dir(&path).is_ok(),
-        waiting: folder.waiting.into_iter().filter_map(still_there).collect(),
+        waiting: folder
+            .waiting
+            .into_iter()
+            .filter_map(|waiting| waiting_json(&path, waiting))
+            .collect(),
         folder: path,
     }
 }
 
-/// Returns the canonical path of a readable folder.
-fn canonical(folder: &str) -> Option<String> {
-    let path =
-        Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
-    allod_platform::file::canonical(path)
-        .ok()?
-        .into_os_string()
-        .into_string()
-        .ok()
+/// Describes a waiting file, or returns `None` if it no longer exists.
+fn waiting_json(folder: &str, waiting: WaitingFile) -> Option<CollectWaitingJson> {
+    let file = Path::new(folder).join(waiting.file);
+    if !file.exists() {
+        return None;
+    }
+
+    let is_archive_member = !file.ends_with(&waiting.name);
+    Some(CollectWaitingJson {
+        file: file.display().to_string(),
+        why: waiting.reason,
+        inside: is_archive_member.then_some(waiting.name),
+    })
+}
+
+/// Returns the canonical path of a folder, unless `folder` is relative or can't be read.
+fn canonical_folder(folder: &str) -> Option<String> {
+    let path = Path::new(folder);
+    if !path.is_absolute() || fs::read_dir(path).is_err() {
+        return None;
+    }
+
+    let canonical = allod_platform::file::canonical(path).ok()?;
+    canonical.into_os_string().into_string().ok()
 }
 
 async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>> {
-    let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder {
+    let folder = canonical_folder(&request.folder).ok_or(NodeRefusal::NoFolder {
         folder: request.folder,
     })?;
-    let added = folder.clone();
-    let add = |Folders(all): &mut Folders| {
-        if all.len() < FOLDERS_MAX {
-            all.entry(added).or_default();
+
+    let new_folder = folder.clone();
+    let add = |CollectedFolders(folders): &mut CollectedFolders| {
+        if folders.len() < FOLDERS_MAX {
+            folders.entry(new_folder).or_default();
         }
     };
-    let Folders(before) = api.change_row(add).await?;
+    let CollectedFolders(before) = api.change_row(add).await?;
 
     if before.len() >= FOLDERS_MAX && !before.contains_key(&folder) {
         return Err(NodeRefusal::TooManyFolders {
@@ -114,35 +137,53 @@ async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>
 }
 
 async fn collect_remove(api: Api, request: RemoveFolder) -> Reply<Items<CollectedJson>> {
-    let names = [
-        canonical(&request.folder).unwrap_or_default(),
+    // A folder that was deleted has no canonical path, so the path as given counts too.
+    let paths = [
+        canonical_folder(&request.folder).unwrap_or_default(),
         request.folder.clone(),
     ];
-    let is_it = move |known: &String| names.iter().any(|name| Path::new(name) == Path::new(known));
-    let is_removed = is_it.clone();
-    let Folders(before) = api
-        .change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known)))
-        .await?;
+    let is_requested = move |folder: &String| {
+        paths
+            .iter()
+            .any(|path| Path::new(path) == Path::new(folder))
+    };
 
-    if !before.keys().any(&is_it) {
+    let is_removed = is_requested.clone();
+    let CollectedFolders(before) = api
+        .change_row(move |CollectedFolders(folders)| {
+            folders.retain(|folder, _| !is_removed(folder))
+        })
+        .await?;
+    if !before.keys().any(&is_requested) {
         return Err(NodeRefusal::NotCollected {
             folder: request.folder,
         }
         .into());
     }
 
-    GivenUp::forget(&api, move |note| is_it(&note.folder)).await?;
+    UnfinishedFiles::remove_where(&api, move |note| is_requested(&note.folder)).await?;
     collect_list(api, ListFolders::new()).await
 }
 
+/// Lets the watcher read a file again that it had given up.
 async fn collect_retry(api: Api, request: RetryFile) -> Reply<Items<CollectedJson>> {
-    let file = Some(Path::new(&request.file)).filter(|file| file.is_absolute());
-    let file = file.and_then(|file| allod_platform::file::canonical(file).ok());
-    let is_it = move |note: &Note| file == Some(note.path());
-    if !GivenUp::all(&api).await?.iter().any(&is_it) {
+    let path = Path::new(&request.file);
+    let file = if path.is_absolute() {
+        allod_platform::file::canonical(path).ok()
+    } else {
+        None
+    };
+
+    let is_about_file = move |note: &GivenUpNote| file == Some(note.path());
+    if !UnfinishedFiles::load(&api)
+        .await?
+        .iter()
+        .any(&is_about_file)
+    {
         return Err(NodeRefusal::NotGivenUp { file: request.file }.into());
     }
-    GivenUp::forget(&api, is_it).await?;
+
+    UnfinishedFiles::remove_where(&api, is_about_file).await?;
     watcher::wake(&api);
     collect_list(api, ListFolders::new()).await
 }

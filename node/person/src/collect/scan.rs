@@ -6,13 +6,13 @@ use allod_app::server::rows::short_digest;
 use allod_client::imports::files::UnopenedFile;
 use allod_platform::file::{Positioned, canonical, modified_time};
 
-use super::folders::Mark;
+use super::folders::ReadMark;
 
 /// The depth of the scan, which is enough for
 /// `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`.
 const LEVELS_MAX: usize = 6;
 /// How browsers and download tools name a file until it is complete.
-const UNFINISHED: [&str; 7] = [
+const UNFINISHED_SUFFIXES: [&str; 7] = [
     ".part",
     ".partial",
     ".crdownload",
@@ -21,73 +21,88 @@ const UNFINISHED: [&str; 7] = [
     ".tmp",
     "~",
 ];
+/// How much of a file's end is compared to see whether the file only grew.
 const TAIL_BYTES: u64 = 4_096;
 
 /// A file as one scan found it.
 #[derive(Clone)]
 pub struct ScannedFile {
     pub file: UnopenedFile,
+    /// The fingerprint of its name, size and time of modification.
     pub stamp: u64,
     pub size_bytes: u64,
 }
 
-/// The files of a folder, without those of the node's own home.
-pub fn files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
+/// Lists the files of a folder, except unfinished downloads and the files of the node's own home.
+pub fn list_files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
     let home = canonical(home).unwrap_or_else(|_| home.to_owned());
     UnopenedFile::walk(folder, LEVELS_MAX)
-        .filter(move |file| {
-            !file.path.starts_with(&home) && !UNFINISHED.iter().any(|end| file.name.ends_with(end))
-        })
-        .filter_map(ScannedFile::of)
+        .filter(move |file| !file.path.starts_with(&home) && !is_unfinished(&file.name))
+        .filter_map(ScannedFile::stat)
+}
+
+fn is_unfinished(name: &str) -> bool {
+    UNFINISHED_SUFFIXES
+        .iter()
+        .any(|suffix| name.ends_with(suffix))
 }
 
 impl ScannedFile {
-    fn of(file: UnopenedFile) -> Option<Self> {
-        let about = fs::symlink_metadata(&file.path)
-            .ok()
-            .filter(|about| about.is_file() && about.len() > 0)?;
-        let (seconds, nanoseconds) = modified_time(&about);
-        let stamp = format!("{} {seconds} {nanoseconds} {}", about.len(), file.name);
+    /// Reads a file's metadata. Returns `None` unless it is a regular file with some content.
+    fn stat(file: UnopenedFile) -> Option<Self> {
+        let metadata = fs::symlink_metadata(&file.path).ok()?;
+        if !metadata.is_file() || metadata.len() == 0 {
+            return None;
+        }
+
+        let (seconds, nanoseconds) = modified_time(&metadata);
+        let stamp = format!("{} {seconds} {nanoseconds} {}", metadata.len(), file.name);
         Some(Self {
             file,
             stamp: short_digest(stamp.as_bytes()),
-            size_bytes: about.len(),
+            size_bytes: metadata.len(),
         })
     }
 
-    pub fn id(&self) -> u64 {
+    /// The fingerprint of its name.
+    pub fn name_digest(&self) -> u64 {
         short_digest(self.file.name.as_bytes())
     }
 
+    /// Whether the file on disk still has the size and the time that the scan found.
     pub fn is_unchanged(&self) -> bool {
-        Self::of(self.file.clone()).is_some_and(|now| now.stamp == self.stamp)
+        Self::stat(self.file.clone()).is_some_and(|current| current.stamp == self.stamp)
     }
 
-    fn bytes_before(&self, end: u64, most: u64) -> Option<Vec<u8>> {
-        let mut bytes = vec![0; usize::try_from(end.min(most)).ok()?];
-        File::open(&self.file.path)
-            .ok()?
-            .read_exact_at(&mut bytes, end.saturating_sub(most))
-            .ok()?;
+    /// Reads up to `max_bytes` that end at the offset `end`.
+    fn read_bytes_before(&self, end: u64, max_bytes: u64) -> Option<Vec<u8>> {
+        let start = end.saturating_sub(max_bytes);
+        let mut bytes = vec![0; usize::try_from(end - start).ok()?];
+
+        let file = File::open(&self.file.path).ok()?;
+        file.read_exact_at(&mut bytes, start).ok()?;
         Some(bytes)
     }
 
-    fn tail(&self, end: u64) -> u64 {
-        self.bytes_before(end, TAIL_BYTES)
+    /// Returns the fingerprint of the last bytes before the offset `end`, or 0 if they can't be
+    /// read.
+    fn read_tail_digest(&self, end: u64) -> u64 {
+        self.read_bytes_before(end, TAIL_BYTES)
             .map_or(0, |bytes| short_digest(&bytes))
     }
 
-    pub fn mark(&self) -> Mark {
-        Mark {
+    /// Builds the mark that says that the file was read up to its present end.
+    pub fn to_mark(&self) -> ReadMark {
+        ReadMark {
             stamp: self.stamp,
             size_bytes: self.size_bytes,
-            tail: self.tail(self.size_bytes),
-            open_ended: None,
+            tail_digest: self.read_tail_digest(self.size_bytes),
+            open_ended_import: None,
         }
     }
 
     /// Whether this is the file that `mark` describes, possibly with bytes appended.
-    pub fn continues(&self, mark: &Mark) -> bool {
-        self.tail(mark.size_bytes) == mark.tail
+    pub fn continues(&self, mark: &ReadMark) -> bool {
+        self.read_tail_digest(mark.size_bytes) == mark.tail_digest
     }
 }

@@ -33,7 +33,8 @@ use allod_formats::{
     export::is_original,
     import,
     import::{
-        Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener,
+        Budget, EncodedImport, Format, Hints, ImportError, Imported, TableMaps, mail::Survey,
+        opening::Opener,
     },
 };
 use allod_platform::file::being_written;
@@ -44,15 +45,18 @@ use allod_protocol::{
 use tokio::sync::Notify;
 
 use super::{
-    folders::{Folder, Folders, MARKS_MAX, Mark, WAITING_MAX, Waiting, why_given_up},
-    given_up::GivenUp,
+    folders::{
+        CollectedFolder, CollectedFolders, MARKS_MAX, ReadMark, WAITING_MAX, WaitingFile,
+        give_up_reason,
+    },
+    given_up::UnfinishedFiles,
     scan,
     scan::ScannedFile,
 };
 use crate::companies::mail_senders::companies_senders;
 
-/// The records that one folder brings by itself: thirty years of meter readings. Further files wait
-/// for the person.
+/// The most records that one folder adds without the person: thirty years of meter readings.
+/// Further files wait for a decision.
 const FOLDER_RECORDS_MAX: u64 = 1_000_000;
 /// The pause between two scans. A file is read once two scans in a row find it unchanged.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -61,6 +65,7 @@ const PAUSE: Duration = Duration::from_secs(1);
 const PAUSE_FACTOR: u32 = 200;
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
+/// Wakes the watcher.
 #[derive(Default)]
 struct ScanSignal(Notify);
 
@@ -69,459 +74,550 @@ pub fn wake(api: &Api) {
     api.state::<ScanSignal>().0.notify_one();
 }
 
-/// The stamps of a folder's files.
+/// What one scan of a folder passes on to the next.
 #[derive(Default)]
-struct Stamps {
+struct ScanState {
+    /// The stamps of the files that need no reading.
     done: HashSet<u64>,
-    /// Files that the last scan found and that were not read yet.
+    /// The stamps of the files that the scan found and that were not read yet.
     settling: HashSet<u64>,
-    scan_took: Option<Duration>,
+    scan_duration: Option<Duration>,
+    /// This folder's share of the pause before the next scan.
     pause: Duration,
 }
 
-/// Runs until the node stops. Without a folder, and while the node is locked, it only waits for
-/// [`wake`].
-pub async fn watch(api: Api) {
-    let bell = api.state::<ScanSignal>();
-    let mut known = HashMap::new();
+/// Scans the folders until the node stops. Without a folder, and while the node is locked, it only
+/// waits for [`wake`].
+pub async fn watch_folders(api: Api) {
+    let signal = api.state::<ScanSignal>();
     let watching = async {
+        let mut states = HashMap::new();
         loop {
-            let mut before = std::mem::take(&mut known);
-            for (path, folder) in api.load_row::<Folders>().await.unwrap_or_default().0 {
-                let id = short_digest(path.as_bytes());
-                let visit = FolderScan::of(&api, path, folder);
-                let stamps = visit
-                    .run(before.remove(&id).unwrap_or_default())
-                    .await
-                    .unwrap_or_else(|failure| {
-                        tracing::debug!(id = failure.id, "a collected folder is read again later");
-                        Stamps {
-                            pause: PAUSE_MAX,
-                            ..Stamps::default()
-                        }
-                    });
-                known.insert(id, stamps);
-            }
+            states = scan_folders(&api, states).await;
 
-            let pause = known
-                .values()
-                .map(|stamps| stamps.pause)
-                .sum::<Duration>()
-                .clamp(PAUSE, PAUSE_MAX);
+            let pause: Duration = states.values().map(|state| state.pause).sum();
+            let pause = pause.clamp(PAUSE, PAUSE_MAX);
             tokio::select! {
-                () = bell.0.notified() => known.clear(),
-                () = tokio::time::sleep(pause), if !known.is_empty() => {}
+                () = signal.0.notified() => states.clear(),
+                () = tokio::time::sleep(pause), if !states.is_empty() => {}
             }
         }
     };
     api.until_stopped(watching).await;
 }
 
+/// Scans each folder once. Takes and returns the folders' states, by the fingerprint of their path.
+async fn scan_folders(api: &Api, mut previous: HashMap<u64, ScanState>) -> HashMap<u64, ScanState> {
+    let CollectedFolders(folders) = api.load_row::<CollectedFolders>().await.unwrap_or_default();
+
+    let mut states = HashMap::new();
+    for (path, folder) in folders {
+        let id = short_digest(path.as_bytes());
+        let previous_state = previous.remove(&id).unwrap_or_default();
+        let state = match FolderScan::new(api, path, folder).run(previous_state).await {
+            Ok(state) => state,
+            Err(failure) => {
+                tracing::debug!(id = failure.id, "a collected folder is read again later");
+                ScanState {
+                    pause: PAUSE_MAX,
+                    ..ScanState::default()
+                }
+            }
+        };
+        states.insert(id, state);
+    }
+    states
+}
+
+/// What a walk through a folder found.
+struct Listing {
+    state: ScanState,
+    /// The files to read: unchanged since the last scan, and not open for writing.
+    ready: Vec<ScannedFile>,
+    /// The ids of the marked files that are no longer in the folder.
+    missing: HashSet<u64>,
+}
+
+/// Walks through a folder, and compares its files with the `previous` scan and with the ids of the
+/// `marked` files. It reads the disk, and so may block.
+fn list_folder(path: &Path, home: &Path, previous: &ScanState, marked: HashSet<u64>) -> Listing {
+    let started = Instant::now();
+    let mut state = ScanState::default();
+    let mut ready = Vec::new();
+    let mut missing = marked;
+
+    for scanned in scan::list_files(path, home) {
+        missing.remove(&scanned.name_digest());
+        if previous.done.contains(&scanned.stamp) {
+            state.done.insert(scanned.stamp);
+            continue;
+        }
+
+        let is_first_with_stamp = state.settling.insert(scanned.stamp);
+        if is_first_with_stamp && previous.settling.contains(&scanned.stamp) {
+            ready.push(scanned);
+        }
+    }
+
+    // Use the faster of the last two scans, since the disk may have been asleep.
+    let previous_duration = previous.scan_duration.unwrap_or_default();
+    state.pause = started.elapsed().min(previous_duration) * PAUSE_FACTOR;
+    state.scan_duration = Some(started.elapsed());
+
+    if !ready.is_empty() {
+        let open = being_written(ready.iter().map(|scanned| &*scanned.file.path));
+        ready.retain(|scanned| !open.contains(&scanned.file.path));
+    }
+    Listing {
+        state,
+        ready,
+        missing,
+    }
+}
+
 /// One scan of one folder.
-struct FolderScan<'v> {
-    api: &'v Api,
+struct FolderScan<'a> {
+    api: &'a Api,
     path: String,
-    folder: Folder,
-    saved: Folder,
+    folder: CollectedFolder,
+    /// `folder` as it is in the store.
+    saved: CollectedFolder,
     /// The mail from files that hold one message each. These are too many to mark, and are written
     /// together.
     mails: Survey,
     opener: Opener,
-    /// The files of which [`GivenUp`] has a note.
-    noted: HashSet<String>,
+    /// The files of which [`UnfinishedFiles`] has a note.
+    unfinished: HashSet<String>,
 }
 
-impl<'v> FolderScan<'v> {
-    fn of(api: &'v Api, path: String, folder: Folder) -> Self {
-        let (mails, opener, noted) = Default::default();
+/// What the members of one file share while they are imported. A file that is no archive is its own
+/// only member.
+struct FileImport {
+    budget: Budget,
+    /// The id of the import, once a member has been written.
+    id: Option<String>,
+    /// The import of an earlier version of the file that ended in the middle of a line.
+    incomplete_import: Option<String>,
+}
+
+impl<'a> FolderScan<'a> {
+    fn new(api: &'a Api, path: String, folder: CollectedFolder) -> Self {
         Self {
             api,
             path,
             saved: folder.clone(),
             folder,
-            mails,
-            opener,
-            noted,
+            mails: Survey::default(),
+            opener: Opener::default(),
+            unfinished: HashSet::new(),
         }
     }
 
-    async fn run(mut self, mut before: Stamps) -> Reply<Stamps> {
-        before
+    /// Imports the files that are ready, and returns the state for the next scan.
+    async fn run(mut self, mut previous: ScanState) -> Reply<ScanState> {
+        previous
             .done
             .extend(self.folder.marks.values().map(|mark| mark.stamp));
-        for note in GivenUp::all(self.api)
-            .await?
-            .into_iter()
-            .filter(|note| note.folder == self.path)
-        {
-            before.done.insert(note.stamp);
-            self.noted.insert(note.waiting.file);
+        for note in UnfinishedFiles::load(self.api).await? {
+            if note.folder == self.path {
+                previous.done.insert(note.stamp);
+                self.unfinished.insert(note.waiting.file);
+            }
         }
 
         let path = PathBuf::from(&self.path);
         let home = self.api.home().to_owned();
-        let mut gone: HashSet<u64> = self.folder.marks.keys().copied().collect();
-        let (mut stamps, ready, gone) = blocking(move || {
-            let began = Instant::now();
-            let mut stamps = Stamps::default();
-            let mut ready = Vec::new();
-            for seen in scan::files(&path, &home) {
-                gone.remove(&seen.id());
-                if before.done.contains(&seen.stamp) {
-                    stamps.done.insert(seen.stamp);
-                } else if stamps.settling.insert(seen.stamp)
-                    && before.settling.contains(&seen.stamp)
-                {
-                    ready.push(seen);
-                }
-            }
-
-            // Use the faster of the last two scans, since the disk may have been asleep.
-            stamps.pause = began.elapsed().min(before.scan_took.unwrap_or_default()) * PAUSE_FACTOR;
-            stamps.scan_took = Some(began.elapsed());
-            if !ready.is_empty() {
-                let open = being_written(ready.iter().map(|seen| &*seen.file.path));
-                ready.retain(|seen| !open.contains(&seen.file.path));
-            }
-            Ok((stamps, ready, gone))
-        })
-        .await?;
+        let marked = self.folder.marks.keys().copied().collect();
+        let Listing {
+            mut state,
+            ready,
+            missing,
+        } = blocking(move || Ok(list_folder(&path, &home, &previous, marked))).await?;
 
         if self.folder.marks.len() >= MARKS_MAX {
-            self.folder.marks.retain(|id, _| !gone.contains(id));
+            self.folder.marks.retain(|id, _| !missing.contains(id));
         }
 
-        for seen in ready {
-            self.read(&seen).await?;
-            stamps.done.insert(seen.stamp);
-            if !self.save().await? {
-                return Ok(Stamps::default());
+        for scanned in ready {
+            self.collect_file(&scanned).await?;
+            state.done.insert(scanned.stamp);
+
+            let is_still_collected = self.save().await?;
+            if !is_still_collected {
+                return Ok(ScanState::default());
             }
         }
 
         let mails = std::mem::take(&mut self.mails);
-        self.write_mail(mails).await?;
+        self.import_senders(mails).await?;
         self.save().await?;
-        Ok(stamps)
+        Ok(state)
     }
 
-    /// Returns whether the folder is still collected.
+    /// Stores the folder's state if it changed. Returns `false` if the person has removed the
+    /// folder meanwhile.
     async fn save(&mut self) -> Reply<bool> {
         if self.folder == self.saved {
             return Ok(true);
         }
-
         self.saved = self.folder.clone();
+
         let path = self.path.clone();
         let folder = self.folder.clone();
-        let change =
-            move |all: &mut Folders| drop(all.0.entry(path).and_modify(|known| *known = folder));
-        Ok(self
-            .api
-            .change_row(change)
-            .await?
-            .0
-            .contains_key(&self.path))
+        let update = move |CollectedFolders(folders): &mut CollectedFolders| {
+            if let Some(stored) = folders.get_mut(&path) {
+                *stored = folder;
+            }
+        };
+        let CollectedFolders(before) = self.api.change_row(update).await?;
+        Ok(before.contains_key(&self.path))
     }
 
-    async fn read(&mut self, seen: &ScannedFile) -> Reply<()> {
-        let own = seen.clone();
-        let opener = self.opener.clone();
-        let before = self.folder.marks.get(&seen.id()).cloned();
-        let (mark, before, looked) = blocking(move || {
-            let before = before.filter(|before| own.continues(before));
-            let new = before.as_ref().map_or(0, |before| before.size_bytes)..own.size_bytes;
-            Ok((
-                own.mark(),
-                before,
-                own.file.inspect(&opener, &Arc::default(), Some(new)),
-            ))
-        })
-        .await?;
+    /// Inspects a new or changed file, and imports it if Allod can use it.
+    async fn collect_file(&mut self, scanned: &ScannedFile) -> Reply<()> {
+        let Inspection {
+            mark,
+            earlier_mark,
+            inspected,
+        } = self.inspect(scanned).await?;
 
-        let file = seen
-            .file
-            .path
-            .strip_prefix(&self.path)
-            .unwrap_or(&seen.file.path)
-            .display()
-            .to_string();
+        let path = &scanned.file.path;
+        let relative_path = path.strip_prefix(&self.path).unwrap_or(path);
+        let file = relative_path.display().to_string();
         self.folder.waiting.retain(|waiting| waiting.file != file);
 
-        // So far the node holds only a few checked words about the file. Most files end here, and
-        // cost no write.
-        let files = match looked {
+        // So far the node holds only a small, validated summary of the file. Most files end here,
+        // and cost no write.
+        let members = match inspected {
             Inspected::One(InputFile {
                 content: Content::Mail(mail),
                 ..
-            }) if mail.mails == 1 && before.is_none() => {
+            }) if mail.mails == 1 && earlier_mark.is_none() => {
                 self.mails.add(mail);
-                return self.clear(&file).await;
+                return self.clear_unfinished(&file).await;
             }
             Inspected::One(InputFile {
                 content: Content::LeftOut(_),
                 ..
-            }) => return self.clear(&file).await,
-            looked => looked.into_files(),
+            }) => return self.clear_unfinished(&file).await,
+            other => other.into_files(),
         };
 
-        self.note(
-            seen,
-            self.waiting(&file, &seen.file.name, CollectWhy::Interrupted),
-        )
-        .await?;
-        let cut = match before {
-            Some(before) if before.size_bytes < seen.size_bytes => before.open_ended,
+        // If the node stops during the import, this note keeps it from reading the file again.
+        let interrupted = self.waiting_file(&file, &scanned.file.name, CollectWhy::Interrupted);
+        self.mark_unfinished(scanned, interrupted).await?;
+
+        let incomplete_import = match earlier_mark {
+            Some(earlier) if earlier.size_bytes < scanned.size_bytes => earlier.open_ended_import,
             _ => None,
         };
-        match self.import_all(seen, &file, files, mark, cut).await? {
-            Some(given_up) => self.note(seen, given_up).await,
-            None => self.clear(&file).await,
+        let given_up = self
+            .import_members(scanned, &file, members, mark, incomplete_import)
+            .await?;
+        match given_up {
+            Some(given_up) => self.mark_unfinished(scanned, given_up).await,
+            None => self.clear_unfinished(&file).await,
         }
+    }
+
+    /// Finds out what a file holds. If it only grew since it was read, this looks at the new part.
+    async fn inspect(&self, scanned: &ScannedFile) -> Reply<Inspection> {
+        let stored_mark = self.folder.marks.get(&scanned.name_digest()).cloned();
+        let scanned = scanned.clone();
+        let opener = self.opener.clone();
+
+        blocking(move || {
+            let earlier_mark = stored_mark.filter(|mark| scanned.continues(mark));
+            let start = earlier_mark.as_ref().map_or(0, |mark| mark.size_bytes);
+            let new_part = start..scanned.size_bytes;
+            Ok(Inspection {
+                mark: scanned.to_mark(),
+                earlier_mark,
+                inspected: scanned
+                    .file
+                    .inspect(&opener, &Arc::default(), Some(new_part)),
+            })
+        })
+        .await
     }
 
     /// Imports a file, or the files in an archive, and marks it as read. If a file was given up,
     /// returns it and sets no mark.
-    async fn import_all(
+    async fn import_members(
         &mut self,
-        seen: &ScannedFile,
+        scanned: &ScannedFile,
         file: &str,
-        mut files: InputFiles,
-        mut mark: Mark,
-        mut cut: Option<String>,
-    ) -> Reply<Option<Waiting>> {
-        let mut import = None;
-        let mut waits = None;
+        mut members: InputFiles,
+        mut mark: ReadMark,
+        incomplete_import: Option<String>,
+    ) -> Reply<Option<WaitingFile>> {
+        let mut import = FileImport {
+            budget: Budget::for_collected(scanned.size_bytes),
+            id: None,
+            incomplete_import,
+        };
+        let mut needs_decision = None;
         let mut given_up = None;
-        let mut budget = Budget::for_collected(seen.size_bytes);
+
+        // Unpacking blocks, so the iterator moves to another thread and back for each member.
         while let (Some(InputFile { name, content, .. }), rest) =
-            blocking(move || Ok((files.next(), files))).await?
+            blocking(move || Ok((members.next(), members))).await?
         {
-            files = rest;
+            members = rest;
             // These belong to an export, which is never collected.
             if is_original(&name) {
                 continue;
             }
 
-            let is_whole_file = name == seen.file.name;
+            let is_whole_file = name == scanned.file.name;
             let bytes = match content {
                 Content::Mail(mail) => {
-                    self.write_mail(mail).await?;
+                    self.import_senders(mail).await?;
                     continue;
                 }
-                Content::Stopped(why) => {
-                    given_up = Some(self.waiting(file, &name, why_given_up(why, &name)?));
+                Content::Stopped(stopped) => {
+                    given_up =
+                        Some(self.waiting_file(file, &name, give_up_reason(stopped, &name)?));
                     continue;
                 }
                 Content::Unpacked(bytes) => bytes,
-                Content::OnDisk(path) if seen.size_bytes <= IMPORT_MAX_BYTES as u64 => {
-                    let seen = seen.clone();
-                    let read = blocking(move || match fs::read(path) {
-                        Ok(bytes) if seen.is_unchanged() => Ok(Some(bytes)),
-                        _ => Ok(None),
-                    });
-                    let Some(bytes) = read.await? else {
-                        return Ok(None);
-                    };
-                    bytes
+                Content::OnDisk(path) if scanned.size_bytes <= IMPORT_MAX_BYTES as u64 => {
+                    match read_if_unchanged(scanned.clone(), path).await? {
+                        Some(bytes) => bytes,
+                        None => return Ok(None),
+                    }
                 }
                 _ if is_whole_file => return Ok(None),
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
 
-            let why = match self
-                .import(&name, bytes, &mut budget, &mut import, cut.take())
-                .await
-            {
+            let reason = match self.import_member(&name, bytes, &mut import).await {
                 // One file that the engine refuses must not keep the others waiting.
                 Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => {
                     Some(CollectWhy::Question)
                 }
                 outcome => outcome?,
             };
-
-            if let Some(why) = why {
-                *if why.is_given_up() {
-                    &mut given_up
+            if let Some(reason) = reason {
+                let waiting = self.waiting_file(file, &name, reason);
+                if reason.is_given_up() {
+                    given_up = Some(waiting);
                 } else {
-                    &mut waits
-                } = Some(self.waiting(file, &name, why));
+                    needs_decision = Some(waiting);
+                }
             }
-            mark.open_ended = if is_open_ended { import.clone() } else { None };
+            mark.open_ended_import = if is_open_ended {
+                import.id.clone()
+            } else {
+                None
+            };
         }
 
-        if let Some(waiting) = waits {
+        if let Some(waiting) = needs_decision {
             self.folder.waiting.insert(0, waiting);
             self.folder.waiting.truncate(WAITING_MAX);
         }
-
-        let has_room =
-            self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id());
-        if given_up.is_none() && has_room {
-            self.folder.marks.insert(seen.id(), mark);
+        if given_up.is_none() {
+            self.mark_as_read(scanned, mark);
         }
         Ok(given_up)
     }
 
-    /// `file` is the path within the folder, and `name` is that of the file itself or of one inside
-    /// it.
-    fn waiting(&self, file: &str, name: &str, why: CollectWhy) -> Waiting {
+    /// Sets a file's mark, unless it has none yet and the folder has no capacity for more.
+    fn mark_as_read(&mut self, scanned: &ScannedFile, mark: ReadMark) {
+        let marks = &mut self.folder.marks;
+        if marks.len() < MARKS_MAX || marks.contains_key(&scanned.name_digest()) {
+            marks.insert(scanned.name_digest(), mark);
+        }
+    }
+
+    /// Builds the entry of a file that waits from now on. `file` is its path within the folder, and
+    /// `name` is that of the file itself or of one inside it.
+    fn waiting_file(&self, file: &str, name: &str, reason: CollectWhy) -> WaitingFile {
         let name = file_name_of(Path::new(name)).chars().take(255).collect();
-        Waiting {
+        WaitingFile {
             file: file.to_owned(),
             name,
-            why,
+            reason,
             at: self.api.now(),
         }
     }
 
-    async fn note(&mut self, seen: &ScannedFile, waiting: Waiting) -> Reply<()> {
-        self.noted.insert(waiting.file.clone());
-        GivenUp::note(self.api, &self.path, seen.stamp, waiting).await
+    /// Notes a file as given up.
+    async fn mark_unfinished(&mut self, scanned: &ScannedFile, waiting: WaitingFile) -> Reply<()> {
+        self.unfinished.insert(waiting.file.clone());
+        UnfinishedFiles::add(self.api, &self.path, scanned.stamp, waiting).await
     }
 
     /// Removes the note of a file, if it has one.
-    async fn clear(&mut self, file: &str) -> Reply<()> {
-        let Some(file) = self.noted.take(file) else {
+    async fn clear_unfinished(&mut self, file: &str) -> Reply<()> {
+        let Some(file) = self.unfinished.take(file) else {
             return Ok(());
         };
+
         let folder = self.path.clone();
-        GivenUp::forget(self.api, move |note| {
+        UnfinishedFiles::remove_where(self.api, move |note| {
             note.folder == folder && note.waiting.file == file
         })
         .await
     }
 
-    /// Imports what needs no confirmation, and returns why the file waits if it does. `cut` is the
-    /// import of an earlier, incomplete version of the file.
-    async fn import(
+    /// Imports what needs no confirmation. Returns the reason if the file waits for the person.
+    async fn import_member(
         &mut self,
         name: &str,
         bytes: Vec<u8>,
-        budget: &mut Budget,
-        import: &mut Option<String>,
-        cut: Option<String>,
+        import: &mut FileImport,
     ) -> Reply<Option<CollectWhy>> {
-        let home = self.api.home().to_owned();
-        let own_name = name.to_owned();
-        let read = blocking(move || {
-            let maps = TableMaps::load(&home);
-            let read = import::confined::read(
-                &bytes,
-                Hints {
-                    maps: Some(&maps),
-                    ..Hints::new(&own_name, None, None)
-                },
-            );
-            Ok(read.map(|read| (read.format.is_document().then_some(bytes), read)))
-        });
+        let incomplete_import = import.incomplete_import.take();
 
-        let (original, mut read) = match read.await {
-            Ok(Ok(read)) => read,
+        let home = self.api.home().to_owned();
+        let file_name = name.to_owned();
+        let outcome = blocking(move || Ok(parse_file(&home, &file_name, bytes))).await;
+        let ParsedFile {
+            mut parsed,
+            original,
+        } = match outcome {
+            Ok(Ok(file)) => file,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(CollectWhy::Question)),
             Ok(Err(ImportError::Stopped { file, why })) => {
-                return why_given_up(why, &file).map(Some);
+                return give_up_reason(why, &file).map(Some);
             }
             Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(CollectWhy::Output)),
             _ => return Ok(None),
         };
-        let _turn = health::merge(self.api, name, &mut read).await?;
+
+        let _health_lock = health::merge(self.api, name, &mut parsed).await?;
         let Imported {
             format,
             mut records,
             ..
-        } = read;
+        } = parsed;
         strip_origins(&mut records);
+
         let kinds = records.kinds();
-
-        if format == Format::Allod
+        let is_forbidden = format == Format::Allod
             || kinds.iter().any(Kind::is_reserved)
-            || !records.subjects().is_empty()
-        {
+            || !records.subjects().is_empty();
+        // A downloads folder is full of manuals and tickets, which are not worth storing.
+        if is_forbidden || is_other_paper(format, &records) {
             return Ok(None);
         }
 
-        // A downloads folder is full of manuals and tickets.
-        if is_other_paper(format, &records) {
-            return Ok(None);
-        }
-
-        let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
-        if is_full
-            || !budget.charge_records(&records)
-            || !budget.charge_original(original.as_ref().map_or(0, Vec::len))
+        let original_bytes = original.as_ref().map_or(0, Vec::len);
+        if !self.has_capacity_for(records.len())
+            || !import.budget.charge_records(&records)
+            || !import.budget.charge_original(original_bytes)
         {
             return Ok(Some(CollectWhy::Output));
         }
-        if find_contradiction(self.api, format, &records)
-            .await?
-            .is_some()
-        {
+        let contradiction = find_contradiction(self.api, format, &records).await?;
+        if contradiction.is_some() {
             return Ok(Some(CollectWhy::Question));
         }
 
+        // Records that a peer would receive are only counted, and wait for the person.
         let dry_run = would_disclose(self.api, &kinds).await?;
-        if let Some(cut) = cut
-            && !dry_run
-        {
-            self.folder.records = self
-                .folder
-                .records
-                .saturating_sub(undo_import(self.api, cut, Consent::Missing).await?.removed);
+        if !dry_run && let Some(incomplete_import) = incomplete_import {
+            let undone = undo_import(self.api, incomplete_import, Consent::Missing).await?;
+            self.folder.record_count = self.folder.record_count.saturating_sub(undone.removed);
         }
 
-        let writing = ImportWriter {
+        let writer = ImportWriter {
             name: name.to_owned(),
-            import: import.clone().map(parse_import_id).transpose()?,
+            import: import.id.clone().map(parse_import_id).transpose()?,
             dry_run,
             may_change_lent: false,
         };
         let imported = match original {
             Some(original) => {
-                writing
+                writer
                     .write_paper(self.api, format, records, &original)
                     .await?
             }
             None => {
-                writing
+                writer
                     .write(self.api, format.as_str(), None, records)
                     .await?
             }
         };
-
         if !dry_run {
-            self.count(&imported);
-            import.clone_from(&imported.import);
+            self.count_import(&imported);
+            import.id.clone_from(&imported.import);
         }
 
-        Ok(
-            (!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0)
-                .then_some(CollectWhy::Lent),
-        )
+        let has_changes = imported.new + imported.changed > 0;
+        let touches_lent_data = !imported.held_back.is_empty() || (dry_run && has_changes);
+        Ok(touches_lent_data.then_some(CollectWhy::Lent))
     }
 
-    async fn write_mail(&mut self, survey: Survey) -> Reply<()> {
-        if !survey.senders.is_empty() {
-            let name = file_name_of(Path::new(&self.path));
-            let senders = survey.senders.into_values().collect();
-            let request = ImportSenders {
-                name,
-                senders,
-                import: self.folder.mail_import.clone(),
-                dry_run: false,
-            };
-            let imported = companies_senders(self.api.clone(), request).await?;
-            self.count(&imported);
-            self.folder.mail_import = imported.import;
+    fn has_capacity_for(&self, records: usize) -> bool {
+        self.folder.record_count.saturating_add(records as u64) <= FOLDER_RECORDS_MAX
+    }
+
+    /// Adds the senders of these mails to the register of companies.
+    async fn import_senders(&mut self, survey: Survey) -> Reply<()> {
+        if survey.senders.is_empty() {
+            return Ok(());
         }
+
+        let request = ImportSenders {
+            name: file_name_of(Path::new(&self.path)),
+            senders: survey.senders.into_values().collect(),
+            import: self.folder.mail_import.clone(),
+            dry_run: false,
+        };
+        let imported = companies_senders(self.api.clone(), request).await?;
+
+        self.count_import(&imported);
+        self.folder.mail_import = imported.import;
         Ok(())
     }
 
-    fn count(&mut self, imported: &ImportedJson) {
+    /// Adds an import to the folder's statistics.
+    fn count_import(&mut self, imported: &ImportedJson) {
         if imported.new + imported.changed > 0 {
-            self.folder.records += imported.new;
-            self.folder.last = Some(self.api.now());
+            self.folder.record_count += imported.new;
+            self.folder.last_import_at = Some(self.api.now());
         }
     }
+}
+
+/// The result of a first look at a file.
+struct Inspection {
+    /// The mark to set once the file has been read.
+    mark: ReadMark,
+    /// The file's stored mark, if bytes were only appended since.
+    earlier_mark: Option<ReadMark>,
+    inspected: Inspected,
+}
+
+/// The records of a file, before they are checked and written.
+struct ParsedFile {
+    parsed: EncodedImport,
+    /// The bytes of a document, which are stored with its record.
+    original: Option<Vec<u8>>,
+}
+
+/// Parses a file in a child process, and blocks until that is done.
+fn parse_file(home: &Path, name: &str, bytes: Vec<u8>) -> Result<ParsedFile, ImportError> {
+    let maps = TableMaps::load(home);
+    let hints = Hints {
+        maps: Some(&maps),
+        ..Hints::new(name, None, None)
+    };
+
+    let parsed = import::confined::read(&bytes, hints)?;
+    let original = parsed.format.is_document().then_some(bytes);
+    Ok(ParsedFile { parsed, original })
+}
+
+/// Reads a file. Returns `None` if that fails, or if the file has changed since it was scanned.
+async fn read_if_unchanged(scanned: ScannedFile, path: PathBuf) -> Reply<Option<Vec<u8>>> {
+    blocking(move || match fs::read(path) {
+        Ok(bytes) if scanned.is_unchanged() => Ok(Some(bytes)),
+        _ => Ok(None),
+    })
+    .await
 }

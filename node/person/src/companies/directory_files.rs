@@ -1,8 +1,8 @@
-//! Fetches, parses and searches the public lists. Each is kept as a plain file, since it says
-//! nothing about the user.
+//! Fetches, parses and searches the public lists. Each is stored as a plain file, since it says
+//! nothing about the person.
 
 use std::{
-    fs,
+    array, fs,
     fs::File,
     io,
     io::{Cursor, Read},
@@ -41,25 +41,29 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
-    directory::{Directory, web_address},
+    directory::{Directory, parse_web_address},
     register::{Register, short_name_key},
-    stored_record::{bad_detail, now},
+    stored_record::{invalid_detail, now_as_text},
 };
 use crate::non_empty;
 
 /// The most companies that a search of the public list returns.
 const FOUND_MAX: usize = 200;
-const SOURCE: &str = "https://www.datenanfragen.de/offline-data.json";
-
-/// The lasting link to that list, and the server to which it leads.
-const CNIL_SOURCE: &str =
+/// The list of datenanfragen.de, which is the default.
+const DATENANFRAGEN_URL: &str = "https://www.datenanfragen.de/offline-data.json";
+/// The permanent link to the CNIL's list.
+const CNIL_URL: &str =
     "https://www.data.gouv.fr/api/1/datasets/r/c5d02b42-1008-4406-83f5-3a81c8b936a3";
-const CNIL_FILES: &str = "https://static.data.gouv.fr";
-/// Each list has its own file, so that updating one leaves the other.
-const FILES: [&str; 2] = ["public-companies.json", "public-companies-cnil.json"];
+/// The server to which that link redirects.
+const CNIL_REDIRECT: &str = "https://static.data.gouv.fr";
+
+const DATENANFRAGEN_FILE: &str = "public-companies.json";
+const CNIL_FILE: &str = "public-companies-cnil.json";
+/// Each list has its own file in the home, so that updating one leaves the other.
+const FILES: [&str; 2] = [DATENANFRAGEN_FILE, CNIL_FILE];
 /// Four times the size of the CNIL's file.
 const LIST_MAX_BYTES: u64 = 128 * 1024 * 1024;
-const FETCH_WITHIN: Duration = Duration::from_secs(80);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(80);
 /// The limit for one company as JSON, far above the longest entry.
 const LISTED_MAX_BYTES: usize = 64 * 1024;
 /// Limits of the child process that parses a list. Parsed JSON takes up to thirty times its size in
@@ -83,42 +87,48 @@ const LIMITS: Limits = Limits {
     children: 1,
 };
 
-pub static LIST: Job = Job::new("list", LIMITS, send_list);
+/// The job of the child process that parses a list.
+pub static PARSE_LIST_JOB: Job = Job::new("list", LIMITS, parse_and_send_list);
 
+/// Searches the public lists, and marks the companies that are already in the register.
 pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
-    let text = request.q.unwrap_or_default();
-    let entries = Register::read(&api).await?.listed();
-    let directory = load(&api).await?;
-    let matches = directory.matches(&entries, &load_sender(&api).await?.country);
-    let found = directory.find(&text);
-    let item = |listed: &&ListedCompanyJson| {
-        let place = matches.iter().position(|known| {
-            known
-                .listed
-                .is_some_and(|known| std::ptr::eq(known, *listed))
+    let entries = Register::load(&api).await?.into_listed();
+    let directory = load_directory(&api).await?;
+    let country = load_sender(&api).await?.country;
+    let matches = directory.match_entries(&entries, &country);
+    let found = directory.search(&request.q.unwrap_or_default());
+
+    let mut items = Vec::new();
+    for &listed in found.iter().take(FOUND_MAX) {
+        let is_same = |other: &ListedCompanyJson| std::ptr::eq(other, listed);
+        let entry_index = matches
+            .iter()
+            .position(|matched| matched.listed.is_some_and(is_same));
+        items.push(ListedCompanyJson {
+            known_as: entry_index.map(|index| entries[index].handle()),
+            ..listed.clone()
         });
-        ListedCompanyJson {
-            known_as: place.map(|place| entries[place].handle()),
-            ..(*listed).clone()
-        }
-    };
+    }
 
     Ok(DirectoryJson {
         companies: directory.companies.len(),
         date: directory.date.clone(),
         found: found.len(),
-        items: found.iter().take(FOUND_MAX).map(item).collect(),
+        items,
     })
 }
 
+/// Fetches a public list, by default that of datenanfragen.de.
 pub async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<DirectoryJson> {
-    update(&api, request.from.unwrap_or_else(|| SOURCE.to_owned())).await?;
-    // This notes that the home has had the list.
+    let source = request.from.unwrap_or_else(|| DATENANFRAGEN_URL.to_owned());
+    update_list(&api, source).await?;
+    // This records that the home has had the list.
     companies_lists(api.clone(), ShowDirectoryLists::new()).await?;
-    let Directory { date, companies } = &*load(&api).await?;
+
+    let directory = load_directory(&api).await?;
     Ok(DirectoryJson {
-        companies: companies.len(),
-        date: date.clone(),
+        companies: directory.companies.len(),
+        date: directory.date.clone(),
         found: 0,
         items: Vec::new(),
     })
@@ -134,131 +144,175 @@ impl SingletonRow for FetchedLists {
     const NAME: &'static str = "public-lists";
 }
 
-/// Looks for the files, and notes those that are there.
+/// Reports which lists are in the home, and which were there once and are lost, as after a restore.
 pub async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
-    let here = FILES.map(|name| api.home().join(name).is_file());
-    let noted = move |row: &mut FetchedLists| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
-    let FetchedLists(before) = api.change_row(noted).await?;
+    let is_present = FILES.map(|name| api.home().join(name).is_file());
+    let record_present = move |FetchedLists(was_fetched): &mut FetchedLists| {
+        *was_fetched = array::from_fn(|list| was_fetched[list] || is_present[list]);
+    };
+    let FetchedLists(was_fetched) = api.change_row(record_present).await?;
+
+    let is_lost: [bool; FILES.len()] =
+        array::from_fn(|list| was_fetched[list] && !is_present[list]);
     Ok(DirectoryListsJson {
-        here: here.into(),
-        lost: [0, 1].map(|list| before[list] && !here[list]).into(),
+        here: is_present.into(),
+        lost: is_lost.into(),
     })
 }
 
 /// The size and the time of a list's file, if it exists.
-type Stamp = Option<(u64, Option<SystemTime>)>;
+type FileStamp = Option<(u64, Option<SystemTime>)>;
 
+/// The parsed lists, with the stamps that their files had.
 #[derive(Default)]
-struct ParsedLists(Mutex<Option<([Stamp; FILES.len()], Arc<Directory>)>>);
+struct DirectoryCache(Mutex<Option<([FileStamp; FILES.len()], Arc<Directory>)>>);
 
-/// The public lists that are here. They are parsed again only after their files changed.
-pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
+/// Loads the public lists that are in the home. They are parsed again only after their files
+/// changed.
+pub async fn load_directory(api: &Api) -> Reply<Arc<Directory>> {
     let home = api.home().to_owned();
-    let parsed = api.state::<ParsedLists>();
+    let cache = api.state::<DirectoryCache>();
+
     blocking(move || {
-        let stamps = FILES.map(|name| {
-            home.join(name)
-                .metadata()
-                .ok()
-                .map(|file| (file.len(), file.modified().ok()))
-        });
-        let mut parsed = locked(&parsed.0);
-        if let Some((_, all)) = parsed.as_ref().filter(|(known, _)| *known == stamps) {
-            return Ok(Arc::clone(all));
+        let stamps = FILES.map(|name| file_stamp(&home.join(name)));
+        let mut cached = locked(&cache.0);
+        if let Some((cached_stamps, directory)) = &*cached
+            && *cached_stamps == stamps
+        {
+            return Ok(Arc::clone(directory));
         }
 
-        let read = |name: &&str| {
-            serde_json::from_slice::<Directory>(&fs::read(home.join(name)).ok()?).ok()
-        };
-        let mut all = Directory::default();
-        for list in FILES.iter().filter_map(read) {
-            all.date = all.date.or(list.date);
-            all.companies.extend(list.companies);
-        }
-
-        let all = Arc::new(all);
-        *parsed = Some((stamps, Arc::clone(&all)));
-        Ok(all)
+        let directory = Arc::new(read_stored_lists(&home));
+        *cached = Some((stamps, Arc::clone(&directory)));
+        Ok(directory)
     })
     .await
 }
 
-/// Replaces a list with the one at this URL or absolute path. If that is not a valid list, the old
-/// one stays.
-async fn update(api: &Api, from: String) -> Reply<()> {
-    let (from, via) = if from == CNIL {
-        (CNIL_SOURCE.to_owned(), &[CNIL_FILES][..])
+fn file_stamp(path: &Path) -> FileStamp {
+    let metadata = path.metadata().ok()?;
+    Some((metadata.len(), metadata.modified().ok()))
+}
+
+/// Reads the lists' files into one directory. A file that is missing or damaged is skipped.
+fn read_stored_lists(home: &Path) -> Directory {
+    let mut directory = Directory::default();
+    for name in FILES {
+        if let Ok(bytes) = fs::read(home.join(name))
+            && let Ok(list) = serde_json::from_slice::<Directory>(&bytes)
+        {
+            directory.date = directory.date.or(list.date);
+            directory.companies.extend(list.companies);
+        }
+    }
+    directory
+}
+
+/// Replaces a list with the one at `source`, which is a URL, an absolute path or [`CNIL`]. If that
+/// is not a valid list, the old one stays.
+async fn update_list(api: &Api, source: String) -> Reply<()> {
+    let (source, redirects) = if source == CNIL {
+        (CNIL_URL.to_owned(), &[CNIL_REDIRECT][..])
     } else {
-        (from, &[][..])
+        (source, &[][..])
     };
-    let refusal = |error: WebError| match error {
-        WebError::NotAllowed => bad_detail("web"),
+
+    let downloaded = if Path::new(&source).is_absolute() {
+        None
+    } else {
+        Some(download(api, &source, redirects).await?)
+    };
+
+    let home = api.home().to_owned();
+    let fetched_at = now_as_text(api);
+    blocking(move || {
+        let bytes = downloaded
+            .or_else(|| read_file(Path::new(&source)))
+            .unwrap_or_default();
+        let list = parse_in_child(&bytes)
+            .map_err(|stopped| Failure::from_stopped_reader(stopped, &source))?;
+        let list = list.ok_or(NodeRefusal::NotAList { from: source })?;
+        store_list(&home, list, fetched_at)
+    })
+    .await
+}
+
+/// Downloads a list. `redirects` names the other servers to which `url` may lead.
+async fn download(api: &Api, url: &str, redirects: &[&str]) -> Reply<Vec<u8>> {
+    let outcome = api
+        .system()
+        .fetch(url, redirects, LIST_MAX_BYTES, FETCH_TIMEOUT, Reach::Any)
+        .await;
+    outcome.map_err(|error| match error {
+        WebError::NotAllowed => invalid_detail("web"),
         _ => NodeRefusal::ListNotFetched {
-            from: from.clone(),
+            from: url.to_owned(),
             fault: error.as_str().to_owned(),
         }
         .into(),
-    };
-
-    let fetched = match Path::new(&from).is_absolute() {
-        true => None,
-        false => Some(
-            api.system()
-                .fetch(&from, via, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any)
-                .await
-                .map_err(refusal)?,
-        ),
-    };
-    let home = api.home().to_owned();
-    let now = now(api);
-
-    blocking(move || {
-        let bytes = fetched
-            .or_else(|| read_file(Path::new(&from)))
-            .unwrap_or_default();
-        let read = read_list(&bytes).map_err(|why| Failure::from_stopped_reader(why, &from))?;
-        let (date, companies) = read.ok_or(NodeRefusal::NotAList { from })?;
-        let (file, date) = date.map_or((FILES[1], now), |date| (FILES[0], date));
-        let list = Directory {
-            date: Some(date),
-            companies: companies.into_iter().map(with_keys).collect(),
-        };
-        replace_file(
-            &home.join(file),
-            &serde_json::to_vec(&list).unwrap_or_default(),
-        )
-        .map_err(|error| Failure::io(&home, &error))
     })
-    .await
 }
 
-/// The date of a list, which only that of datenanfragen.de has, and its companies.
-type List = (Option<String>, Vec<ListedCompanyJson>);
+/// Writes a list to its file. One without a date is the CNIL's, and gets the date `fetched_at`.
+fn store_list(home: &Path, list: ParsedList, fetched_at: String) -> Reply<()> {
+    let (file, date) = match list.date {
+        Some(date) => (DATENANFRAGEN_FILE, date),
+        None => (CNIL_FILE, fetched_at),
+    };
+    let directory = Directory {
+        date: Some(date),
+        companies: list.companies.into_iter().map(with_search_keys).collect(),
+    };
+
+    let json = serde_json::to_vec(&directory).unwrap_or_default();
+    replace_file(&home.join(file), &json).map_err(|error| Failure::io(home, &error))
+}
+
+/// The content of one public list.
+#[derive(Default)]
+struct ParsedList {
+    /// Only the list of datenanfragen.de has a date.
+    date: Option<String>,
+    companies: Vec<ListedCompanyJson>,
+}
 
 /// Parses a list in a child process. Returns `None` if the file is neither of the two lists.
-fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
-    let mut stream = LIST.run(&(), Cursor::new(bytes), Some(bytes.len() as u64))?;
+fn parse_in_child(bytes: &[u8]) -> Result<Option<ParsedList>, Stopped> {
+    let mut stream = PARSE_LIST_JOB.run(&(), Cursor::new(bytes), Some(bytes.len() as u64))?;
     let date: Option<String> = stream.require_json(LISTED_MAX_BYTES)?;
+
     let mut companies = Vec::new();
     while let Some(listed) = stream.next_json(LISTED_MAX_BYTES)? {
-        companies.push(checked(listed).ok_or(Stopped::Crashed)?);
+        if !is_valid_company(&listed) {
+            return Err(Stopped::Crashed);
+        }
+        companies.push(listed);
     }
-    Ok((!companies.is_empty()).then(|| (date.as_deref().and_then(filled), companies)))
+    if companies.is_empty() {
+        return Ok(None);
+    }
+
+    let date = date.as_deref().and_then(clean_text);
+    Ok(Some(ParsedList { date, companies }))
 }
 
-fn send_list(parent: &Parent) -> io::Result<()> {
+/// Runs in the child process: parses the file, and sends its date and then each company.
+fn parse_and_send_list(parent: &Parent) -> io::Result<()> {
     let bytes = parent.read_whole_file()?;
-    let dated = datenanfragen(&bytes).map(|(date, companies)| (Some(date), companies));
-    let (date, companies) = dated.unwrap_or_else(|| (None, cnil(&bytes).unwrap_or_default()));
-    parent.send_json(&date)?;
-    companies
-        .iter()
-        .try_for_each(|listed| parent.send_json(listed))
+    let list = parse_datenanfragen(&bytes)
+        .or_else(|| parse_cnil(&bytes))
+        .unwrap_or_default();
+
+    parent.send_json(&list.date)?;
+    for listed in &list.companies {
+        parent.send_json(listed)?;
+    }
+    Ok(())
 }
 
 /// Validates a company that the child process sent, because its addresses become links and
 /// recipients.
-fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
+fn is_valid_company(listed: &ListedCompanyJson) -> bool {
     let ListedCompanyJson {
         company,
         email,
@@ -268,153 +322,172 @@ fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
         runs,
         countries,
         known_as,
-    } = &listed;
+    } = listed;
 
-    let is_sound = chain!([company], email, address, web, domain, runs, countries)
-        .all(|text| plain_lines(text) == *text)
+    let mut texts = chain!([company], email, address, web, domain, runs, countries);
+    texts.all(|text| plain_lines(text) == *text)
         && email.iter().all(|email| is_email(email))
-        && web.iter().all(|web| web_address(web).as_ref() == Some(web))
-        && known_as.is_none();
-    is_sound.then_some(listed)
+        && web
+            .iter()
+            .all(|web| parse_web_address(web).as_ref() == Some(web))
+        && known_as.is_none()
 }
 
-fn with_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
+/// Pairs a company with the keys under which it is found: its name, its domain and its brands.
+fn with_search_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
     let mut keys = vec![name_key(&listed.company), short_name_key(&listed.company)];
-    keys.extend(
-        listed
-            .domain
-            .iter()
-            .chain(&listed.runs)
-            .map(|name| name_key(name)),
-    );
+    for name in listed.domain.iter().chain(&listed.runs) {
+        keys.push(name_key(name));
+    }
 
     // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
-    let brand = listed
-        .domain
-        .as_deref()
-        .map(|domain| name_key(first_label(domain)));
-    keys.extend(brand.filter(|brand| name_key(&listed.company).starts_with(brand)));
+    if let Some(domain) = &listed.domain {
+        let brand = name_key(first_label(domain));
+        if name_key(&listed.company).starts_with(&brand) {
+            keys.push(brand);
+        }
+    }
+
     keys.dedup();
     (listed, keys)
 }
 
+/// Reads a regular file of at most [`LIST_MAX_BYTES`].
 fn read_file(path: &Path) -> Option<Vec<u8>> {
-    fs::metadata(path)
-        .ok()
-        .filter(|about| about.is_file() && about.len() <= LIST_MAX_BYTES)?;
+    let metadata = fs::metadata(path).ok()?;
+    if !metadata.is_file() || metadata.len() > LIST_MAX_BYTES {
+        return None;
+    }
+
     let mut bytes = Vec::new();
-    File::open(path)
-        .ok()?
-        .take(LIST_MAX_BYTES)
-        .read_to_end(&mut bytes)
-        .ok()?;
+    let file = File::open(path).ok()?;
+    file.take(LIST_MAX_BYTES).read_to_end(&mut bytes).ok()?;
     Some(bytes)
 }
 
-fn filled(text: &str) -> Option<String> {
+/// Trims a text of a list and makes it safe to show. Returns `None` if nothing remains.
+fn clean_text(text: &str) -> Option<String> {
     non_empty(&plain_lines(text.trim()))
 }
 
 /// Returns the domain of a site, unless the site is a subdomain: aws.amazon.com does not speak for
 /// amazon.com.
-fn domain_of(site: &str) -> Option<String> {
-    let host = web_address(site)?
-        .parse::<Uri>()
-        .ok()?
-        .host()?
-        .to_ascii_lowercase();
-    registered_domain(&host)
-        .filter(|domain| *domain == host.trim_start_matches("www."))
-        .map(str::to_owned)
+fn site_domain(site: &str) -> Option<String> {
+    let uri: Uri = parse_web_address(site)?.parse().ok()?;
+    let host = uri.host()?.to_ascii_lowercase();
+    let domain = registered_domain(&host)?;
+    (domain == host.trim_start_matches("www.")).then(|| domain.to_owned())
 }
 
-fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedCompanyJson>)> {
+/// Parses the file of datenanfragen.de, whose `companies` is a string that holds JSON again.
+fn parse_datenanfragen(bytes: &[u8]) -> Option<ParsedList> {
     let file: Value = serde_json::from_slice(bytes).ok()?;
     let companies: Vec<Value> = serde_json::from_str(file["companies"].as_str()?).ok()?;
-    let read = |company: &Value| {
-        let text = |name: &str| filled(company[name].as_str()?);
-        let texts = |name: &str| {
-            company[name]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .filter_map(|one| filled(one.as_str()?))
-                .collect()
-        };
+    let date = clean_text(file["date"].as_str()?)?;
 
-        Some(ListedCompanyJson {
-            company: text("name")?,
-            email: text("email").filter(|email| is_email(email)),
-            address: text("address"),
-            web: text("webform")
-                .or_else(|| text("web"))
-                .and_then(|web| web_address(&web)),
-            domain: text("web").and_then(|site| domain_of(&site)),
-            runs: texts("runs"),
-            countries: texts("relevant-countries"),
-            known_as: None,
-        })
-    };
-
-    Some((
-        filled(file["date"].as_str()?)?,
-        companies.iter().filter_map(read).collect(),
-    ))
+    Some(ParsedList {
+        date: Some(date),
+        companies: companies
+            .iter()
+            .filter_map(parse_datenanfragen_company)
+            .collect(),
+    })
 }
 
-/// Parses the CNIL's file, and finds its columns by the words in their titles. The officers' names
-/// are left out.
-fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
+/// Returns `None` for a company without a name. Its other invalid details are left out.
+fn parse_datenanfragen_company(company: &Value) -> Option<ListedCompanyJson> {
+    let text = |name: &str| clean_text(company[name].as_str()?);
+    let texts = |name: &str| {
+        let items = company[name].as_array().into_iter().flatten();
+        items
+            .filter_map(|item| clean_text(item.as_str()?))
+            .collect()
+    };
+
+    Some(ListedCompanyJson {
+        company: text("name")?,
+        email: text("email").filter(|email| is_email(email)),
+        address: text("address"),
+        web: text("webform")
+            .or_else(|| text("web"))
+            .and_then(|web| parse_web_address(&web)),
+        domain: text("web").and_then(|site| site_domain(&site)),
+        runs: texts("runs"),
+        countries: texts("relevant-countries"),
+        known_as: None,
+    })
+}
+
+/// Parses the CNIL's CSV file. The names of the data protection officers are left out.
+fn parse_cnil(bytes: &[u8]) -> Option<ParsedList> {
     let encoding = if str::from_utf8(bytes).is_ok() {
         encoding_rs::UTF_8
     } else {
         encoding_rs::WINDOWS_1252
     };
-    let text = encoding.decode(bytes).0;
+    let (text, _, _) = encoding.decode(bytes);
     let mut table = csv::ReaderBuilder::new()
         .delimiter(b';')
         .flexible(true)
         .from_reader(text.as_bytes());
 
-    let titles: Vec<String> = table
-        .headers()
-        .ok()?
-        .iter()
-        .map(|title| name_key(title).replace("codepostal", "cp"))
-        .collect();
-    let column = |whose: &str, what: &str| {
-        titles
-            .iter()
-            .position(|title| title.contains(whose) && title.contains(what))
-    };
-    let name = column("organisme", "nom")?;
-    let email = column("contact", "mail")?;
-    let web = column("contact", "url");
-    let addresses = ["contact", "organisme"]
-        .map(|whose| ["adresse", "cp", "ville"].map(|what| column(whose, what)));
+    let columns = CnilColumns::find(table.headers().ok()?)?;
+    let rows = table.records().flatten();
+    Some(ParsedList {
+        date: None,
+        companies: rows.filter_map(|row| columns.parse_row(&row)).collect(),
+    })
+}
 
-    let read = |row: csv::StringRecord| {
-        let cell = |column: Option<usize>| filled(row.get(column?)?);
+/// The positions of the columns in the CNIL's file.
+struct CnilColumns {
+    name: usize,
+    email: usize,
+    web: Option<usize>,
+    /// The street, postcode and city of the officer, and then those of the organisation.
+    addresses: [[Option<usize>; 3]; 2],
+}
+
+impl CnilColumns {
+    /// Finds the columns by the words in their titles. Returns `None` without a name or an email.
+    fn find(header: &csv::StringRecord) -> Option<Self> {
+        let titles: Vec<String> = header
+            .iter()
+            .map(|title| name_key(title).replace("codepostal", "cp"))
+            .collect();
+        let column = |owner: &str, detail: &str| {
+            titles
+                .iter()
+                .position(|title| title.contains(owner) && title.contains(detail))
+        };
+        let address = |owner: &str| ["adresse", "cp", "ville"].map(|detail| column(owner, detail));
+
+        Some(Self {
+            name: column("organisme", "nom")?,
+            email: column("contact", "mail")?,
+            web: column("contact", "url"),
+            addresses: [address("contact"), address("organisme")],
+        })
+    }
+
+    /// Reads one organisation, with the first of its addresses that is complete.
+    fn parse_row(&self, row: &csv::StringRecord) -> Option<ListedCompanyJson> {
+        let cell = |column: Option<usize>| clean_text(row.get(column?)?);
         let address = |[street, postcode, city]: [Option<usize>; 3]| {
-            Some(format!(
-                "{}\n{} {}",
-                cell(street)?,
-                cell(postcode)?,
-                cell(city)?
-            ))
+            let street = cell(street)?;
+            Some(format!("{street}\n{} {}", cell(postcode)?, cell(city)?))
         };
 
         Some(ListedCompanyJson {
-            company: cell(Some(name))?,
-            email: cell(Some(email)).filter(|email| is_email(email)),
-            address: addresses.into_iter().find_map(address),
-            web: cell(web).and_then(|web| web_address(&web)),
+            company: cell(Some(self.name))?,
+            email: cell(Some(self.email)).filter(|email| is_email(email)),
+            address: self.addresses.into_iter().find_map(address),
+            web: cell(self.web).and_then(|web| parse_web_address(&web)),
             // The officer's site may be a law firm's.
             domain: None,
             runs: Vec::new(),
             countries: vec!["fr".to_owned()],
             known_as: None,
         })
-    };
-    Some(table.records().flatten().filter_map(read).collect())
+    }
 }

@@ -28,7 +28,7 @@ use allod_protocol::{
 };
 use serde_json::json;
 
-use super::stored_record::{StoredRecord, lock};
+use super::stored_record::{StoredRecord, lock_register};
 
 /// The most senders that mail adds to the register, all of which are held in memory. Further ones
 /// are left out.
@@ -50,44 +50,24 @@ const FIELDS: [&str; 12] = [
     "proven",
 ];
 
-/// Whether the user took this sender off the list.
+/// Whether the person took this sender's company off the list.
 pub fn is_removed(books: &Books, sender: &Sender) -> bool {
     [&sender.name, first_label(&sender.sender)]
         .iter()
         .any(|name| books.corrections.is_removed(&name_key(name)))
 }
 
+/// Adds senders to the register, and merges each with what is already stored about it.
 pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
-    let _lock = lock(&api).await;
-    let stored = StoredRecord::all(&api, "company").await?;
+    let _lock = lock_register(&api).await;
+    let stored_senders = load_stored_senders(&api).await?;
     let books = books(&api).await?;
-    let known: HashMap<_, _> = stored
-        .iter()
-        .filter_map(StoredRecord::sender)
-        .map(|known| (known.sender.clone(), known))
-        .collect();
-    let own = match api
-        .output(command::Get::new(
-            vec![parse_path("contact/me/email")?],
-            None,
-        ))
-        .await
-    {
-        Ok(fields) => fields
-            .first()
-            .map(|field| field.value.to_string().to_lowercase()),
-        _ => None,
-    };
+    let own_email = load_own_email(&api).await?;
+
     let mut items = Vec::new();
     let mut unchanged = 0;
-
     for mut sender in request.senders {
-        // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
-        let is_own = !sender.proven
-            && own
-                .as_ref()
-                .is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
-        if is_own || is_removed(&books, &sender) {
+        if is_own_mail(&sender, own_email.as_deref()) || is_removed(&books, &sender) {
             continue;
         }
 
@@ -96,30 +76,28 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
             sender.reply.clear();
         }
 
-        let before = known.get(&sender.sender);
-        if before.is_none() && known.len() + items.len() >= SENDERS_MAX {
-            continue;
-        }
-        if let Some(mut merged) = before.cloned() {
-            merged.merge(sender);
-            sender = merged;
-        }
-
-        if before == Some(&sender) {
-            unchanged += 1;
-        } else {
-            items.push(item(sender)?);
+        match stored_senders.get(&sender.sender) {
+            Some(stored) => {
+                let mut merged = stored.clone();
+                merged.merge(sender);
+                if merged == *stored {
+                    unchanged += 1;
+                } else {
+                    items.push(to_import_item(merged)?);
+                }
+            }
+            None if stored_senders.len() + items.len() >= SENDERS_MAX => {}
+            None => items.push(to_import_item(sender)?),
         }
     }
 
-    let import = request.import.map(parse_import_id).transpose()?;
-    let writing = ImportWriter {
+    let writer = ImportWriter {
         name: request.name,
-        import,
+        import: request.import.map(parse_import_id).transpose()?,
         dry_run: request.dry_run,
         may_change_lent: false,
     };
-    let mut imported = writing
+    let mut imported = writer
         .write(&api, "mail", None, items.into_iter().collect())
         .await?;
     imported.records += unchanged;
@@ -127,7 +105,34 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
     Ok(imported)
 }
 
-fn item(sender: Sender) -> Reply<ImportItem> {
+/// Loads the senders of the register, by their domain or address.
+async fn load_stored_senders(api: &Api) -> Reply<HashMap<String, Sender>> {
+    let records = StoredRecord::load_all(api, "company").await?;
+    let senders = records.iter().filter_map(StoredRecord::to_sender);
+    Ok(senders
+        .map(|sender| (sender.sender.clone(), sender))
+        .collect())
+}
+
+/// Loads the person's email address in lower case, if there is one.
+async fn load_own_email(api: &Api) -> Reply<Option<String>> {
+    let get = command::Get::new(vec![parse_path("contact/me/email")?], None);
+    let Ok(fields) = api.output(get).await else {
+        return Ok(None);
+    };
+    Ok(fields
+        .first()
+        .map(|field| field.value.to_string().to_lowercase()))
+}
+
+/// Whether these are copies of mail that the person sent. Those are not authenticated, unlike mail
+/// from the provider of the same domain.
+fn is_own_mail(sender: &Sender, own_email: Option<&str>) -> bool {
+    !sender.proven && own_email.is_some_and(|email| email.ends_with(&format!("@{}", sender.sender)))
+}
+
+/// Converts a sender into its `company` record, whose id is the sender's domain or address.
+fn to_import_item(sender: Sender) -> Reply<ImportItem> {
     let id = if sender.sender.contains('.') {
         RecordId::escape(&sender.sender).ok()
     } else {
@@ -137,16 +142,15 @@ fn item(sender: Sender) -> Reply<ImportItem> {
         kind: parse_kind("company")?,
         id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))?,
     };
-    let members = json!(sender);
 
-    let fields = FIELDS
-        .into_iter()
-        .filter(|name| members[name] != "")
-        .filter_map(|name| {
-            Some((
-                FieldName::parse(name).ok()?,
-                Value::Scalar(infer_scalar(&members[name])?),
-            ))
-        });
-    Ok(ImportItem::new(record, fields.collect()))
+    let members = json!(sender);
+    let to_field = |name: &str| {
+        let scalar = infer_scalar(&members[name])?;
+        Some((FieldName::parse(name).ok()?, Value::Scalar(scalar)))
+    };
+    let filled = FIELDS.into_iter().filter(|name| members[name] != "");
+    Ok(ImportItem::new(
+        record,
+        filled.filter_map(to_field).collect(),
+    ))
 }

@@ -1,14 +1,14 @@
-//! Caches the relationships and their loans for the register, and reloads only those that a commit
+//! Caches the relationships and their grants for the register, and reloads only those that a commit
 //! has touched.
 //!
-//! Reading a thousand takes longer than a screen may. It is kept with the books, so `lock` drops
-//! it. What is stored is always current, but a peer's `online`, `via`, `due` and the like may be
-//! old, and the register must not show them.
+//! Reading a thousand relationships takes longer than a screen may wait. The cache is attached to
+//! the books, so locking the node drops it. Stored values are always current, but a peer's
+//! `online`, `via`, `due` and the like may be stale, and the register must not show them.
 
 use std::collections::{BTreeMap, HashMap};
 
 use allod_app::{
-    peers,
+    peers::load_given_grants,
     server::{Api, Reply},
 };
 use allod_finance::Books;
@@ -23,90 +23,96 @@ use itertools::Itertools;
 use tokio::sync::Mutex;
 
 #[derive(Default)]
-struct Cache {
+struct PeerCache {
     /// `None` until everything has been read.
     revision: Option<u64>,
     peers: BTreeMap<RelationshipId, PeerView>,
     /// `None` until somebody asks for them.
-    loans: Option<HashMap<RelationshipId, Vec<GrantView>>>,
+    grants: Option<HashMap<RelationshipId, Vec<GrantView>>>,
 }
 
-/// All relationships, by petname.
-pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
-    let shared = books.get_or_derive(|_| Mutex::<Cache>::default());
+/// Loads all relationships, sorted by petname.
+pub async fn load_peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
+    let shared = books.get_or_derive(|_| Mutex::<PeerCache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
-    Ok(cache
-        .peers
-        .values()
-        .sorted_by_key(|peer| &peer.peer)
-        .cloned()
-        .collect())
+
+    let sorted = cache.peers.values().sorted_by_key(|peer| &peer.peer);
+    Ok(sorted.cloned().collect())
 }
 
-/// All grants that the person gave, in any state.
-pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
-    let shared = books.get_or_derive(|_| Mutex::<Cache>::default());
+/// Loads all grants that the person gave, in any state.
+pub async fn load_grants(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
+    let shared = books.get_or_derive(|_| Mutex::<PeerCache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
-    if cache.loans.is_none() {
-        // A peer that is renamed just now is missed here, and read again next time.
-        let ids: HashMap<_, _> = cache
-            .peers
-            .values()
-            .map(|peer| (&peer.peer, peer.id))
-            .collect();
-        let loans = peers::load_given_grants(api, None)
-            .await?
-            .into_iter()
-            .filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
-        cache.loans = Some(loans.into_group_map());
+    if cache.grants.is_none() {
+        cache.load_all_grants(api).await?;
     }
 
-    Ok(cache
-        .loans
-        .iter()
-        .flat_map(HashMap::values)
-        .flatten()
-        .cloned()
-        .collect())
+    let lists = cache.grants.iter().flat_map(HashMap::values);
+    Ok(lists.flatten().cloned().collect())
 }
 
-impl Cache {
-    /// The revision moves last, so that work which fails or is cancelled is done again.
+impl PeerCache {
+    /// Reloads the relationships that commits have touched, or all if those are not known.
     async fn refresh(&mut self, api: &Api) -> Reply<()> {
         let (revision, touched) = api.event_buffer().changes.touched_since(self.revision);
         match touched {
             Some(touched) => {
                 for id in touched {
-                    self.read_again(api, id).await?;
+                    self.reload_peer(api, id).await?;
                 }
             }
             None => {
                 let peers = api.output(command::Peers {}).await?;
                 self.peers = peers.into_iter().map(|peer| (peer.id, peer)).collect();
-                self.loans = None;
+                self.grants = None;
             }
         }
 
+        // The revision moves last, so that work which fails or is cancelled is done again.
         self.revision = Some(revision);
         Ok(())
     }
 
-    async fn read_again(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
-        let peer = api.find(command::Peer { name: id.long() }).await?;
-        match (&mut self.loans, &peer) {
-            (Some(loans), Some(_)) => {
-                drop(loans.insert(id, peers::load_given_grants(api, Some(id.long())).await?))
+    /// Reloads one relationship with its grants, or drops it if it no longer exists.
+    async fn reload_peer(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
+        let Some(peer) = api
+            .find(command::Peer {
+                name: id.to_full_string(),
+            })
+            .await?
+        else {
+            if let Some(grants) = &mut self.grants {
+                grants.remove(&id);
             }
-            (Some(loans), None) => drop(loans.remove(&id)),
-            (None, _) => {}
-        }
-
-        match peer {
-            Some(peer) => self.peers.insert(id, peer),
-            None => self.peers.remove(&id),
+            self.peers.remove(&id);
+            return Ok(());
         };
+
+        if let Some(grants) = &mut self.grants {
+            grants.insert(id, load_given_grants(api, Some(id.to_full_string())).await?);
+        }
+        self.peers.insert(id, peer);
+        Ok(())
+    }
+
+    async fn load_all_grants(&mut self, api: &Api) -> Reply<()> {
+        let ids_by_petname: HashMap<_, _> = self
+            .peers
+            .values()
+            .map(|peer| (&peer.peer, peer.id))
+            .collect();
+
+        let mut by_peer: HashMap<_, Vec<_>> = HashMap::new();
+        for grant in load_given_grants(api, None).await? {
+            // A peer that is renamed just now is missed here, and read again next time.
+            if let Some(id) = ids_by_petname.get(&grant.peer) {
+                by_peer.entry(*id).or_default().push(grant);
+            }
+        }
+        self.grants = Some(by_peer);
         Ok(())
     }
 }

@@ -31,19 +31,22 @@ use allod_protocol::step::{
 use itertools::Itertools;
 use tokio::sync::Mutex;
 
-pub use self::entry::{Entry, undo};
+pub use self::entry::{CompanyEntry, undo_correction};
 use super::{payee_summary::PayeeSummary, peer_cache, stored_record::StoredRecord};
 
 /// The data from which the register is built.
-pub struct Sources {
+pub struct RegisterSources {
     pub books: Arc<Books>,
-    known: Arc<CachedSources>,
+    cached: Arc<CachedSources>,
+    /// Empty until [`Self::with_peers`] has loaded them.
     pub peers: Vec<PeerView>,
 }
 
 /// What is cached with the books, and read again when a `company` record has changed.
 struct CachedSources {
+    /// The revision of the `company` records.
     revision: u64,
+    /// The records that the person typed.
     typed: Vec<StoredRecord>,
     /// The best evidence comes first.
     senders: Vec<Sender>,
@@ -51,505 +54,595 @@ struct CachedSources {
 }
 
 impl CachedSources {
-    async fn read(api: &Api, books: &Books, revision: u64) -> Reply<Arc<Self>> {
-        let records = StoredRecord::all(api, "company")
-            .await?
-            .into_iter()
-            .filter(|record| !record.is_correction());
-        let (mut senders, typed): (Vec<Sender>, _) = records
-            .map(|record| record.sender().ok_or(record))
-            .partition_result();
+    /// Reads the `company` records, and sorts them into senders and typed records.
+    async fn load(api: &Api, books: &Books, revision: u64) -> Reply<Arc<Self>> {
+        let mut senders = Vec::new();
+        let mut typed = Vec::new();
+        for record in StoredRecord::load_all(api, "company").await? {
+            if record.is_correction() {
+                continue;
+            }
+            match record.to_sender() {
+                Some(sender) => senders.push(sender),
+                None => typed.push(record),
+            }
+        }
+
         senders.sort_by_key(|sender| {
             (
-                sender.sender.contains('@'),
+                is_single_address(sender),
                 !sender.proven,
                 Reverse(sender.mails),
             )
         });
-
         Ok(Arc::new(Self {
             revision,
             typed,
             senders,
-            payees: books.get_or_derive(PayeeSummary::all),
+            payees: books.get_or_derive(PayeeSummary::summarize_all),
         }))
     }
 }
 
-impl Sources {
-    pub async fn read(api: &Api) -> Reply<Self> {
-        Self::without_peers(api).await?.with_peers(api).await
+/// Whether a sender is one address at a mail provider, and has no domain of its own.
+fn is_single_address(sender: &Sender) -> bool {
+    sender.sender.contains('@')
+}
+
+impl RegisterSources {
+    /// Loads all sources, including the relationships.
+    pub async fn load(api: &Api) -> Reply<Self> {
+        Self::load_without_peers(api).await?.with_peers(api).await
     }
 
-    pub async fn without_peers(api: &Api) -> Reply<Self> {
+    /// Loads the books and the `company` records, from the cache if they have not changed.
+    pub async fn load_without_peers(api: &Api) -> Reply<Self> {
         let books = books(api).await?;
         let revision = with_index(api, |index| index.revision("company")).await?;
+
         let shared = books.get_or_derive(|_| Mutex::<Option<Arc<CachedSources>>>::default());
-        let mut cached = shared.lock().await;
-        let known = match cached.take().filter(|known| known.revision == revision) {
-            Some(known) => known,
-            None => CachedSources::read(api, &books, revision).await?,
+        let mut slot = shared.lock().await;
+        let cached = match slot.take().filter(|cached| cached.revision == revision) {
+            Some(cached) => cached,
+            None => CachedSources::load(api, &books, revision).await?,
         };
-        *cached = Some(Arc::clone(&known));
+        *slot = Some(Arc::clone(&cached));
+
         Ok(Self {
             books,
-            known,
+            cached,
             peers: Vec::new(),
         })
     }
 
+    /// Adds all relationships.
     pub async fn with_peers(self, api: &Api) -> Reply<Self> {
         Ok(Self {
-            peers: peer_cache::peers(api, &self.books).await?,
+            peers: peer_cache::load_peers(api, &self.books).await?,
             ..self
         })
     }
 
     /// A number that changes with the `company` records, as long as the books are the same.
     pub fn revision(&self) -> u64 {
-        self.known.revision
+        self.cached.revision
     }
 
     /// Whether there is nothing to join the relationships with. Then they need not be read, and
     /// there may be thousands.
     pub fn is_empty(&self) -> bool {
-        let CachedSources {
-            typed,
-            senders,
-            payees,
-            ..
-        } = &*self.known;
-        typed.is_empty()
-            && senders.is_empty()
-            && payees.is_empty()
+        self.cached.typed.is_empty()
+            && self.cached.senders.is_empty()
+            && self.cached.payees.is_empty()
             && self.books.corrections.all().is_empty()
     }
 
-    pub fn join(&self) -> Register {
-        Register::join(self, &self.books.corrections)
+    /// Builds the register under the stored corrections.
+    pub fn build_register(&self) -> Register {
+        Register::build(self, &self.books.corrections)
     }
 }
 
+/// All companies and other payees, with the indexes by which a name, a domain or an id finds them.
 #[derive(Default)]
 pub struct Register {
-    entries: Vec<Entry>,
+    entries: Vec<CompanyEntry>,
     /// Indexes into `entries` by name key. Peers' names are not included.
-    places: HashMap<String, usize>,
-    domains: HashMap<String, usize>,
+    by_name_key: HashMap<String, usize>,
+    /// Indexes into `entries` by a sender's domain or address.
+    by_sender: HashMap<String, usize>,
     /// Indexes into `entries` by `c-` id.
-    relationships: HashMap<String, usize>,
-    /// The entry indexes and `c-` ids of the peers, by the keys of their petnames.
-    petnames: HashMap<String, Vec<(usize, String)>>,
-    /// Whether lookups also find the entries that are aside.
-    finds_all: bool,
+    by_peer_id: HashMap<String, usize>,
+    /// The peers, by the keys of their petnames.
+    by_petname_key: HashMap<String, Vec<IndexedPeer>>,
+    /// Whether lookups also find the hidden entries.
+    includes_hidden: bool,
 }
 
-/// The index of an entry that matches a text, and the `c-` id of the peer that the text names, if
-/// any.
-type Fit = (usize, Option<String>);
+/// A peer, and the entry that it belongs to.
+#[derive(Clone)]
+struct IndexedPeer {
+    entry_index: usize,
+    /// Its `c-` id.
+    id: String,
+}
+
+/// An entry that a name or an id may mean.
+struct Candidate {
+    entry_index: usize,
+    /// The `c-` id of the peer, if the text names a peer of the entry.
+    peer_id: Option<String>,
+}
+
+impl Candidate {
+    fn company(entry_index: usize) -> Self {
+        Self {
+            entry_index,
+            peer_id: None,
+        }
+    }
+
+    fn peer(peer: IndexedPeer) -> Self {
+        Self {
+            entry_index: peer.entry_index,
+            peer_id: Some(peer.id),
+        }
+    }
+}
 
 impl Register {
-    pub async fn read(api: &Api) -> Reply<Self> {
-        Ok(Sources::read(api).await?.join())
+    /// Loads all sources and builds the register.
+    pub async fn load(api: &Api) -> Reply<Self> {
+        Ok(RegisterSources::load(api).await?.build_register())
     }
 
-    /// The company or the peer that `who` names.
-    pub async fn find(api: &Api, who: &str) -> Reply<Entry> {
-        let sources = Sources::without_peers(api).await?;
+    /// Finds the company or the peer that `who` names.
+    ///
+    /// # Errors
+    /// Those of [`Register::resolve`].
+    pub async fn find_entry(api: &Api, who: &str) -> Reply<CompanyEntry> {
+        let mut sources = RegisterSources::load_without_peers(api).await?;
+
+        // If there are only peers, the engine finds the one that is meant without reading all.
+        let get_peer = command::Peer {
+            name: who.to_owned(),
+        };
         if sources.is_empty()
-            && let Ok(peer) = api
-                .output(command::Peer {
-                    name: who.to_owned(),
-                })
-                .await
+            && let Ok(peer) = api.output(get_peer).await
         {
-            return Sources {
-                peers: vec![peer],
-                ..sources
-            }
-            .join()
-            .take(who);
+            sources.peers = vec![peer];
+        } else {
+            sources = sources.with_peers(api).await?;
         }
-        sources.with_peers(api).await?.join().take(who)
+        sources.build_register().resolve(who)
     }
 
-    /// Also finds the entries that are set aside.
-    pub async fn find_any(api: &Api, who: &str) -> Reply<Entry> {
-        Self::read(api).await?.take_any(who)
+    /// Works like [`Register::find_entry`], but also finds the hidden entries.
+    pub async fn find_including_hidden(api: &Api, who: &str) -> Reply<CompanyEntry> {
+        Self::load(api).await?.resolve_including_hidden(who)
     }
 
     /// Joins the sources under these corrections, which differ from those of the books for a
     /// preview.
-    pub fn join(Sources { known, peers, .. }: &Sources, corrections: &Corrections) -> Self {
+    pub fn build(sources: &RegisterSources, corrections: &Corrections) -> Self {
+        // The source that first has a name creates its entry, so the order matters.
         let mut register = Self::default();
-        corrections
-            .renamed_or_merged()
-            .for_each(|said| register.add_joined(said));
-        peers
-            .iter()
-            .for_each(|peer| register.add_peer(peer.clone(), corrections));
-        known
-            .typed
-            .iter()
-            .for_each(|record| register.add_typed(record.clone()));
-        known
-            .senders
-            .iter()
-            .for_each(|sender| register.add_sender(sender.clone()));
-
-        for tally in known.payees.iter() {
-            let known = register.place(&tally.keys);
-            // A transfer may go to a friend and a fee names nobody, so neither makes an entry
-            // listed.
-            let place = register.entry(known, &tally.payee.name, &tally.keys[..1]);
-            let entry = &mut register.entries[place];
-            let is_removed = || {
-                corrections
-                    .find_by_payee(&tally.payee)
-                    .is_some_and(|said| said.is_removed)
-            };
-            entry.is_aside |= known.is_none() && (tally.paid.is_none() || is_removed());
-            entry.add_payments(tally);
+        for corrected in corrections.renamed_or_merged() {
+            register.add_corrected(corrected);
         }
-
-        // A correction must be found by its name also when nothing else shows that name.
-        for correction in corrections
-            .all()
-            .iter()
-            .filter(|correction| !correction.keys.is_empty())
-        {
-            if register.place(&correction.keys).is_none() {
-                let place = register.entry(None, &correction.name, &correction.keys);
-                register.entries[place].is_aside = true;
-            }
+        for peer in &sources.peers {
+            register.add_peer(peer.clone(), corrections);
         }
-
-        register
-            .entries
-            .iter_mut()
-            .for_each(|entry| entry.take_corrections(corrections));
-        for place in 0..register.entries.len() {
-            let entry = &register.entries[place];
-            if register.petnames.is_empty() && entry.senders.is_empty() {
-                continue;
-            }
-
-            let mut peers = register
-                .petnames
-                .get(&name_key(&entry.name))
-                .into_iter()
-                .flatten();
-            let is_shared = !entry.keys.is_empty() && peers.any(|(other, _)| *other != place);
-            let namesakes = register.namesakes(place);
-            register.entries[place].is_name_shared = is_shared || !namesakes.is_empty();
-            register.entries[place].namesakes = namesakes;
+        for record in &sources.cached.typed {
+            register.add_typed(record.clone());
         }
+        for sender in &sources.cached.senders {
+            register.add_sender(sender.clone());
+        }
+        for summary in sources.cached.payees.iter() {
+            register.add_payee(summary, corrections);
+        }
+        register.add_orphaned_corrections(corrections);
+
+        for entry in &mut register.entries {
+            entry.apply_corrections(corrections);
+        }
+        register.mark_shared_names();
         register
     }
 
-    fn add_joined(&mut self, said: &CorrectedCompany) {
-        let place = self.entry(None, &said.name, &said.keys);
-        self.relationships
-            .extend(said.peers.iter().map(|id| (id.clone(), place)));
-        let entry = &mut self.entries[place];
-        entry.name = said.display_name().unwrap_or_default().to_owned();
-        entry.joined = Some(said.clone());
+    /// Adds a company that the person renamed or merged, so that all its names and peers lead to
+    /// one entry.
+    fn add_corrected(&mut self, corrected: &CorrectedCompany) {
+        let index = self.upsert_entry(None, &corrected.name, &corrected.keys);
+        for id in &corrected.peers {
+            self.by_peer_id.insert(id.clone(), index);
+        }
+
+        let entry = &mut self.entries[index];
+        entry.name = corrected.display_name().unwrap_or_default().to_owned();
+        entry.corrected = Some(corrected.clone());
     }
 
+    /// Adds a peer to the entry that the person merged it into, or else to a new one.
     fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
-        let id = peer.id.long();
+        let id = peer.id.to_full_string();
+        let merged_into = self.by_peer_id.get(&id).copied();
+        let entry_index = self.upsert_entry(merged_into, &peer.peer, &[]);
 
-        let was_removed =
-            |one: &&Correction| one.made_at.is_none() && one.change == Change::NoCompany;
-        let place = self.entry(self.relationships.get(&id).copied(), &peer.peer, &[]);
-        self.relationships.insert(id.clone(), place);
-        let is_shown = match peer.state {
+        self.by_peer_id.insert(id.clone(), entry_index);
+        let same_petname = self.by_petname_key.entry(name_key(&peer.peer)).or_default();
+        same_petname.push(IndexedPeer { entry_index, id });
+
+        let is_visible = match peer.state {
             PeerState::Pending => false,
-            PeerState::Closed => {
-                // Older homes took a peer off the list by its name.
-                let name = name_key(&peer.peer);
-                !corrections.is_removed(&id)
-                    && !corrections
-                        .all()
-                        .iter()
-                        .filter(was_removed)
-                        .any(|one| one.keys.contains(&name))
-            }
+            PeerState::Closed => !is_peer_removed(&peer, corrections),
             _ => true,
         };
-        self.petnames
-            .entry(name_key(&peer.peer))
-            .or_default()
-            .push((place, id));
-        let entry = &mut self.entries[place];
-        entry.is_listed |= is_shown && peer.kind == Some(NodeKind::Company);
-        entry.is_in_sight |= is_shown;
+        let entry = &mut self.entries[entry_index];
+        entry.is_listed |= is_visible && peer.kind == Some(NodeKind::Company);
+        entry.has_visible_peer |= is_visible;
         entry.peers.push(peer);
     }
 
+    /// Adds a record that the person typed to the entry of its peer or of its name.
     fn add_typed(&mut self, record: StoredRecord) {
-        let place = match record.text("relationship") {
-            // An export may come from a home with other relationships.
-            Some(id) => self.relationships.get(&id).copied(),
+        let index = match record.text("relationship") {
+            Some(id) => match self.by_peer_id.get(&id) {
+                Some(index) => *index,
+                // An export may come from a home with other relationships.
+                None => return,
+            },
             None => {
-                let name = record
-                    .text("name")
-                    .unwrap_or_else(|| record.path.trim_start_matches("company/").to_owned());
+                let record_id = record.path.trim_start_matches("company/");
+                let name = record.text("name").unwrap_or_else(|| record_id.to_owned());
                 let keys = [name_key(&name)];
-                Some(self.entry(self.place(&keys), &name, &keys))
+                self.upsert_entry(self.index_of_keys(&keys), &name, &keys)
             }
         };
-        if let Some(entry) = place.map(|place| &mut self.entries[place]) {
-            entry.is_listed = true;
-            entry.typed.push(record);
-        }
+
+        let entry = &mut self.entries[index];
+        entry.is_listed = true;
+        entry.typed_records.push(record);
     }
 
+    /// Adds a sender of mail to the entry of its domain or of its name, or else to a new one.
     fn add_sender(&mut self, sender: Sender) {
         // A sender can choose any name, but only a brand can write from the brand's own domain.
-        let is_mailbox = sender.sender.contains('@');
-        let brand = if is_mailbox {
+        let brand = if is_single_address(&sender) {
             None
         } else {
-            brands::find_by_domain(&sender.sender)
-        }
-        .map(|brand| brand.name);
+            brands::find_by_domain(&sender.sender).map(|brand| brand.name)
+        };
+        let domain_label = first_label(&sender.sender);
         let mut name = brand.unwrap_or(&sender.name).to_owned();
-        let mut place = self.place(&[name_key(brand.unwrap_or(first_label(&sender.sender)))]);
 
-        if place.is_none() {
-            place = self.place(&[name_key(&name)]);
-            // Anybody can open a mailbox under the name of a company that writes from its own
+        let mut index = self.index_of_keys(&[name_key(brand.unwrap_or(domain_label))]);
+        if index.is_none() {
+            // Anybody can open a mail account under the name of a company that writes from its own
             // domain.
-            let has_domain = || place.is_some_and(|place| !self.entries[place].senders.is_empty());
-            if is_mailbox && (has_domain() || brands::find(&name, None).is_some()) {
+            if is_single_address(&sender) && self.is_name_of_sender_or_brand(&name) {
                 name = format!("{name} ({})", sender.sender);
-                place = None;
+            } else {
+                index = self.index_of_keys(&[name_key(&name)]);
             }
         }
 
-        let mut keys = vec![
-            name_key(&name),
-            name_key(first_label(&sender.sender)),
-            name_key(&sender.sender),
-        ];
-        keys.extend(brand.map(|_| name_key(&sender.name)));
-        let place = place.or_else(|| self.place(&keys));
+        let sender_key = name_key(&sender.sender);
+        let mut keys = vec![name_key(&name), name_key(domain_label), sender_key.clone()];
+        if brand.is_some() {
+            keys.push(name_key(&sender.name));
+        }
+        let index = index.or_else(|| self.index_of_keys(&keys));
 
         // A company that gets letters could send mail under another's name, and so receive that
-        // one's letters too.
-        if let Some(entry) = place
-            .map(|place| &self.entries[place])
-            .filter(|entry| entry.is_vouched_for())
+        // one's letters too. So it gains only keys that resemble the name that it already has.
+        if let Some(index) = index
+            && self.entries[index].is_vouched_for()
         {
-            let own = name_key(&entry.first_name);
+            let own_key = name_key(&self.entries[index].original_name);
             keys.retain(|key| {
-                own.contains(key) || *key == self::name_key(&sender.sender) && key.starts_with(&own)
+                own_key.contains(key) || (*key == sender_key && key.starts_with(&own_key))
             });
         }
 
-        let place = self.entry(place, &name, &keys);
-        self.domains.insert(sender.sender.clone(), place);
-        let entry = &mut self.entries[place];
+        let index = self.upsert_entry(index, &name, &keys);
+        self.by_sender.insert(sender.sender.clone(), index);
+        let entry = &mut self.entries[index];
         entry.is_listed = true;
         entry.senders.push(sender);
     }
 
-    fn place(&self, keys: &[String]) -> Option<usize> {
-        keys.iter().find_map(|key| self.places.get(key)).copied()
+    /// Whether this is the name of a known brand, or of an entry that already has mail.
+    fn is_name_of_sender_or_brand(&self, name: &str) -> bool {
+        let index = self.index_of_keys(&[name_key(name)]);
+        let has_mail = index.is_some_and(|index| !self.entries[index].senders.is_empty());
+        has_mail || brands::find(name, None).is_some()
     }
 
-    /// Returns `place`, or the index of a new entry, and registers these keys for it.
-    fn entry(&mut self, place: Option<usize>, name: &str, keys: &[String]) -> usize {
-        let place = place.unwrap_or_else(|| {
-            self.entries.push(Entry::called(name));
-            self.entries.len() - 1
-        });
-        for key in keys {
-            if !self.places.contains_key(key) {
-                self.places.insert(key.clone(), place);
-                self.entries[place].keys.push(key.clone());
+    /// Adds the payments with one payee to the entry of its name, or else to a new one.
+    fn add_payee(&mut self, summary: &PayeeSummary, corrections: &Corrections) {
+        let existing = self.index_of_keys(&summary.keys);
+        let index = self.upsert_entry(existing, &summary.payee.name, &summary.keys[..1]);
+        let entry = &mut self.entries[index];
+
+        if existing.is_none() {
+            let corrected = corrections.find_by_payee(&summary.payee);
+            let is_removed = corrected.is_some_and(|corrected| corrected.is_removed);
+            entry.is_hidden |= summary.paid.is_none() || is_removed;
+        }
+        entry.add_payments(summary);
+    }
+
+    /// Adds a hidden entry for each correction whose name no other source has, so that the person
+    /// can still find and undo it.
+    fn add_orphaned_corrections(&mut self, corrections: &Corrections) {
+        for correction in corrections.all() {
+            if !correction.keys.is_empty() && self.index_of_keys(&correction.keys).is_none() {
+                let index = self.upsert_entry(None, &correction.name, &correction.keys);
+                self.entries[index].is_hidden = true;
             }
         }
-        place
     }
 
-    /// The companies that the person sees.
-    pub fn listed(mut self) -> Vec<Entry> {
+    /// Notes in each entry whether its name also fits a peer or another entry.
+    fn mark_shared_names(&mut self) {
+        for index in 0..self.entries.len() {
+            let entry = &self.entries[index];
+            if self.by_petname_key.is_empty() && entry.senders.is_empty() {
+                continue;
+            }
+
+            let peers = self.peers_with_petname(&entry.name);
+            let is_name_of_other_peer =
+                !entry.keys.is_empty() && peers.iter().any(|peer| peer.entry_index != index);
+            let namesakes = self.namesakes(index);
+
+            let entry = &mut self.entries[index];
+            entry.is_name_shared = is_name_of_other_peer || !namesakes.is_empty();
+            entry.namesakes = namesakes;
+        }
+    }
+
+    /// The index of the entry that has the first known one of these name keys.
+    fn index_of_keys(&self, keys: &[String]) -> Option<usize> {
+        keys.iter()
+            .find_map(|key| self.by_name_key.get(key))
+            .copied()
+    }
+
+    /// Returns the index `existing`, or else that of a new entry with this name. The entry gets
+    /// those of `keys` that no entry has yet.
+    fn upsert_entry(&mut self, existing: Option<usize>, name: &str, keys: &[String]) -> usize {
+        let index = existing.unwrap_or_else(|| {
+            self.entries.push(CompanyEntry::new(name));
+            self.entries.len() - 1
+        });
+
+        for key in keys {
+            if !self.by_name_key.contains_key(key) {
+                self.by_name_key.insert(key.clone(), index);
+                self.entries[index].keys.push(key.clone());
+            }
+        }
+        index
+    }
+
+    /// Returns the companies that the person sees in the list.
+    pub fn into_listed(mut self) -> Vec<CompanyEntry> {
         self.entries.retain(|entry| entry.is_listed);
         self.entries
     }
 
-    /// Works like [`Register::take`], but also finds every payee, and the companies that were taken
+    /// Works like [`Register::resolve`], but also finds every payee, and the companies that were taken
     /// off the list.
-    pub fn take_any(self, who: &str) -> Reply<Entry> {
-        Self {
-            finds_all: true,
-            ..self
+    pub fn resolve_including_hidden(mut self, who: &str) -> Reply<CompanyEntry> {
+        self.includes_hidden = true;
+        self.resolve(who)
+    }
+
+    /// Finds the entry with this id, name or sender, and ignores what peers call themselves. It
+    /// serves corrections of payments, which never reach a peer.
+    pub fn find_payee(&self, who: &str) -> Option<&CompanyEntry> {
+        let name = who.strip_prefix(ID_PREFIX).unwrap_or(who);
+        match self.index_of_keys(&[name_key(name)]) {
+            Some(index) => Some(&self.entries[index]),
+            None => self.find_by_sender(&who.to_lowercase()),
         }
-        .take(who)
     }
 
-    /// The entry that has this id or else this name, whatever peers call themselves. It is for what
-    /// is said about payments, which never reaches a peer.
-    pub fn payee(&self, who: &str) -> Option<&Entry> {
-        let place = self.place(&[name_key(who.strip_prefix(ID_PREFIX).unwrap_or(who))]);
-        place
-            .map(|place| &self.entries[place])
-            .or_else(|| self.sender(&who.to_lowercase()))
+    /// Finds the entry under which this sender's mail is counted.
+    pub fn find_by_sender(&self, sender: &str) -> Option<&CompanyEntry> {
+        self.by_sender
+            .get(sender)
+            .map(|index| &self.entries[*index])
     }
 
-    /// The entry under which this sender's mail is counted.
-    pub fn sender(&self, sender: &str) -> Option<&Entry> {
-        self.domains.get(sender).map(|place| &self.entries[*place])
-    }
-
-    /// The company with this id, name or domain. A part of a name is not enough, since a letter
-    /// must not go to a similar company.
+    /// Returns the company with this id, name or domain. A part of a name is not enough, since a
+    /// letter must not go to a similar company.
     ///
     /// # Errors
     /// `node-no-company`, or `node-several-companies` if a peer has the name too.
-    pub fn take(self, who: &str) -> Reply<Entry> {
-        let fits = self.by_id(who).unwrap_or_else(|| self.by_name(who));
-        self.only(who, fits)
+    pub fn resolve(self, who: &str) -> Reply<CompanyEntry> {
+        let candidates = self
+            .candidates_by_id(who)
+            .unwrap_or_else(|| self.candidates_by_name(who));
+        self.take_only_candidate(who, candidates)
     }
 
-    /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name
-    /// gives a new entry.
-    pub fn take_or_add(mut self, name: &str) -> Reply<Entry> {
-        self.finds_all = true;
-        match self
-            .by_id(name)
-            .or_else(|| Some(vec![(self.named(name)?, None)]))
-        {
-            Some(fits) => self.only(name, fits),
-            None => Ok(Entry::named(name)),
+    /// Works like [`Register::resolve_including_hidden`], but never matches a peer by its name alone. An unknown
+    /// name gives a new entry.
+    pub fn resolve_or_create(mut self, name: &str) -> Reply<CompanyEntry> {
+        self.includes_hidden = true;
+        if let Some(candidates) = self.candidates_by_id(name) {
+            return self.take_only_candidate(name, candidates);
+        }
+
+        match self.find_by_sender_or_name(name) {
+            Some(index) => Ok(self.entries.swap_remove(index)),
+            None => Ok(CompanyEntry::with_name_key(name)),
         }
     }
 
-    fn only(mut self, who: &str, fits: Vec<Fit>) -> Reply<Entry> {
-        let typed = |(place, peer): &Fit| peer.clone().unwrap_or_else(|| self.entries[*place].id());
-        match fits.as_slice() {
-            [] => Err(NodeRefusal::NoCompany {
-                name: who.to_owned(),
+    /// Returns the entry of the only candidate, and refuses `who` if it has none or several.
+    fn take_only_candidate(mut self, who: &str, candidates: Vec<Candidate>) -> Reply<CompanyEntry> {
+        let name = who.to_owned();
+        match candidates.as_slice() {
+            [] => Err(NodeRefusal::NoCompany { name }.into()),
+            [only] => {
+                let mut entry = self.entries.swap_remove(only.entry_index);
+                entry.chosen_peer_id.clone_from(&only.peer_id);
+                Ok(entry)
             }
-            .into()),
-            [(place, peer)] => {
-                let entry = self.entries.swap_remove(*place);
-                Ok(Entry {
-                    chosen: peer.clone(),
-                    ..entry
-                })
+            [first, .., last] => {
+                // A company comes before the peers.
+                let sort = if first.peer_id.is_some() {
+                    "peers"
+                } else {
+                    "both"
+                };
+                let mut ids = candidates
+                    .iter()
+                    .map(|candidate| self.candidate_id(candidate));
+                Err(NodeRefusal::SeveralCompanies {
+                    name,
+                    peer: self.candidate_id(last),
+                    other: self.candidate_id(first),
+                    fits: ids.join(", "),
+                    sort: sort.to_owned(),
+                }
+                .into())
             }
-            [first, .., last] => Err(NodeRefusal::SeveralCompanies {
-                name: who.to_owned(),
-                peer: typed(last),
-                other: typed(first),
-                fits: fits.iter().map(typed).join(", "),
-                sort: if first.1.is_some() { "peers" } else { "both" }.to_owned(),
-            }
-            .into()),
         }
     }
 
-    /// Returns `None` if the text is not an id. No petname looks like either kind of id.
-    fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
+    /// The id that the person can type to choose this candidate.
+    fn candidate_id(&self, candidate: &Candidate) -> String {
+        match &candidate.peer_id {
+            Some(id) => id.clone(),
+            None => self.entries[candidate.entry_index].id(),
+        }
+    }
+
+    /// Returns the company with this id, or the peers whose id begins with it. Returns `None` if
+    /// the text is not an id. No petname looks like either kind of id.
+    fn candidates_by_id(&self, who: &str) -> Option<Vec<Candidate>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
-            return Some(
-                self.found(&name_key(name))
-                    .map(|place| (place, None))
-                    .into_iter()
-                    .collect(),
-            );
+            let company = self.find_by_key(&name_key(name)).map(Candidate::company);
+            return Some(company.into_iter().collect());
+        }
+        if who.len() <= "c-".len() {
+            return None;
         }
 
-        let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
-        let peers = self.petnames.values().flatten().filter(is_meant);
-        Some(
-            peers
-                .map(|(place, id)| (*place, Some(id.clone())))
-                .collect_vec(),
-        )
-        .filter(|fits| !fits.is_empty())
+        let peers = self.by_petname_key.values().flatten();
+        let candidates = peers
+            .filter(|peer| peer.id.starts_with(who))
+            .cloned()
+            .map(Candidate::peer)
+            .collect_vec();
+        (!candidates.is_empty()).then_some(candidates)
     }
 
-    fn named(&self, name: &str) -> Option<usize> {
-        let by_domain = self
-            .domains
-            .get(&name.to_lowercase())
-            .copied()
-            .filter(|place| self.is_found(*place));
-        by_domain.or_else(|| self.found(&name_key(name)))
+    /// Finds the index of the entry that has this sender, or else this name. Petnames don't count.
+    fn find_by_sender_or_name(&self, name: &str) -> Option<usize> {
+        match self.by_sender.get(&name.to_lowercase()) {
+            Some(&index) if self.is_findable(index) => Some(index),
+            _ => self.find_by_key(&name_key(name)),
+        }
     }
 
-    fn found(&self, key: &str) -> Option<usize> {
-        self.places
-            .get(key)
-            .copied()
-            .filter(|place| self.is_found(*place))
+    fn find_by_key(&self, key: &str) -> Option<usize> {
+        let index = *self.by_name_key.get(key)?;
+        self.is_findable(index).then_some(index)
     }
 
-    fn is_found(&self, place: usize) -> bool {
-        self.finds_all || !self.entries[place].is_aside
+    fn is_findable(&self, index: usize) -> bool {
+        self.includes_hidden || !self.entries[index].is_hidden
     }
 
     /// Returns the company with this name, followed by the peers with it.
-    fn by_name(&self, who: &str) -> Vec<Fit> {
-        let mut peers = self
-            .petnames
-            .get(&name_key(who))
-            .cloned()
-            .unwrap_or_default();
+    fn candidates_by_name(&self, who: &str) -> Vec<Candidate> {
+        let mut peers = self.findable_peers_with_petname(who);
+
+        let mut company = self.find_by_sender_or_name(who);
+        // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
+        if company.is_none() && !peers.is_empty() {
+            company = self.find_by_key(&short_name_key(who));
+        }
+
+        if let Some(index) = company {
+            peers.retain(|peer| {
+                peer.entry_index != index && self.entries[peer.entry_index].has_visible_peer
+            });
+
+            // A friend or customer who was paid by transfer does not count as a second company.
+            let is_person = |index: usize| !self.entries[index].is_listed;
+            if is_person(index)
+                && !peers.is_empty()
+                && peers.iter().all(|peer| is_person(peer.entry_index))
+            {
+                company = None;
+            }
+        }
+
+        let company = company.map(Candidate::company);
+        company
+            .into_iter()
+            .chain(peers.into_iter().map(Candidate::peer))
+            .collect()
+    }
+
+    /// The peers whose petname has the same key as `name`.
+    fn peers_with_petname(&self, name: &str) -> &[IndexedPeer] {
+        self.by_petname_key
+            .get(&name_key(name))
+            .map_or(&[], Vec::as_slice)
+    }
+
+    /// The peers that `name` may mean. A petname that is spelled exactly so excludes the others.
+    fn findable_peers_with_petname(&self, name: &str) -> Vec<IndexedPeer> {
+        let mut peers = self.peers_with_petname(name).to_vec();
+
         // A peer that was taken off the list is found only by its id.
-        peers.retain(|(place, _)| {
-            let entry = &self.entries[*place];
-            entry.is_in_sight
+        peers.retain(|peer| {
+            let entry = &self.entries[peer.entry_index];
+            entry.has_visible_peer
                 || entry
                     .peers
                     .iter()
-                    .any(|peer| peer.state == PeerState::Pending)
+                    .any(|view| view.state == PeerState::Pending)
         });
 
-        let is_exact = |(place, id): &(usize, String)| {
-            self.entries[*place]
-                .peers
-                .iter()
-                .any(|peer| peer.peer == who && peer.id.long() == *id)
+        let is_exact = |peer: &IndexedPeer| {
+            let mut views = self.entries[peer.entry_index].peers.iter();
+            views.any(|view| view.peer == name && view.id.to_full_string() == peer.id)
         };
         if peers.iter().any(is_exact) {
             peers.retain(is_exact);
         }
-
-        // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
-        let mut named = self.named(who);
-        if named.is_none() && !peers.is_empty() {
-            named = self.found(&short_name_key(who));
-        }
-
-        if let Some(company) = named {
-            peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
-            // A friend or customer who was paid by transfer does not count as a second company.
-            let is_person = |(place, _): &(usize, String)| !self.entries[*place].is_listed;
-            if !self.entries[company].is_listed && !peers.is_empty() && peers.iter().all(is_person)
-            {
-                named = None;
-            }
-        }
-
-        let peers = peers.into_iter().map(|(place, id)| (place, Some(id)));
-        named
-            .map(|place| (place, None))
-            .into_iter()
-            .chain(peers)
-            .collect()
+        peers
     }
 
     /// The ids of the other entries that go by the name of this one.
-    fn namesakes(&self, place: usize) -> Vec<String> {
-        let others = self
-            .by_name(&self.entries[place].name)
+    fn namesakes(&self, index: usize) -> Vec<String> {
+        self.candidates_by_name(&self.entries[index].name)
             .into_iter()
-            .filter(|(other, _)| *other != place);
-        others.map(|(other, _)| self.entries[other].id()).collect()
+            .filter(|candidate| candidate.entry_index != index)
+            .map(|candidate| self.entries[candidate.entry_index].id())
+            .collect()
     }
+}
+
+/// Whether the person took this peer off the list.
+fn is_peer_removed(peer: &PeerView, corrections: &Corrections) -> bool {
+    // Older versions stored such a removal without a time, and under the peer's name.
+    let key = name_key(&peer.peer);
+    let is_old_removal = |correction: &Correction| {
+        correction.made_at.is_none()
+            && correction.change == Change::NoCompany
+            && correction.keys.contains(&key)
+    };
+    corrections.is_removed(&peer.id.to_full_string())
+        || corrections.all().iter().any(is_old_removal)
 }

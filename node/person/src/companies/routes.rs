@@ -27,7 +27,7 @@ use super::{
     },
     lookup,
     register::Register,
-    stored_record::{StoredRecord, bad_detail, lock, now, words},
+    stored_record::{StoredRecord, invalid_detail, lock_register, now_as_text, validate_name},
 };
 
 /// The longest email, postal or web address.
@@ -59,89 +59,127 @@ pub fn routes() -> Routes {
 }
 
 async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
-    Ok(Items::single_page(match request.has {
-        Some(what) => lookup::having(&api, &what).await?,
-        None if request.brief => lookup::without_allod(&api).await?,
-        None => lookup::described(&api, &Register::read(&api).await?.listed()).await?,
-    }))
+    let companies = match request.has {
+        Some(query) => lookup::list_holders(&api, &query).await?,
+        None if request.brief => lookup::list_unconnected(&api).await?,
+        None => {
+            let entries = Register::load(&api).await?.into_listed();
+            lookup::describe_entries(&api, &entries).await?
+        }
+    };
+    Ok(Items::single_page(companies))
 }
 
 async fn companies_show(api: Api, ShowCompany { who, all }: ShowCompany) -> Reply<CompanyJson> {
     if all {
-        lookup::shown(&api, &Register::find_any(&api, &who).await?).await
+        lookup::describe_entry(&api, &Register::find_including_hidden(&api, &who).await?).await
     } else {
-        lookup::one(&api, &who).await
+        lookup::find_company(&api, &who).await
     }
 }
 
-async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
-    let name = words(&request.name, "name")?;
-    let mut fields = Vec::new();
-    for (what, text) in [
-        ("email", request.email),
-        ("address", request.address),
-        ("web", request.web),
-        ("contract_email", request.contract_email),
-        ("contract_address", request.contract_address),
-        ("number", request.number),
-    ] {
-        let Some(text) = text else { continue };
-        let text = plain_lines(&text).trim().to_owned();
-        let checked = match what {
+/// The kind of a detail that the person types about a company.
+#[derive(Clone, Copy)]
+enum DetailKind {
+    Email,
+    Address,
+    Web,
+    Number,
+}
+
+impl DetailKind {
+    /// Validates and normalises a detail. An empty one is valid, and clears the field.
+    fn validate(self, text: &str) -> Reply<String> {
+        let text = plain_lines(text).trim().to_owned();
+        let valid = match self {
             _ if text.len() > DETAIL_MAX_BYTES => None,
-            "email" | "contract_email" if !text.is_empty() => is_email(&text).then_some(text),
-            "web" if !text.is_empty() => directory::web_address(&text),
+            Self::Email if !text.is_empty() => is_email(&text).then_some(text),
+            Self::Web if !text.is_empty() => directory::parse_web_address(&text),
             _ => Some(text),
         };
-        fields.push((
-            what,
-            Value::text(checked.ok_or_else(|| bad_detail(what.trim_start_matches("contract_")))?),
-        ));
+        valid.ok_or_else(|| invalid_detail(self.as_str()))
     }
 
-    let _lock = lock(&api).await;
-    let entry = Register::read(&api).await?.take_or_add(&name)?;
-    entry
-        .write(&api, entry.addressed().or(entry.noted()), fields)
-        .await?;
-    lookup::one(&api, &entry.id()).await
+    /// Its name in a refusal.
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Email => "email",
+            Self::Address => "address",
+            Self::Web => "web",
+            Self::Number => "number",
+        }
+    }
 }
 
-async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
-    let _lock = lock(&api).await;
-    let entry = Register::find(&api, &request.who).await?;
-    let since =
-        parse_optional_timestamp(&request.since)?.map_or_else(|| now(&api), format_sortable);
-    let mut notes = entry.noted().map(StoredRecord::notes).unwrap_or_default();
-    for what in &request.what {
-        let what = words(what, "thing")?;
-        let what = if data_categories::is_path(&what) {
-            &what
-        } else {
-            data_categories::category_of(&what)
-        };
-        if request.not {
-            notes.retain(|noted, _| !data_categories::matches_query(noted, what));
-            notes.insert(what.to_owned(), None);
-        } else {
-            notes
-                .entry(what.to_owned())
-                .or_default()
-                .get_or_insert_with(|| since.clone());
+/// Adds a company, or sets the given details of one that is known.
+async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
+    let name = validate_name(&request.name, "name")?;
+    let details = [
+        ("email", DetailKind::Email, request.email),
+        ("address", DetailKind::Address, request.address),
+        ("web", DetailKind::Web, request.web),
+        ("contract_email", DetailKind::Email, request.contract_email),
+        (
+            "contract_address",
+            DetailKind::Address,
+            request.contract_address,
+        ),
+        ("number", DetailKind::Number, request.number),
+    ];
+    let mut fields = Vec::new();
+    for (field, kind, text) in details {
+        if let Some(text) = text {
+            fields.push((field, Value::text(kind.validate(&text)?)));
         }
     }
 
-    let notes = notes
+    let _lock = lock_register(&api).await;
+    let entry = Register::load(&api).await?.resolve_or_create(&name)?;
+    let record = entry.address_record().or(entry.notes_record());
+    entry.write_typed_fields(&api, record, fields).await?;
+    lookup::find_company(&api, &entry.id()).await
+}
+
+/// Notes that a company holds some of the person's data, or that it does not.
+async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
+    let _lock = lock_register(&api).await;
+    let entry = Register::find_entry(&api, &request.who).await?;
+    let since = match parse_optional_timestamp(&request.since)? {
+        Some(since) => format_sortable(since),
+        None => now_as_text(&api),
+    };
+
+    let mut notes = entry
+        .notes_record()
+        .map(StoredRecord::notes)
+        .unwrap_or_default();
+    for text in &request.what {
+        let text = validate_name(text, "thing")?;
+        let data = if data_categories::is_path(&text) {
+            &text
+        } else {
+            data_categories::category_of(&text)
+        };
+
+        if request.not {
+            notes.retain(|noted, _| !data_categories::matches_query(noted, data));
+            notes.insert(data.to_owned(), None);
+        } else {
+            // A time that was noted earlier stays.
+            let noted_since = notes.entry(data.to_owned()).or_default();
+            noted_since.get_or_insert_with(|| since.clone());
+        }
+    }
+
+    // A denial is stored as `false`.
+    let stored_notes = notes
         .into_iter()
-        .map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
+        .map(|(data, since)| (data, since.map_or(Scalar::Boolean(false), Scalar::Text)));
+    let fields = vec![("has", Value::Map(stored_notes.collect()))];
     entry
-        .write(
-            &api,
-            entry.noted(),
-            vec![("has", Value::Map(notes.collect()))],
-        )
+        .write_typed_fields(&api, entry.notes_record(), fields)
         .await?;
-    lookup::one(&api, &entry.id()).await
+    lookup::find_company(&api, &entry.id()).await
 }
 
 /// The fingerprints of the companies that `discover` listed last.
@@ -154,26 +192,29 @@ impl SingletonRow for Discovered {
     const NAME: &'static str = "discovered";
 }
 
+/// Lists the companies that mail or payments show, and marks those that the last call did not list.
 async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<CompanyJson>> {
-    let mut entries = Register::read(&api).await?.listed();
+    let mut entries = Register::load(&api).await?.into_listed();
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
-    let mut companies = lookup::described(&api, &entries).await?;
-    let listed = entries
+    let mut companies = lookup::describe_entries(&api, &entries).await?;
+
+    let fingerprints = entries
         .iter()
         .map(|entry| short_digest(name_key(&entry.name).as_bytes()))
         .take(DISCOVERED_MAX)
         .collect();
-    let before = api.change_row(move |row| *row = Discovered(listed)).await?;
+    let Discovered(previous) = api
+        .change_row(move |row| *row = Discovered(fingerprints))
+        .await?;
 
-    entries.retain(|entry| {
-        !entry
-            .keys
-            .iter()
-            .any(|key| before.0.contains(&short_digest(key.as_bytes())))
-    });
-    let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
-    companies
-        .iter_mut()
-        .for_each(|company| company.new = Some(new.contains(&company.who.company)));
+    let was_listed = |key: &String| previous.contains(&short_digest(key.as_bytes()));
+    let new_names: BTreeSet<&String> = entries
+        .iter()
+        .filter(|entry| !entry.keys.iter().any(was_listed))
+        .map(|entry| &entry.name)
+        .collect();
+    for company in &mut companies {
+        company.new = Some(new_names.contains(&company.who.company));
+    }
     Ok(Items::single_page(companies))
 }

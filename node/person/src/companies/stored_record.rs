@@ -28,24 +28,25 @@ use allod_protocol::{
     operations::view,
     step::command::{self, Input, SetItem},
 };
-use itertools::Itertools;
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
 use crate::non_empty;
 
 /// The longest name or note, in characters.
-const WORDS_MAX: usize = 200;
+const NAME_MAX_CHARS: usize = 200;
 
 /// One record with its values.
 #[derive(Clone)]
 pub struct StoredRecord {
+    /// Such as `company/corner-shop`.
     pub path: String,
     fields: Map<String, Json>,
 }
 
 impl StoredRecord {
-    pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
+    /// Loads all records of a kind, sorted by path.
+    pub async fn load_all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
         let kind = parse_kind(kind)?;
         let records = api
             .list_all(|page| view::Export {
@@ -53,39 +54,40 @@ impl StoredRecord {
                 page,
             })
             .await?;
-        let all = records.into_iter().map(|record| Self {
-            path: record.record.to_string(),
-            fields: record
-                .fields
-                .iter()
-                .map(|(name, field)| (name.to_string(), json::to_json(&field.value)))
-                .collect(),
-        });
 
-        Ok(all
-            .sorted_by(|one, other| one.path.cmp(&other.path))
-            .collect())
+        let mut loaded = Vec::new();
+        for record in records {
+            let fields = record.fields.iter();
+            loaded.push(Self {
+                path: record.record.to_string(),
+                fields: fields
+                    .map(|(name, field)| (name.to_string(), json::to_json(&field.value)))
+                    .collect(),
+            });
+        }
+        loaded.sort_by(|a, b| a.path.cmp(&b.path));
+        Ok(loaded)
     }
 
+    /// The text of a field, unless it is missing, empty or of another type.
     pub fn text(&self, name: &str) -> Option<String> {
         non_empty(self.fields.get(name)?.as_str()?)
     }
 
-    /// Returns the noted things, each with the time since which the company has it, or `None` if
-    /// the person denied it.
+    /// The data that the person noted for this company, each with the time since which the company
+    /// holds it, or `None` if the person denied that.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        let notes = self
-            .fields
-            .get("has")
-            .and_then(Json::as_object)
-            .into_iter()
-            .flatten();
+        let Some(Json::Object(notes)) = self.fields.get("has") else {
+            return BTreeMap::new();
+        };
         notes
-            .map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned)))
+            .iter()
+            .map(|(data, since)| (data.clone(), since.as_str().map(str::to_owned)))
             .collect()
     }
 
-    pub fn sender(&self) -> Option<Sender> {
+    /// Reads the record as a sender of mail, if it is one.
+    pub fn to_sender(&self) -> Option<Sender> {
         let text = |name| self.text(name).unwrap_or_default();
         let count = |name: &str| {
             self.fields
@@ -93,6 +95,7 @@ impl StoredRecord {
                 .and_then(|count| count.as_u64()?.try_into().ok())
                 .unwrap_or(0)
         };
+
         Some(Sender {
             host: String::new(),
             sender: self.text("sender")?,
@@ -110,43 +113,47 @@ impl StoredRecord {
         })
     }
 
+    /// Whether the record stores a correction.
     pub fn is_correction(&self) -> bool {
         MARKER_FIELDS
             .iter()
-            .any(|mark| self.fields.contains_key(*mark))
+            .any(|field| self.fields.contains_key(*field))
     }
 
     /// The id of the company to which a stored letter is written.
-    pub fn addressee(&self) -> String {
-        let [id, name] = ["company", "who"].map(|field| self.text(field).unwrap_or_default());
+    pub fn addressee_id(&self) -> String {
+        let id = self.text("company").unwrap_or_default();
+        let name = self.text("who").unwrap_or_default();
         addressee_id(&id, &name)
     }
 }
 
-/// The refusal of a detail that the user typed.
-pub fn bad_detail(what: &str) -> Failure {
+/// The refusal of a detail that the person typed. `detail` names it, such as `email`.
+pub fn invalid_detail(detail: &str) -> Failure {
     NodeRefusal::BadCompanyDetail {
-        what: what.to_owned(),
+        what: detail.to_owned(),
     }
     .into()
 }
 
-/// Validates a name or a note.
-pub fn words(text: &str, what: &str) -> Reply<String> {
+/// Cleans and trims a name or a note, and refuses one that is too long or has no name key. `detail`
+/// names it in the refusal.
+pub fn validate_name(text: &str, detail: &str) -> Reply<String> {
     let text = plain(text).trim().to_owned();
-    if name_key(&text).is_empty() || text.chars().count() > WORDS_MAX {
-        Err(bad_detail(what))
+    if name_key(&text).is_empty() || text.chars().count() > NAME_MAX_CHARS {
+        Err(invalid_detail(detail))
     } else {
         Ok(text)
     }
 }
 
-pub fn now(api: &Api) -> String {
+/// The present time, in the form in which records store it.
+pub fn now_as_text(api: &Api) -> String {
     allod_formats::time_text::format_sortable(api.now())
 }
 
 /// Writes these fields of a record in one step.
-pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<()> {
+pub async fn set_fields(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<()> {
     let mut items = Vec::new();
     for (name, value) in fields {
         let path = parse_field_path(&format!("{record}/{name}"))?;
@@ -169,19 +176,17 @@ pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<(
 }
 
 /// Removes a record or a field.
-pub async fn remove(api: &Api, at: &str) -> Reply<()> {
-    api.run(command::Remove {
-        path: parse_path(at)?,
-    })
-    .await
-    .map(drop)
+pub async fn remove_path(api: &Api, path: &str) -> Reply<()> {
+    let path = parse_path(path)?;
+    api.run(command::Remove { path }).await?;
+    Ok(())
 }
 
 #[derive(Default)]
 struct RegisterLock(Arc<Mutex<()>>);
 
 /// Serializes changes, since each one reads the register before it writes.
-pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
+pub async fn lock_register(api: &Api) -> OwnedMutexGuard<()> {
     Arc::clone(&api.state::<RegisterLock>().0)
         .lock_owned()
         .await

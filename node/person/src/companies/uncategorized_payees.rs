@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
-    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownAnswer,
-    UnknownPayeeJson, UnknownPayeesJson,
+    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownPayeeJson,
+    UnknownPayeesJson,
 };
 use allod_app::{
     books::books,
@@ -21,9 +21,9 @@ use jiff::civil::Date;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
 use super::{
-    corrections::{category, store},
-    register::Sources,
-    stored_record::lock,
+    corrections::{require_category, store_corrections},
+    register::RegisterSources,
+    stored_record::lock_register,
 };
 
 /// How many payees Allod asks about at a time.
@@ -32,119 +32,141 @@ const ASKED_MAX: usize = 10;
 /// The payments to one payee in one currency that have no category.
 struct UncategorizedPayee<'b> {
     payee: &'b Payee,
+    currency: &'b str,
+    /// How many payments there are, not counting refunds.
     payments: u64,
+    /// Their sum, less refunds.
     amount: Decimal,
     last: Date,
 }
 
-fn largest(books: &Books) -> UnknownPayeesJson {
-    let mut spent: HashMap<&str, (u64, Decimal)> = HashMap::new();
-    let mut unknown: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
+/// Lists the uncategorised payees that got the most, with their share of all spending in the main
+/// currency.
+fn largest_uncategorized(books: &Books) -> UnknownPayeesJson {
+    let Some((main_currency, total_spent)) = main_currency_and_total(books) else {
+        return UnknownPayeesJson::default();
+    };
+
+    let mut payees = uncategorized_payees(books);
+    payees.retain(|item| item.amount > Decimal::ZERO && !is_skipped(books, item.payee));
+    payees.sort_by_key(|item| {
+        (
+            item.currency != main_currency,
+            Reverse(item.amount),
+            &item.payee.key,
+        )
+    });
+    let largest = payees
+        .into_iter()
+        .unique_by(|item| &item.payee.name)
+        .take(ASKED_MAX);
+
+    let mut items = Vec::new();
+    let mut sum = Decimal::ZERO;
+    for item in largest {
+        if item.currency == main_currency {
+            sum += item.amount;
+        }
+        items.push(UnknownPayeeJson {
+            payee: item.payee.name.clone(),
+            payments: item.payments,
+            amount: item.amount.to_string(),
+            currency: item.currency.to_owned(),
+            last: item.last.to_string(),
+        });
+    }
+
+    let percent = (sum * Decimal::ONE_HUNDRED)
+        .checked_div(total_spent)
+        .and_then(|percent| percent.round().to_u64());
+    UnknownPayeesJson {
+        items,
+        share: percent.unwrap_or(0).min(100),
+    }
+}
+
+/// The currency with the most payments on the person's own statements, and all spending in it.
+fn main_currency_and_total(books: &Books) -> Option<(&str, Decimal)> {
+    let mut by_currency: HashMap<&str, (u64, Decimal)> = HashMap::new();
     for (payment, amount) in books.spending() {
-        let (count, sum) = spent.entry(&payment.currency).or_default();
+        let (count, total) = by_currency.entry(&payment.currency).or_default();
         *count += u64::from(!payment.is_from_company);
-        *sum += amount;
-        let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
+        *total += amount;
+    }
+
+    let (currency, (_, total)) = by_currency
+        .into_iter()
+        .max_by_key(|(currency, (count, _))| (*count, *currency))?;
+    Some((currency, total))
+}
+
+/// Sums the spending for which Allod could guess no useful category, by payee and currency.
+fn uncategorized_payees(books: &Books) -> Vec<UncategorizedPayee<'_>> {
+    let mut by_payee: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
+    for (payment, amount) in books.spending() {
+        let is_uncategorized = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
+        if !is_uncategorized {
+            continue;
+        }
         let Some(payee) = payment.payee.as_deref() else {
             continue;
         };
-        if !is_unknown {
-            continue;
-        }
 
-        let first = UncategorizedPayee {
+        let empty = UncategorizedPayee {
             payee,
+            currency: &payment.currency,
             payments: 0,
             amount: Decimal::ZERO,
             last: payment.day,
         };
-        let one = unknown
+        let item = by_payee
             .entry((&payee.key, &payment.currency))
-            .or_insert(first);
-        one.amount += amount;
+            .or_insert(empty);
+        item.amount += amount;
         if amount > Decimal::ZERO {
-            one.payments += 1;
-            one.last = payment.day;
+            item.payments += 1;
+            item.last = payment.day;
         }
     }
-
-    let Some((main, (_, total))) = spent
-        .into_iter()
-        .max_by_key(|(currency, (count, _))| (*count, *currency))
-    else {
-        return UnknownPayeesJson::default();
-    };
-
-    let is_left = |payee| {
-        books
-            .corrections
-            .find_by_payee(payee)
-            .is_some_and(|said| said.is_skipped)
-    };
-    let asked = unknown
-        .into_iter()
-        .filter(|(_, one)| one.amount > Decimal::ZERO && !is_left(one.payee))
-        .sorted_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key))
-        .unique_by(|(_, one)| &one.payee.name)
-        .take(ASKED_MAX);
-    let mut items = Vec::new();
-    let mut sum = Decimal::ZERO;
-
-    for ((_, currency), one) in asked {
-        if currency == main {
-            sum += one.amount;
-        }
-        items.push(UnknownPayeeJson {
-            payee: one.payee.name.clone(),
-            payments: one.payments,
-            amount: one.amount.to_string(),
-            currency: currency.to_owned(),
-            last: one.last.to_string(),
-        });
-    }
-
-    let share = (sum * Decimal::ONE_HUNDRED)
-        .checked_div(total)
-        .and_then(|share| share.round().to_u64());
-    UnknownPayeesJson {
-        items,
-        share: share.unwrap_or(0).min(100),
-    }
+    by_payee.into_values().collect()
 }
 
+/// Whether the person chose to leave this payee without a category.
+fn is_skipped(books: &Books, payee: &Payee) -> bool {
+    let corrected = books.corrections.find_by_payee(payee);
+    corrected.is_some_and(|corrected| corrected.is_skipped)
+}
+
+/// Lists the largest payees without a category. The list is cached with the books.
 pub async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
-    Ok(UnknownPayeesJson::clone(
-        &books(&api).await?.get_or_derive(largest),
-    ))
+    let cached = books(&api).await?.get_or_derive(largest_uncategorized);
+    Ok(UnknownPayeesJson::clone(&cached))
 }
 
+/// Stores each answer as a correction. If one answer is invalid, none is stored.
 pub async fn unknown_payees_answer(
     api: Api,
     request: AnswerUnknownPayees,
 ) -> Reply<Items<CorrectionJson>> {
-    let _lock = lock(&api).await;
-    let sources = Sources::without_peers(&api).await?;
-    let register = sources.join();
-    let correction = |answer: &UnknownAnswer| {
+    let _lock = lock_register(&api).await;
+    let sources = RegisterSources::load_without_peers(&api).await?;
+    let register = sources.build_register();
+
+    let mut corrections = Vec::new();
+    for answer in &request.answers {
         let change = if answer.category == LEAVE {
             Change::Skip
         } else {
-            Change::Category(category(&answer.category)?)
+            Change::Category(require_category(&answer.category)?)
         };
         let entry = register
-            .payee(&answer.payee)
+            .find_payee(&answer.payee)
             .ok_or(NodeRefusal::NoCompany {
                 name: answer.payee.clone(),
             })?;
-        Ok(entry.correction(change))
-    };
+        corrections.push(entry.new_correction(change));
+    }
 
-    let corrections = request
-        .answers
-        .iter()
-        .map(correction)
-        .collect::<Reply<_>>()?;
-    Ok(Items::single_page(
-        store(&api, &sources.books.corrections, corrections).await?,
-    ))
+    let stored = store_corrections(&api, &sources.books.corrections, corrections).await?;
+    Ok(Items::single_page(stored))
 }

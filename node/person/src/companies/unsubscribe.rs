@@ -17,15 +17,15 @@ use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{
-    register::{Entry, Register, Sources},
+    register::{CompanyEntry, Register, RegisterSources},
     stored_record::StoredRecord,
 };
 
 /// How long a company's site may take to answer.
-const ANSWER_WITHIN: Duration = Duration::from_secs(20);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Mail that was on its way is not held against a company. Gmail and Yahoo give senders two days.
 const GRACE: Duration = Duration::from_secs(2 * 86_400);
-/// How many senders are remembered. The oldest makes room.
+/// How many senders are remembered. Beyond that, the oldest is dropped.
 const SENDERS_MAX: usize = 5_000;
 
 /// When the person last unsubscribed from each sender's newsletters, by the fingerprint of the
@@ -50,88 +50,108 @@ impl Unsubscribed {
     }
 }
 
+/// Lists a company's newsletters that offer to unsubscribe with one click, and unsubscribes from
+/// those whose hosts the request confirms.
 pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
-    let entry = Register::find(&api, &request.who).await?;
-    let mut offers: Vec<_> = entry
+    let entry = Register::find_entry(&api, &request.who).await?;
+    let mut newsletters: Vec<_> = entry
         .senders
         .iter()
-        .filter_map(|one| Some((one, unsubscribe_site(one)?)))
+        .filter_map(|sender| Some((sender, unsubscribe_site(sender)?)))
         .collect();
-    let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
-    let mut state = if offers.is_empty() {
-        UnsubscribeState::NotOffered
-    } else {
-        UnsubscribeState::Offered
-    };
+    let is_confirmed =
+        |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
 
-    if offers.iter().any(|(_, list)| is_agreed(list)) {
-        offers.retain(|(_, list)| is_agreed(list));
+    let state = if newsletters.is_empty() {
+        UnsubscribeState::NotOffered
+    } else if !newsletters.iter().any(|(_, list)| is_confirmed(list)) {
+        UnsubscribeState::Offered
+    } else {
+        newsletters.retain(|(_, list)| is_confirmed(list));
+
+        // Every site is tried, and then the first failure is reported.
         let mut outcome = Ok(());
-        for (sender, list) in &offers {
-            outcome = outcome.and(leave(&api, &entry, sender, &list.host).await);
+        for (sender, list) in &newsletters {
+            outcome = outcome.and(unsubscribe_from(&api, &entry, sender, &list.host).await);
         }
         outcome?;
-        state = UnsubscribeState::Unsubscribed;
-    }
+        UnsubscribeState::Unsubscribed
+    };
 
-    let lists = offers.into_iter().map(|(_, list)| list).collect();
     Ok(UnsubscribeJson {
         id: entry.id(),
         company: entry.name.clone(),
         state,
-        lists,
+        lists: newsletters.into_iter().map(|(_, list)| list).collect(),
     })
 }
 
-async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<()> {
+/// Posts the one-click request to a sender's site, and records when that succeeded.
+async fn unsubscribe_from(
+    api: &Api,
+    entry: &CompanyEntry,
+    sender: &Sender,
+    host: &str,
+) -> Reply<()> {
     let refusal = |error: WebError| NodeRefusal::NotUnsubscribed {
         name: entry.handle(),
         host: host.to_owned(),
         fault: error.as_str().to_owned(),
     };
-    post_one_click(&sender.unsubscribe, ANSWER_WITHIN)
+    post_one_click(&sender.unsubscribe, ANSWER_TIMEOUT)
         .await
         .map_err(refusal)?;
-    let sender = short_digest(sender.sender.as_bytes());
+
+    let fingerprint = short_digest(sender.sender.as_bytes());
     let now = api.now();
-    api.change_row(move |row: &mut Unsubscribed| row.add(sender, now))
-        .await
-        .map(drop)
+    api.change_row(move |row: &mut Unsubscribed| row.add(fingerprint, now))
+        .await?;
+    Ok(())
 }
 
+/// Lists the senders from which the person unsubscribed, and whether their advertising continues.
 pub async fn companies_unsubscribed(
     api: Api,
     _: ListUnsubscribed,
 ) -> Reply<Items<UnsubscribedJson>> {
-    let Unsubscribed(left) = api.load_row().await?;
-    let mut all = Vec::new();
-    if left.is_empty() {
-        return Ok(Items::single_page(all));
+    let Unsubscribed(unsubscribed_at) = api.load_row().await?;
+    let mut items = Vec::new();
+    if unsubscribed_at.is_empty() {
+        return Ok(Items::single_page(items));
     }
 
-    let mut objections = StoredRecord::all(&api, "request").await?;
-    objections.retain(|letter| {
-        letter
-            .text("right")
-            .is_some_and(|right| right == RightWord::Object.word())
-    });
-    let objected_to = Vec::from_iter(objections.iter().map(StoredRecord::addressee));
-    for entry in Sources::without_peers(&api).await?.join().listed() {
+    let objected_to = load_objection_addressees(&api).await?;
+    for entry in RegisterSources::load_without_peers(&api)
+        .await?
+        .build_register()
+        .into_listed()
+    {
         for sender in &entry.senders {
-            let Some(at) = left.get(&short_digest(sender.sender.as_bytes())) else {
+            let Some(&at) = unsubscribed_at.get(&short_digest(sender.sender.as_bytes())) else {
                 continue;
             };
 
-            let is_late = |ad: &Timestamp| ad.since(*at) > GRACE;
-            all.push(UnsubscribedJson {
+            let late_ad = parse_rfc3339(&sender.last_ad).filter(|ad| ad.since(at) > GRACE);
+            items.push(UnsubscribedJson {
                 company: entry.name.clone(),
                 id: entry.id(),
                 sender: sender.sender.clone(),
-                at: Time(*at),
-                goes_on: parse_rfc3339(&sender.last_ad).filter(is_late).map(Time),
+                at: Time(at),
+                goes_on: late_ad.map(Time),
                 objected: entry.ids().any(|id| objected_to.contains(&id)),
             });
         }
     }
-    Ok(Items::single_page(all))
+    Ok(Items::single_page(items))
+}
+
+/// Loads the ids of the companies to which the person wrote an objection.
+async fn load_objection_addressees(api: &Api) -> Reply<Vec<String>> {
+    let letters = StoredRecord::load_all(api, "request").await?;
+    let objections = letters.iter().filter(|letter| {
+        letter
+            .text("right")
+            .is_some_and(|right| right == RightWord::Object.word())
+    });
+    Ok(objections.map(StoredRecord::addressee_id).collect())
 }

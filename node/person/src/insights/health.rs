@@ -14,69 +14,130 @@ use allod_finance::{
 };
 use allod_formats::import::health::{Device, KIND};
 use allod_messages::insights::figures::parse_plausible;
+use allod_search::Index;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-/// The lowest counts: whether it is only time in bed, the sort of its source, and that source's
-/// name.
-type Rank = (bool, Device, String);
-
-/// The means of one of [`allod_api::AVERAGED`], oldest first.
-pub async fn means(
-    api: &Api,
-    of: &str,
-    days: RangeInclusive<Date>,
-    step: PeriodLength,
-) -> Reply<Vec<Total<'static>>> {
-    let (kind, measure, unit) = match of {
-        "sleep" => ("sleep", "sleep", "h"),
-        "weight" => (KIND, "weight", "kg"),
-        _ => (KIND, "pulse", "bpm"),
-    };
-    let figures = with_index(api, move |index| {
-        // Of several records of a day, the best source counts alone.
-        let mut best: BTreeMap<Date, (Rank, &str, Decimal)> = BTreeMap::new();
-        index.for_each_row(kind, &mut |row| {
-            let day = row
-                .text("date")
-                .parse::<Date>()
-                .ok()
-                .filter(|day| days.contains(day));
-            let Some((day, (group, value))) = day.zip(figure(row, measure, unit)) else {
-                return;
-            };
-
-            let ranked = (
-                group == IN_BED,
-                Device::from_name(row.short_text("device")),
-                row.short_text("source").to_owned(),
-            );
-            if best.get(&day).is_none_or(|(known, ..)| ranked < *known) {
-                best.insert(day, (ranked, group, value));
-            }
-        });
-        best
-    });
-    let mut totals = Totals::default();
-    for (day, (_, group, value)) in figures.await? {
-        totals
-            .entry(step.period_containing(day), unit, group)
-            .add(value);
-    }
-
-    let mean = |sum: Total<'static>| Total {
-        amount: (sum.amount / Decimal::from(sum.count)).round_dp(2),
-        ..sum
-    };
-    Ok(totals.into_vec().into_iter().map(mean).collect())
+/// A quantity whose figure for a period is the mean of its days: one of [`allod_api::AVERAGED`].
+#[derive(Clone, Copy)]
+pub enum Measure {
+    Sleep,
+    Weight,
+    Pulse,
 }
 
-/// A record's figure for a measure, with its group.
-fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str, Decimal)> {
-    let of = |group, field| Some((group, parse_plausible(row.short_text(field))?));
+impl Measure {
+    /// The measure that has this name in the API.
+    pub fn from_name(name: &str) -> Option<Self> {
+        [Self::Sleep, Self::Weight, Self::Pulse]
+            .into_iter()
+            .find(|measure| measure.name() == name)
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Sleep => "sleep",
+            Self::Weight => "weight",
+            Self::Pulse => "pulse",
+        }
+    }
+
+    fn unit(self) -> &'static str {
+        match self {
+            Self::Sleep => "h",
+            Self::Weight => "kg",
+            Self::Pulse => "bpm",
+        }
+    }
+
+    fn record_kind(self) -> &'static str {
+        match self {
+            Self::Sleep => "sleep",
+            Self::Weight | Self::Pulse => KIND,
+        }
+    }
+}
+
+/// One record's value of a measure.
+struct Figure {
+    /// The measure's name, or [`IN_BED`] for a night of which only the time in bed is known.
+    group: &'static str,
+    value: Decimal,
+}
+
+/// How good a record is. The lowest rank is the best.
+#[derive(PartialEq, PartialOrd)]
+struct Rank {
+    is_only_in_bed: bool,
+    device: Device,
+    source: String,
+}
+
+/// Computes the mean of a measure for each period within `days`, oldest first.
+pub async fn load_means(
+    api: &Api,
+    measure: Measure,
+    days: RangeInclusive<Date>,
+    period: PeriodLength,
+) -> Reply<Vec<Total<'static>>> {
+    let figures = with_index(api, move |index| best_figure_per_day(index, measure, &days)).await?;
+
+    let mut totals = Totals::default();
+    for (day, (_, figure)) in figures {
+        totals
+            .entry(period.period_containing(day), measure.unit(), figure.group)
+            .add(figure.value);
+    }
+
+    let mut means = totals.into_vec();
+    for total in &mut means {
+        total.amount = (total.amount / Decimal::from(total.count)).round_dp(2);
+    }
+    Ok(means)
+}
+
+/// Picks for each day the figure of the best source, since several devices may record the same day.
+fn best_figure_per_day(
+    index: &Index,
+    measure: Measure,
+    days: &RangeInclusive<Date>,
+) -> BTreeMap<Date, (Rank, Figure)> {
+    let mut best: BTreeMap<Date, (Rank, Figure)> = BTreeMap::new();
+    index.for_each_row(measure.record_kind(), &mut |row| {
+        if let Ok(day) = row.text("date").parse::<Date>()
+            && days.contains(&day)
+            && let Some(figure) = read_figure(row, measure)
+        {
+            let rank = Rank {
+                is_only_in_bed: figure.group == IN_BED,
+                device: Device::from_name(row.short_text("device")),
+                source: row.short_text("source").to_owned(),
+            };
+            if best
+                .get(&day)
+                .is_none_or(|(best_rank, _)| rank < *best_rank)
+            {
+                best.insert(day, (rank, figure));
+            }
+        }
+    });
+    best
+}
+
+/// Reads a record's figure for a measure, if it has a plausible one.
+fn read_figure(row: &Row, measure: Measure) -> Option<Figure> {
+    let read = |group, field| {
+        let value = parse_plausible(row.short_text(field))?;
+        Some(Figure { group, value })
+    };
+
     match measure {
-        "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
-        _ if row.text("measure") == measure && row.text("unit") == unit => of(measure, "mean"),
+        Measure::Sleep => {
+            read(measure.name(), "hours_asleep").or_else(|| read(IN_BED, "hours_in_bed"))
+        }
+        _ if row.text("measure") == measure.name() && row.text("unit") == measure.unit() => {
+            read(measure.name(), "mean")
+        }
         _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
-    AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson,
+    ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson,
     MeterSourceJson, NameContract, ShowInsights, SumGroup, SumJson, SumPeriod,
 };
 use allod_app::{
@@ -34,11 +34,12 @@ pub fn routes() -> Routes {
     )
 }
 
-/// A sum of payments, with its period cut to the days that were asked for.
+/// Describes a total, with its period cut to the days that were asked for.
 fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
+    let (first_day, last_day) = total.period;
     SumJson {
-        from: total.period.0.max(*days.start()).to_string(),
-        to: total.period.1.min(*days.end()).to_string(),
+        from: first_day.max(*days.start()).to_string(),
+        to: last_day.min(*days.end()).to_string(),
         value: decimal_text(total.amount),
         unit: total.currency.to_owned(),
         group: total.group.to_owned(),
@@ -46,102 +47,150 @@ fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
     }
 }
 
-/// Reads `since` and `until`. Without them, the days are all that a payment can have.
-pub fn days(since: Option<String>, until: Option<String>) -> Reply<RangeInclusive<Date>> {
-    let day = |name, text: Option<String>, open| {
-        text.map_or(Ok(open), |text| text.parse())
-            .map_err(|_| bad_parameter(name, "is not a date"))
+/// Parses the parameters `since` and `until`. A missing one leaves that end of the range open.
+///
+/// # Errors
+/// One of them is not a date.
+pub fn parse_day_range(
+    since: Option<String>,
+    until: Option<String>,
+) -> Reply<RangeInclusive<Date>> {
+    let parse = |name, text: Option<String>, default: Date| match text {
+        Some(text) => text
+            .parse()
+            .map_err(|_| bad_parameter(name, "is not a date")),
+        None => Ok(default),
     };
-    Ok(day("since", since, Date::ZERO)?..=day("until", until, Date::MAX)?)
+
+    let first = parse("since", since, Date::ZERO)?;
+    let last = parse("until", until, Date::MAX)?;
+    Ok(first..=last)
 }
 
+/// What a request for sums is about.
+enum SumSubject {
+    /// All payments of a flow.
+    Payments(Flow),
+    /// The spending with the payees that match a name.
+    Payee(String),
+    Energy,
+    Steps,
+    Health(health::Measure),
+}
+
+impl SumSubject {
+    /// Parses the parameters `of` and `payee`. A value of `of` that is no keyword is a payee's
+    /// name.
+    fn parse(of: Option<String>, payee: Option<String>) -> Reply<Self> {
+        let of = match (of, payee) {
+            (None, None) => return Ok(Self::Payments(Flow::Spending)),
+            (None, Some(name)) => return Ok(Self::Payee(name)),
+            (Some(of), None) => of,
+            (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
+        };
+        if let Some(measure) = health::Measure::from_name(&of) {
+            return Ok(Self::Health(measure));
+        }
+
+        Ok(match of.as_str() {
+            "spend" => Self::Payments(Flow::Spending),
+            INCOME => Self::Payments(Flow::Income),
+            LEFT_OUT => Self::Payments(Flow::Excluded),
+            "energy" => Self::Energy,
+            "steps" => Self::Steps,
+            _ => Self::Payee(of),
+        })
+    }
+}
+
+/// Sums payments or meter readings, or averages a health measure, for each period.
 async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
-    let (of, is_name) = match (request.of, request.payee) {
-        (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
-        (None, Some(name)) => (name, true),
-        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
-    };
-    let step = match request.by {
+    let subject = SumSubject::parse(request.of, request.payee)?;
+    let days = parse_day_range(request.since, request.until)?;
+    let period = match request.by {
         Some(SumPeriod::Day) => PeriodLength::Day,
         Some(SumPeriod::Month) | None => PeriodLength::Month,
         Some(SumPeriod::Year) => PeriodLength::Year,
         Some(SumPeriod::Whole) => PeriodLength::Whole,
     };
-    let group = request.group.map(|group| match group {
-        SumGroup::Category => GroupBy::Category,
-        SumGroup::Payee => GroupBy::Payee,
-        SumGroup::None => GroupBy::Nothing,
-    });
-    let days = days(request.since, request.until)?;
-    let largest = request.largest;
-    if !is_name && AVERAGED.contains(&of.as_str()) {
-        let means = health::means(&api, &of, days.clone(), step).await?;
+    let group_by = match (request.group, &subject) {
+        (Some(SumGroup::Category), _) => GroupBy::Category,
+        (Some(SumGroup::Payee), _) => GroupBy::Payee,
+        (Some(SumGroup::None), _) => GroupBy::Nothing,
+        (None, SumSubject::Payments(Flow::Income) | SumSubject::Payee(_)) => GroupBy::Payee,
+        (None, _) => GroupBy::Category,
+    };
+
+    // Health measures are not in the books.
+    if let SumSubject::Health(measure) = subject {
+        let means = health::load_means(&api, measure, days.clone(), period).await?;
         return Ok(means.iter().map(|mean| sum_json(mean, &days)).collect());
     }
 
     let books = books(&api).await?;
-    let all = |flow| Filter::new(flow, days.clone());
-    let mut totals = match (is_name, of.as_str()) {
-        (false, "spend") => books.totals(
-            &all(Flow::Spending),
-            step,
-            group.unwrap_or(GroupBy::Category),
-        ),
-        (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(GroupBy::Payee)),
-        (false, LEFT_OUT) => books.totals(
-            &all(Flow::Excluded),
-            step,
-            group.unwrap_or(GroupBy::Category),
-        ),
-        (false, "energy" | "steps") => measured(&books, of == "steps", &days, step),
-        (_, name) => {
-            let filter = Filter {
-                payees: Some(books.find_payees(name)),
-                ..all(Flow::Spending)
-            };
-            if books
-                .lines(
-                    &Filter {
-                        days: Date::MIN..=Date::MAX,
-                        ..filter.clone()
-                    },
-                    0,
-                    1,
-                )
-                .is_empty()
-            {
-                return Err(NodeRefusal::NeverPaid { name: of }.into());
-            }
-            books.totals(&filter, step, group.unwrap_or(GroupBy::Payee))
+    let mut totals = match subject {
+        SumSubject::Payments(flow) => {
+            books.totals(&Filter::new(flow, days.clone()), period, group_by)
         }
+        SumSubject::Payee(name) => {
+            books.totals(&payee_filter(&books, name, &days)?, period, group_by)
+        }
+        SumSubject::Energy => sum_usage(
+            books.usage.iter().filter(|usage| !is_steps(usage)),
+            &days,
+            period,
+        ),
+        SumSubject::Steps => sum_usage(
+            books.usage.iter().filter(|usage| is_steps(usage)),
+            &days,
+            period,
+        ),
+        SumSubject::Health(_) => unreachable!("health measures are answered above"),
     };
-
-    if largest.is_some() {
+    if request.largest.is_some() {
         totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
     }
 
-    let alike =
-        totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
-    let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
-    Ok(items.map(|total| sum_json(total, &days)).collect())
+    // The limit applies to each period and currency.
+    let limit = request.largest.unwrap_or(usize::MAX);
+    let chunks = totals.chunk_by(|a, b| a.period == b.period && a.currency == b.currency);
+    let shown = chunks.flat_map(|chunk| chunk.iter().take(limit));
+    Ok(shown.map(|total| sum_json(total, &days)).collect())
 }
 
-/// The sums of steps, or else of all meters. Their unit stands in place of a currency.
-fn measured<'b>(
-    books: &'b Books,
-    of_steps: bool,
+/// Builds the filter for the spending with the payees that match `name`. It refuses a name that was
+/// never paid, on these days or any others.
+fn payee_filter(books: &Books, name: String, days: &RangeInclusive<Date>) -> Reply<Filter> {
+    let at_any_time = Filter {
+        payees: Some(books.find_payees(&name)),
+        ..Filter::new(Flow::Spending, Date::MIN..=Date::MAX)
+    };
+    if books.lines(&at_any_time, 0, 1).is_empty() {
+        return Err(NodeRefusal::NeverPaid { name }.into());
+    }
+
+    Ok(Filter {
+        days: days.clone(),
+        ..at_any_time
+    })
+}
+
+fn is_steps(usage: &Usage) -> bool {
+    usage.group == "steps"
+}
+
+/// Sums daily usage for each period within `days`. In each total, the unit takes the place of a
+/// currency.
+fn sum_usage<'b>(
+    usages: impl Iterator<Item = &'b Usage>,
     days: &RangeInclusive<Date>,
-    step: PeriodLength,
+    period: PeriodLength,
 ) -> Vec<Total<'b>> {
     let mut totals = Totals::default();
-    for usage in books
-        .usage
-        .iter()
-        .filter(|usage| (usage.group == "steps") == of_steps)
-    {
+    for usage in usages {
         for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
             totals
-                .entry(step.period_containing(*day), &usage.unit, &usage.group)
+                .entry(period.period_containing(*day), &usage.unit, &usage.group)
                 .add(*amount);
         }
     }
@@ -149,30 +198,35 @@ fn measured<'b>(
 }
 
 async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
-    Ok(Items::single_page(
-        contracts::read(&api, &*books(&api).await?).await?.0,
-    ))
+    let books = books(&api).await?;
+    let overview = contracts::load_overview(&api, &books).await?;
+    Ok(Items::single_page(overview.contracts))
 }
 
+/// Names the contract that has the payment `id`, and returns that contract.
 async fn insights_name(api: Api, NameContract { id, name }: NameContract) -> Reply<ContractJson> {
     let books = books(&api).await?;
-    let place = names::give(&api, &books, &id, &name).await?;
-    Ok(contracts::read(&api, &books).await?.0.swap_remove(place))
+    let index = names::set_name(&api, &books, &id, &name).await?;
+
+    let mut overview = contracts::load_overview(&api, &books).await?;
+    Ok(overview.contracts.swap_remove(index))
 }
 
-fn compared(usage: &Usage) -> Option<MeterJson> {
-    let last = *usage.days.last_key_value()?.0;
-    let mut days = 0;
-    let mut value = Decimal::ZERO;
-    let mut before = Decimal::ZERO;
-    for (day, amount) in usage.days.range(last.first_of_year()..) {
-        if let Some(earlier) = Date::new(day.year() - 1, day.month(), day.day())
-            .ok()
-            .and_then(|day| usage.days.get(&day))
+/// Compares the usage in the year of the last reading with the year before. Only the days that have
+/// a reading in both years count.
+fn compare_with_previous_year(usage: &Usage) -> Option<MeterJson> {
+    let (last_day, _) = usage.days.last_key_value()?;
+
+    let mut day_count = 0;
+    let mut this_year = Decimal::ZERO;
+    let mut previous_year = Decimal::ZERO;
+    for (day, amount) in usage.days.range(last_day.first_of_year()..) {
+        if let Ok(year_earlier) = Date::new(day.year() - 1, day.month(), day.day())
+            && let Some(earlier_amount) = usage.days.get(&year_earlier)
         {
-            days += 1;
-            value += amount;
-            before += earlier;
+            day_count += 1;
+            this_year += amount;
+            previous_year += earlier_amount;
         }
     }
 
@@ -184,63 +238,78 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
             from: from.to_string(),
             to: to.to_string(),
         });
-
     Some(MeterJson {
         group: usage.group.clone(),
         unit: usage.unit.clone(),
-        last: last.to_string(),
-        days,
-        value: decimal_text(value),
-        before: decimal_text(before),
+        last: last_day.to_string(),
+        days: day_count,
+        value: decimal_text(this_year),
+        before: decimal_text(previous_year),
         sources: sources.collect(),
     })
 }
 
-/// Sums the seven days up to the last payment: all spending, and then only the refunds.
-fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
-    let newest = [&books.payments, &books.refunds]
+/// The sums of one week, for each currency.
+#[derive(Default)]
+struct WeekSums {
+    spending: Vec<SumJson>,
+    refunds: Vec<SumJson>,
+}
+
+/// Sums the seven days up to the last payment or refund.
+fn sum_last_week(books: &Books) -> WeekSums {
+    let newest = books
+        .payments
+        .last()
         .into_iter()
-        .filter_map(|list| Some(list.last()?.day))
-        .max();
-    let Some(last) = newest else {
-        return Default::default();
+        .chain(books.refunds.last());
+    let Some(last_day) = newest.map(|payment| payment.day).max() else {
+        return WeekSums::default();
     };
 
-    let days = add_days(last, -6)..=last;
+    let days = add_days(last_day, -6)..=last_day;
+    let spending = Filter::new(Flow::Spending, days.clone());
     let refunds = Filter {
         category: Some(REFUNDS.to_owned()),
-        ..Filter::new(Flow::Excluded, days.clone())
+        ..Filter::new(Flow::Excluded, days)
     };
-    [Filter::new(Flow::Spending, days.clone()), refunds].map(|filter| {
-        let payees = books.totals(&filter, PeriodLength::Whole, GroupBy::Payee);
-        let sum = |total: Total<'_>| {
-            let paid = payees
-                .iter()
-                .filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
-            let group = paid
-                .max_by_key(|payee| payee.amount)
-                .map_or("", |payee| payee.group);
-            sum_json(&Total { group, ..total }, &days)
-        };
+    WeekSums {
+        spending: sums_with_largest_payee(books, &spending),
+        refunds: sums_with_largest_payee(books, &refunds),
+    }
+}
 
-        books
-            .totals(&filter, PeriodLength::Whole, GroupBy::Nothing)
-            .into_iter()
-            .map(sum)
-            .collect()
-    })
+/// Sums the payments that pass a filter for each currency, with the largest payee as the group.
+fn sums_with_largest_payee(books: &Books, filter: &Filter) -> Vec<SumJson> {
+    let by_payee = books.totals(filter, PeriodLength::Whole, GroupBy::Payee);
+
+    let mut sums = Vec::new();
+    for total in books.totals(filter, PeriodLength::Whole, GroupBy::Nothing) {
+        let largest = by_payee
+            .iter()
+            .filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO)
+            .max_by_key(|payee| payee.amount);
+        let group = largest.map_or("", |payee| payee.group);
+        sums.push(sum_json(&Total { group, ..total }, &filter.days));
+    }
+    sums
 }
 
 async fn insights_overview(api: Api, _: ShowInsights) -> Reply<InsightsJson> {
     let books = books(&api).await?;
-    let [week, refunded] = last_week(&books);
-    let (contracts, cancelled) = contracts::read(&api, &books).await?;
+    let week = sum_last_week(&books);
+    let overview = contracts::load_overview(&api, &books).await?;
+
     Ok(InsightsJson {
-        week,
-        refunded,
+        week: week.spending,
+        refunded: week.refunds,
         skipped: books.skipped,
-        contracts,
-        cancelled,
-        meters: books.usage.iter().filter_map(compared).collect(),
+        contracts: overview.contracts,
+        cancelled: overview.cancellations,
+        meters: books
+            .usage
+            .iter()
+            .filter_map(compare_with_previous_year)
+            .collect(),
     })
 }

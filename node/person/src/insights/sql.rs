@@ -10,37 +10,38 @@ use allod_app::{
 use allod_core::failure::NodeRefusal;
 use rusqlite::ErrorCode;
 
-const QUERY_WITHIN: Duration = Duration::from_secs(20);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(20);
 
 pub fn routes() -> Routes {
     routes!("insights", [run_query])
 }
 
+/// Runs a read-only query on the person's records. The cursor `after` is the number of rows to
+/// skip.
 async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
     let RunQuery { sql, limit, after } = request;
-    let skip = after
-        .map_or(Ok(0), |after| after.parse())
-        .map_err(|_| bad_parameter("after", "is not a cursor"))?;
+    let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
+    let skip: usize = match after {
+        Some(after) => after
+            .parse()
+            .map_err(|_| bad_parameter("after", "is not a cursor"))?,
+        None => 0,
+    };
+
     let query = with_index(&api, move |index| index.prepare_query(&sql)).await?;
     let query = query.map_err(|error| NodeRefusal::Internal {
         what: format!("the index: {error}"),
     })?;
+
     let stopping = api.stopping();
     let must_end = move || *stopping.borrow();
-    let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
-    let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
-
-    let refuse = |error: rusqlite::Error| {
-        if *api.stopping().borrow() {
-            NodeRefusal::Stopping {}
-        } else {
-            refusal(error)
-        }
+    let task = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_TIMEOUT, must_end));
+    let (rows, has_more) = match task.await.map_err(|_| internal_failure("query"))? {
+        Ok(page) => page,
+        Err(_) if *api.stopping().borrow() => return Err(NodeRefusal::Stopping {}.into()),
+        Err(error) => return Err(refusal_for(error).into()),
     };
-    let (rows, has_more) = run
-        .await
-        .map_err(|_| internal_failure("query"))?
-        .map_err(refuse)?;
+
     let next = has_more.then(|| (skip + rows.len()).to_string());
     Ok(Items {
         items: rows.into_iter().map(QueryRowJson).collect(),
@@ -48,8 +49,10 @@ async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
     })
 }
 
-fn refusal(error: rusqlite::Error) -> NodeRefusal {
+/// Converts SQLite's error into the refusal that the person sees.
+fn refusal_for(error: rusqlite::Error) -> NodeRefusal {
     use rusqlite::Error::{InvalidQuery, MultipleStatement, SqlInputError};
+
     match (error.sqlite_error_code(), error) {
         (Some(ErrorCode::AuthorizationForStatementDenied), _)
         | (_, InvalidQuery | MultipleStatement) => NodeRefusal::QueryOnlyReads {},

@@ -1,10 +1,11 @@
-//! Joins cancellations with the payments: which contract one ends, and whether a debit follows.
+//! Links cancellations to the person's payments: which contract a cancellation ends, and whether
+//! the company still debits afterwards.
 
 use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
-    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, RightWord,
-    RunningJson, ShowCancelling, StepKind, addressee_id,
+    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, Proceeding,
+    RequestJson, RightWord, RunningJson, ShowCancelling, StepKind, addressee_id,
 };
 use allod_app::{
     books::books,
@@ -22,7 +23,7 @@ use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::{
-    listing::{over_allod, today},
+    listing::{list_sent_over_allod, today},
     store,
 };
 use crate::companies::lookup;
@@ -30,242 +31,274 @@ use crate::companies::lookup;
 /// A contract whose payments are at least this many days apart is paid once a year.
 const YEARLY_DAYS: i64 = 350;
 
+/// Returns what the cancellation form needs: the company, its running contracts and the person's
+/// country.
 pub async fn letter_contracts(
     api: Api,
     ShowCancelling { who }: ShowCancelling,
 ) -> Reply<CancellingJson> {
-    let company = lookup::one(&api, &who).await?;
+    let company = lookup::find_company(&api, &who).await?;
     let books = books(&api).await?;
-    let running = |contract: &Contract| RunningJson {
-        price: decimal_text(contract.price),
-        currency: contract.currency.clone(),
-        renews: renews(contract),
-    };
+    let sender = load_sender(&api).await?;
+
+    let category = company.guess.category.as_deref();
+    let country = country::find_code(&sender.country).unwrap_or_default();
+    let contracts = contracts_with_company(&company.ids, &books)
+        .into_iter()
+        .map(|contract| RunningJson {
+            price: decimal_text(contract.price),
+            currency: contract.currency.clone(),
+            renews: yearly_renewal_day(contract),
+        })
+        .collect();
+
     Ok(CancellingJson {
-        guess: company
-            .guess
-            .category
-            .as_deref()
-            .and_then(ContractKind::from_category),
-        country: country::find_code(&load_sender(&api).await?.country)
-            .unwrap_or_default()
-            .to_owned(),
-        contracts: contracts_of(&company.ids, &books)
-            .into_iter()
-            .map(running)
-            .collect(),
+        guess: category.and_then(ContractKind::from_category),
+        country: country.to_owned(),
+        contracts,
         company: company.who.with_contract_addresses(),
         today: today(&api),
     })
 }
 
-fn contracts_of<'b>(ids: &[String], books: &'b Books) -> Vec<&'b Contract> {
-    let is_its = |contract: &&Contract| ids.contains(&addressee_id("", &contract.name));
-    books.contracts.iter().filter(is_its).collect()
+fn contracts_with_company<'b>(company_ids: &[String], books: &'b Books) -> Vec<&'b Contract> {
+    books
+        .contracts
+        .iter()
+        .filter(|contract| company_ids.contains(&addressee_id("", &contract.name)))
+        .collect()
 }
 
-fn renews(contract: &Contract) -> Option<Day> {
-    (days_between(contract.last_day, contract.next_day) >= YEARLY_DAYS)
-        .then(|| contract.next_day.into())
+/// The day of the next payment, if the contract is paid once a year.
+fn yearly_renewal_day(contract: &Contract) -> Option<Day> {
+    let is_yearly = days_between(contract.last_day, contract.next_day) >= YEARLY_DAYS;
+    is_yearly.then(|| contract.next_day.into())
 }
 
-/// Finds the contract among the company's payments.
+/// Builds the notice that identifies the cancelled contract, from the payments to the company.
 ///
 /// # Errors
-/// `letter-which-contract` if it has several, and the price names none of them.
-pub async fn notice(
-    asked: &NoticeRequest,
+/// `letter-which-contract` if the company has several contracts, and none has the requested price.
+pub async fn build_contract_notice(
+    request: &NoticeRequest,
     api: &Api,
     company: &CompanyJson,
     country: String,
 ) -> Reply<ContractNotice> {
     let books = books(api).await?;
-    let all = contracts_of(&company.ids, &books);
-    let price = asked.price.replace(',', ".").parse::<Decimal>().ok();
-    let contract = match (
-        all.iter().find(|contract| Some(contract.price) == price),
-        all.as_slice(),
-    ) {
-        (None, []) => None,
-        (Some(contract), _) | (None, [contract]) => Some(*contract),
-        (None, _) => {
-            let prices = all
-                .iter()
-                .map(|contract| decimal_text(contract.price))
-                .join(", ");
-            return Err(LetterRefusal::WhichContract {
-                peer: company.who.company.clone(),
-                prices,
-            }
-            .into());
-        }
-    };
+    let candidates = contracts_with_company(&company.ids, &books);
+    let contract = select_contract(&candidates, &request.price, company)?;
 
     let mut notice = ContractNotice {
-        kind: asked.kind,
+        kind: request.kind,
         country,
         ..ContractNotice::default()
     };
+
+    // The person's reason is disclosed only where it can shorten the notice period.
     if contracts::find_rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
-        asked.reason.trim().clone_into(&mut notice.reason);
+        request.reason.trim().clone_into(&mut notice.reason);
     }
 
     if let Some(contract) = contract {
-        notice.renews = renews(contract);
-        if all.len() > 1 || has_purchases(contract, &books) {
+        notice.renews = yearly_renewal_day(contract);
+
+        // The price sets this contract's debits apart from other payments to the company.
+        if candidates.len() > 1 || has_other_purchases(contract, &books) {
             notice.price = contract.price.to_string();
         }
     }
     Ok(notice)
 }
 
-/// Whether its payee was paid more often in a year than the contract explains.
-fn has_purchases(contract: &Contract, books: &Books) -> bool {
-    let recent = books
+/// Picks the contract with the price that the person typed, or else the only one.
+fn select_contract<'b>(
+    candidates: &[&'b Contract],
+    typed_price: &str,
+    company: &CompanyJson,
+) -> Result<Option<&'b Contract>, LetterRefusal> {
+    let price = typed_price.replace(',', ".").parse::<Decimal>().ok();
+    if let Some(contract) = candidates
+        .iter()
+        .find(|contract| Some(contract.price) == price)
+    {
+        return Ok(Some(contract));
+    }
+
+    match candidates {
+        [] => Ok(None),
+        [only] => Ok(Some(only)),
+        _ => Err(LetterRefusal::WhichContract {
+            peer: company.who.company.clone(),
+            prices: candidates
+                .iter()
+                .map(|contract| decimal_text(contract.price))
+                .join(", "),
+        }),
+    }
+}
+
+/// Whether the contract's payee was paid more often in a year than the contract explains.
+fn has_other_purchases(contract: &Contract, books: &Books) -> bool {
+    let payment_count = books
         .payments
         .iter()
         .rev()
-        .take_while(|paid| days_between(paid.day, contract.last_day) < YEARLY_DAYS);
-    let count = recent
-        .filter(|paid| {
-            paid.payee
-                .as_ref()
-                .is_some_and(|payee| payee.name == contract.name)
-        })
+        .take_while(|payment| days_between(payment.day, contract.last_day) < YEARLY_DAYS)
+        .filter_map(|payment| payment.payee.as_ref())
+        .filter(|payee| payee.name == contract.name)
         .count();
 
-    // A short month must not look like a purchase, so two more are allowed.
-    i64::try_from(count).unwrap_or(i64::MAX)
-        > 366 / days_between(contract.last_day, contract.next_day).max(1) + 2
+    // A short month must not look like a purchase, so two more payments are allowed.
+    let period_days = days_between(contract.last_day, contract.next_day).max(1);
+    let expected_max = 366 / period_days + 2;
+    i64::try_from(payment_count).unwrap_or(i64::MAX) > expected_max
 }
 
-/// A cancellation that went out, and that was neither refused nor taken back.
+/// A cancellation that was sent, and was neither refused nor withdrawn.
 pub struct Cancellation {
+    /// The id of the request that carries it.
     pub request: String,
+    /// The company's name.
     pub who: String,
-    pub sent: Day,
-    /// The contract's last day, if the person or the rule tells it.
+    pub sent_on: Day,
+    /// The contract's last day, if the person stated it or the law determines it.
     pub last_day: Option<Day>,
-    /// The person said that day, so it is not an estimate.
-    pub is_sure: bool,
-    /// The ids of the company, which follow a rename or a merge.
-    ids: Vec<String>,
+    /// Whether the person stated `last_day`, so that it is not an estimate.
+    pub is_last_day_stated: bool,
+    /// All ids of the company, including those from before a rename or a merge.
+    company_ids: Vec<String>,
+    /// The contract's price, if the company receives other payments too.
     price: Option<Decimal>,
 }
 
 impl Cancellation {
-    /// All of them, by letter and over Allod, the newest first.
-    pub async fn all(api: &Api, books: &Books) -> Reply<Vec<Self>> {
-        let mut all = Vec::new();
+    /// Loads all cancellations, by letter and over Allod, the newest first.
+    pub async fn load_all(api: &Api, books: &Books) -> Reply<Vec<Self>> {
         let today = today(api);
+        let mut cancellations = Vec::new();
 
-        for letter in store::all(api, "")
-            .await?
-            .into_iter()
-            .filter(|letter| letter.right == RightWord::Cancel)
-        {
-            let Some(posted) = letter.last_posted(StepKind::Request) else {
-                continue;
-            };
-            if !standing::compute(&letter, today).state.is_void() {
-                let price = letter
-                    .notice
-                    .as_ref()
-                    .and_then(|notice| notice.price.parse().ok());
-                let sent = posted.sent.on;
-                let last_day = standing::last_day(&letter, today);
-                let is_sure = letter.stated_end().is_some();
-
-                // A company that was taken off the list is still known by its id.
-                let id = letter.addressee();
-                let (who, ids) = lookup::names(api, &id)
-                    .await
-                    .unwrap_or((letter.who, vec![id]));
-                all.push(Self {
-                    request: letter.request,
-                    who,
-                    sent,
-                    last_day,
-                    is_sure,
-                    ids,
-                    price,
-                });
-            }
+        for proceeding in store::load_all(api).await? {
+            cancellations.extend(Self::from_letter(api, proceeding, today).await);
         }
-        for one in over_allod(api, Some(true)).await? {
-            if one.right != RightWord::Cancel || one.state.is_void() {
-                continue;
-            }
-
-            // A peer chose its own name, so only a merge ties it to payments.
-            let Ok(peer) = api
-                .output(command::Peer {
-                    name: one.who.clone(),
-                })
-                .await
-            else {
-                continue;
-            };
-
-            let Ok((who, ids)) = lookup::names(api, &peer.id.long()).await else {
-                continue;
-            };
-
-            let sent = Day::from_timestamp(one.asked.0);
-            let price = match contracts_of(&ids, books)[..] {
-                [] => None,
-                [contract] => has_purchases(contract, books).then_some(contract.price),
-                // Its words do not tell Allod which of them it ends.
-                _ => continue,
-            };
-            all.push(Self {
-                request: one.request,
-                who,
-                sent,
-                last_day: None,
-                is_sure: false,
-                ids,
-                price,
-            });
+        for request in list_sent_over_allod(api).await? {
+            cancellations.extend(Self::from_allod_request(api, request, books).await);
         }
-        all.sort_by_key(|one| Reverse(one.sent));
-        Ok(all)
+
+        cancellations.sort_by_key(|cancellation| Reverse(cancellation.sent_on));
+        Ok(cancellations)
     }
 
-    fn is_of(&self, payee: &str, amount: Decimal) -> bool {
+    /// Returns `None` unless the request is a cancellation that was sent and still stands.
+    async fn from_letter(api: &Api, proceeding: Proceeding, today: Day) -> Option<Self> {
+        if proceeding.right != RightWord::Cancel {
+            return None;
+        }
+        let sent_on = proceeding.last_posted(StepKind::Request)?.sent.on;
+        if standing::compute(&proceeding, today).state.is_void() {
+            return None;
+        }
+
+        let price = proceeding
+            .notice
+            .as_ref()
+            .and_then(|notice| notice.price.parse().ok());
+        let last_day = standing::last_day(&proceeding, today);
+        let is_last_day_stated = proceeding.stated_end().is_some();
+
+        // A company that was removed from the register is still known by its id.
+        let company_id = proceeding.addressee();
+        let (who, company_ids) = lookup::find_name_and_ids(api, &company_id)
+            .await
+            .unwrap_or((proceeding.who, vec![company_id]));
+
+        Some(Self {
+            request: proceeding.request,
+            who,
+            sent_on,
+            last_day,
+            is_last_day_stated,
+            company_ids,
+            price,
+        })
+    }
+
+    /// Returns `None` unless the request is a cancellation that still stands, and it is clear which
+    /// contract it ends.
+    async fn from_allod_request(api: &Api, request: RequestJson, books: &Books) -> Option<Self> {
+        if request.right != RightWord::Cancel || request.state.is_void() {
+            return None;
+        }
+
+        // A peer chooses its own name, so only a merge in the register ties it to payments.
+        let name = request.who.clone();
+        let peer = api.output(command::Peer { name }).await.ok()?;
+        let (who, company_ids) = lookup::find_name_and_ids(api, &peer.id.to_full_string())
+            .await
+            .ok()?;
+
+        let price = match contracts_with_company(&company_ids, books)[..] {
+            [] => None,
+            [contract] => has_other_purchases(contract, books).then_some(contract.price),
+            // The request's free text does not show which of several contracts it ends.
+            _ => return None,
+        };
+
+        Some(Self {
+            request: request.request,
+            who,
+            sent_on: Day::from_timestamp(request.asked.0),
+            last_day: None,
+            is_last_day_stated: false,
+            company_ids,
+            price,
+        })
+    }
+
+    /// Whether a payment of `amount` to `payee` belongs to the cancelled contract.
+    fn matches_payment(&self, payee: &str, amount: Decimal) -> bool {
         self.price.is_none_or(|price| price == amount)
-            && self.ids.contains(&addressee_id("", payee))
+            && self.company_ids.contains(&addressee_id("", payee))
     }
 
-    /// Whether it went to the company with these ids.
-    pub fn went_to(&self, ids: &[String]) -> bool {
-        self.ids.iter().any(|id| ids.contains(id))
+    /// Whether it was sent to the company with these ids.
+    pub fn was_sent_to(&self, company_ids: &[String]) -> bool {
+        self.company_ids.iter().any(|id| company_ids.contains(id))
     }
 
-    pub fn ends(&self, contract: &Contract) -> bool {
-        let mut prices =
-            std::iter::once(contract.price).chain(contract.price_rise.map(|(before, _)| before));
-        prices.any(|price| self.is_of(&contract.name, price))
+    /// Whether it ends this contract, at its present price or at the price before the last rise.
+    pub fn ends_contract(&self, contract: &Contract) -> bool {
+        self.matches_payment(&contract.name, contract.price)
+            || contract
+                .price_rise
+                .is_some_and(|(former_price, _)| self.matches_payment(&contract.name, former_price))
     }
 
-    /// The newest payment after the last day. If that day is not known, the newest after the
-    /// cancellation.
-    pub fn debit<'b>(&self, books: &'b Books) -> Option<&'b Payment> {
-        let after = self.last_day.unwrap_or(self.sent).date();
-        let later = books
+    /// Finds the newest payment after the contract's last day or, if that day is unknown, after the
+    /// cancellation was sent.
+    pub fn find_later_debit<'b>(&self, books: &'b Books) -> Option<&'b Payment> {
+        let end = self.last_day.unwrap_or(self.sent_on).date();
+        let later_payments = books
             .payments
             .iter()
             .rev()
-            .take_while(|paid| paid.day > after);
-        let mut priced = later.filter(|paid| self.price.is_none_or(|price| price == paid.amount));
-        let mut is_its = HashMap::new();
-        priced.find(|paid| {
-            let Some(payee) = &paid.payee else {
-                return false;
+            .take_while(|payment| payment.day > end)
+            .filter(|payment| self.price.is_none_or(|price| price == payment.amount));
+
+        // Many payments share a payee, whose id is derived only once.
+        let mut match_cache = HashMap::new();
+        for payment in later_payments {
+            let Some(payee) = &payment.payee else {
+                continue;
             };
-            *is_its
+
+            let is_match = *match_cache
                 .entry(&payee.key)
-                .or_insert_with(|| self.is_of(&payee.name, paid.amount))
-        })
+                .or_insert_with(|| self.matches_payment(&payee.name, payment.amount));
+            if is_match {
+                return Some(payment);
+            }
+        }
+        None
     }
 }

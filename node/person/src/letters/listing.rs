@@ -6,32 +6,55 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply};
 use allod_formats::time_text::parse_rfc3339;
-use allod_messages::letters::standing;
+use allod_messages::letters::{refusal::LetterRefusal, standing};
 use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::Page};
 
 use super::store;
 
+/// How a request reached the company.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum RequestChannel {
+    Letter,
+    /// The request went over Allod, and only a reminder or a complaint about it is a letter.
+    Allod,
+}
+
+/// The current day by the node's clock.
 pub(super) fn today(api: &Api) -> Day {
     Day::from_timestamp(api.now())
 }
 
-pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
-    unaddress_draft(&mut proceeding);
+/// Converts a request to its JSON form, with its state and its deadlines as of `today`.
+pub(super) fn describe_request(
+    mut proceeding: Proceeding,
+    today: Day,
+    channel: RequestChannel,
+) -> RequestJson {
+    clear_guessed_recipient(&mut proceeding);
+
     let standing = standing::compute(&proceeding, today);
-    let sent = proceeding
-        .last_posted(StepKind::Request)
-        .map(|first| first.sent);
-    let explained = |step: &LetterStep| ExplanationJson {
-        at: step.on.noon(),
-        ground: step.ground.clone(),
-        text: step.text.clone(),
-        passed_to: step.told.clone(),
-    };
     let next = NextStepJson {
         what: standing.next.clone(),
         to: standing.next_to.clone(),
         on: standing.next_on.end(),
     };
+
+    let sent_step = proceeding
+        .last_posted(StepKind::Request)
+        .map(|posted| posted.sent);
+    let asked = match sent_step {
+        Some(step) => step.on.noon(),
+        None => Time(parse_rfc3339(&proceeding.written).unwrap_or_default()),
+    };
+    let last_sent_mailing = proceeding
+        .mailings
+        .iter()
+        .rfind(|mailing| mailing.outcome == MailingOutcome::Sent);
+    let replies = proceeding
+        .replies_by_arrival()
+        .into_iter()
+        .cloned()
+        .collect();
 
     RequestJson {
         request: proceeding.request.clone(),
@@ -43,50 +66,49 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
         paths: proceeding.paths.clone(),
         text: proceeding.text.clone(),
         state: standing.state.clone(),
-        asked: sent.map_or_else(
-            || Time(parse_rfc3339(&proceeding.written).unwrap_or_default()),
-            |sent| sent.on.noon(),
-        ),
-        received: sent.and_then(|sent| sent.received).map(Day::noon),
+        asked,
+        received: sent_step.and_then(|step| step.received).map(Day::noon),
         due: standing.due.end(),
-        next: Some(next).filter(|next| next.what != NextStep::Nothing),
-        extension: proceeding.last_step(StepKind::Extended).map(explained),
-        answer: proceeding.last_answer().map(explained),
+        next: (next.what != NextStep::Nothing).then_some(next),
+        extension: proceeding
+            .last_step(StepKind::Extended)
+            .map(describe_explanation),
+        answer: proceeding.last_answer().map(describe_explanation),
         in_doubt: false,
         outcome: RightOutcomeJson {
             records: proceeding.last_answer().map(|answer| answer.found.records),
             ..Default::default()
         },
-        sent: proceeding
-            .mailings
-            .iter()
-            .rfind(|mailing| mailing.outcome == MailingOutcome::Sent)
-            .cloned(),
-        replies: Some(
-            proceeding
-                .replies_by_arrival()
-                .into_iter()
-                .cloned()
-                .collect(),
-        ),
+        sent: last_sent_mailing.cloned(),
+        replies: Some(replies),
         letter: Some(LetterJson {
             proceeding,
             standing,
-            over_allod,
+            over_allod: channel == RequestChannel::Allod,
             outgoing: None,
         }),
     }
 }
 
-/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote
-/// such letters.
-fn unaddress_draft(proceeding: &mut Proceeding) {
-    let has_values = proceeding.reveals_personal_data();
-    if let Some(step) = proceeding
-        .steps
-        .last_mut()
-        .filter(|step| step.guessed && has_values)
-    {
+/// Describes what the company wrote with an answer or an extension.
+fn describe_explanation(step: &LetterStep) -> ExplanationJson {
+    ExplanationJson {
+        at: step.on.noon(),
+        ground: step.ground.clone(),
+        text: step.text.clone(),
+        passed_to: step.told.clone(),
+    }
+}
+
+/// Removes a guessed recipient from an unsent letter that reveals personal data. Older versions of
+/// Allod wrote such letters.
+fn clear_guessed_recipient(proceeding: &mut Proceeding) {
+    let reveals_personal_data = proceeding.reveals_personal_data();
+    let Some(step) = proceeding.steps.last_mut() else {
+        return;
+    };
+
+    if step.guessed && reveals_personal_data {
         step.address = String::new();
         step.web = String::new();
         step.guessed = false;
@@ -97,72 +119,96 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
     }
 }
 
-/// All requests that went over Allod: ours, theirs, or both.
-pub(super) async fn over_allod(api: &Api, ours: Option<bool>) -> Reply<Vec<RequestJson>> {
+/// Lists all requests that the person sent over Allod.
+pub(super) async fn list_sent_over_allod(api: &Api) -> Reply<Vec<RequestJson>> {
+    list_over_allod(api, Some(true)).await
+}
+
+/// Lists all requests over Allod. `ours` selects the sent ones, the received ones, or both.
+async fn list_over_allod(api: &Api, ours: Option<bool>) -> Reply<Vec<RequestJson>> {
     let page = Page {
         limit: usize::MAX,
         after: None,
     };
-    Ok(Items::from_listing(api.output(rights::ListRequests { ours, page }).await?).items)
+    let listing = api.output(rights::ListRequests { ours, page }).await?;
+    Ok(Items::from_listing(listing).items)
 }
 
-/// One page of all requests, by letter and over Allod, oldest first.
-pub async fn list(
+/// Lists one page of all requests, by letter and over Allod, oldest first.
+pub async fn list_requests(
     api: &Api,
     rights::ListRequests { ours, page }: rights::ListRequests,
 ) -> Reply<Items<RequestJson>> {
-    let letters = if ours == Some(false) {
+    let wants_only_received = ours == Some(false);
+    let proceedings = if wants_only_received {
         Vec::new()
     } else {
-        store::all(api, "").await?
+        store::load_all(api).await?
     };
-    if letters.is_empty() {
-        return Ok(Items::from_listing(
-            api.output(rights::ListRequests { ours, page }).await?,
+
+    // With nothing to merge, the engine can do the paging.
+    if proceedings.is_empty() {
+        let listing = api.output(rights::ListRequests { ours, page }).await?;
+        return Ok(Items::from_listing(listing));
+    }
+
+    let mut requests = list_over_allod(api, ours).await?;
+    for mut proceeding in proceedings {
+        strip_long_texts(&mut proceeding);
+        requests.push(describe_request(
+            proceeding,
+            today(api),
+            RequestChannel::Letter,
         ));
     }
+    requests.sort_by_key(|request| request.asked);
 
-    let mut all = over_allod(api, ours).await?;
-    for mut proceeding in letters {
-        proceeding
-            .steps
-            .iter_mut()
-            .for_each(|step| step.letter = None);
-        proceeding
-            .replies
-            .iter_mut()
-            .for_each(|reply| reply.text.clear());
-        proceeding
-            .own_replies
-            .iter_mut()
-            .for_each(|own| own.text.clear());
-        all.push(described(proceeding, today(api), false));
-    }
-
-    all.sort_by_key(|request| request.asked);
-    Ok(Items::from_listing(
-        page.select(all, |request| request.request.clone()),
-    ))
+    let listing = page.select(requests, |request| request.request.clone());
+    Ok(Items::from_listing(listing))
 }
 
-/// The request whose id begins like this, by letter or over Allod.
-pub async fn find(api: &Api, beginning: &str) -> Reply<RequestJson> {
-    let other = api
-        .output(rights::ShowRequest(beginning.to_owned()))
+/// Drops the texts of letters and replies, which a list does not show.
+fn strip_long_texts(proceeding: &mut Proceeding) {
+    for step in &mut proceeding.steps {
+        step.letter = None;
+    }
+    for reply in &mut proceeding.replies {
+        reply.text.clear();
+    }
+    for own_reply in &mut proceeding.own_replies {
+        own_reply.text.clear();
+    }
+}
+
+/// Finds the request, by letter or over Allod, whose id starts with `id_prefix`.
+///
+/// # Errors
+/// Fails if no request matches, or if several do.
+pub async fn find_request(api: &Api, id_prefix: &str) -> Reply<RequestJson> {
+    let over_allod = api
+        .output(rights::ShowRequest(id_prefix.to_owned()))
         .await
         .map(RequestJson::from);
-    match (store::named(api, beginning).await?, other) {
-        (Some(letter), Ok(other)) => {
-            let fits = format!("{}, {}", letter.request, other.request);
-            Err(Refusal::Ambiguous {
-                beginning: beginning.to_owned(),
-                fits,
-            }
-            .into())
+    let by_letter = store::find_by_id_prefix(api, id_prefix).await?;
+
+    match (by_letter, over_allod) {
+        (Some(proceeding), Ok(request)) => Err(Refusal::Ambiguous {
+            beginning: id_prefix.to_owned(),
+            fits: format!("{}, {}", proceeding.request, request.request),
         }
-        (Some(letter), Err(failure)) if failure.id != "ambiguous-id" => {
-            Ok(described(letter, today(api), false))
-        }
-        (_, other) => other,
+        .into()),
+        (Some(proceeding), Err(failure)) if failure.id != "ambiguous-id" => Ok(describe_request(
+            proceeding,
+            today(api),
+            RequestChannel::Letter,
+        )),
+        (_, over_allod) => over_allod,
     }
+}
+
+/// Like [`find_request`], but refuses a request that went over Allod.
+pub(super) async fn find_proceeding(api: &Api, id: String) -> Reply<Proceeding> {
+    let request = find_request(api, &id).await?;
+    let letter = request.letter.ok_or(LetterRefusal::OverAllod { id })?;
+    Ok(letter.proceeding)
 }

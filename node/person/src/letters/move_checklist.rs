@@ -1,7 +1,7 @@
-//! Who is to be told of a move, and where each stands.
+//! The checklist of a move: who must be notified of the new address, and the state of each task.
 //!
-//! Only the person's ticks are stored. The rest is read from the register, the loans and the
-//! requests, so that a line is done wherever it was dealt with.
+//! Only the person's ticks are stored. The rest is derived from the register, the grants and the
+//! requests, so that a task counts as done wherever the person dealt with it.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -23,117 +23,121 @@ use allod_protocol::{
 use itertools::Itertools;
 
 use super::{
-    listing::over_allod,
-    move_plan::{Current, Plan, Progress},
+    listing::list_sent_over_allod,
+    move_plan::{CurrentAddress, MovePlan, MoveProgress},
     store,
 };
 use crate::companies::{lookup, peer_cache};
 
-/// The letters that were written about this move, the oldest first.
-pub async fn letters(api: &Api, plan: &Plan) -> Reply<Vec<Proceeding>> {
-    let mut all = store::all(api, "").await?;
-    all.retain(|one| {
-        one.right == RightWord::Rectify && one.paths == [ADDRESS_PATH] && written(one) >= plan.began
+/// Loads the requests by letter that announce this move, the oldest first.
+pub async fn load_move_letters(api: &Api, plan: &MovePlan) -> Reply<Vec<Proceeding>> {
+    let mut proceedings = store::load_all(api).await?;
+    proceedings.retain(|proceeding| {
+        proceeding.right == RightWord::Rectify
+            && proceeding.paths == [ADDRESS_PATH]
+            && written_at(proceeding) >= plan.began
     });
-    all.sort_by_cached_key(written);
-    Ok(all)
+    proceedings.sort_by_cached_key(written_at);
+    Ok(proceedings)
 }
 
-pub fn written(letter: &Proceeding) -> Timestamp {
+/// When the request's first letter was written.
+pub fn written_at(letter: &Proceeding) -> Timestamp {
     parse_rfc3339(&letter.written).unwrap_or_default()
 }
 
-pub fn may_have_left(letter: &Proceeding) -> bool {
+/// Whether a letter was sent, or an attempt to mail it has an unknown outcome.
+pub fn may_have_been_sent(letter: &Proceeding) -> bool {
     !letter.posted_letters().is_empty() || letter.is_in_doubt()
 }
 
-/// The lines of the checklist, the most urgent first.
-pub async fn tasks(
+/// Builds the tasks of the checklist, the most urgent first.
+pub async fn build_checklist(
     api: &Api,
-    plan: Option<&Plan>,
-    current: &Current,
+    plan: Option<&MovePlan>,
+    current: &CurrentAddress,
     lang: Lang,
 ) -> Reply<Vec<MoveTaskJson>> {
-    let mut known = Known::read(api, plan, current).await?;
-    let mut tasks = Vec::new();
-    for company in companies(api, &known.letters).await? {
-        tasks.extend(known.company(company));
+    let mut sources = ChecklistSources::load(api, plan, current).await?;
+    let mut checklist = Vec::new();
+    for company in load_companies_to_notify(api, &sources.letters).await? {
+        checklist.extend(sources.take_company_task(company));
     }
 
-    // Friends and assistants are not in the register.
-    for (peer, &Holding { state, follows }) in &known.holders {
-        let line = task(format!("peer/{peer}"), MoveRole::Other, peer.clone());
-        tasks.push(known.ticked(
-            MoveTaskJson {
-                state,
-                follows,
-                peer: Some(peer.clone()),
-                ..line
-            },
-            &[],
-        ));
+    // The remaining holders are friends and assistants, who are not in the register.
+    for (peer, access) in &sources.holders {
+        let task = MoveTaskJson {
+            state: access.state,
+            follows: access.follows,
+            peer: Some(peer.clone()),
+            ..new_task(format!("peer/{peer}"), MoveRole::Other, peer.clone())
+        };
+        checklist.push(sources.apply_tick(task, &[]));
     }
 
-    // A statement names lenders, but not the bank that it comes from.
-    for role in [
-        MoveRole::Bank,
-        MoveRole::Employer,
-        MoveRole::Insurer,
-        MoveRole::Energy,
+    // These generic tasks stand in for companies that the register lacks. The bank always gets one:
+    // a statement names banks that gave credit, but not the bank that it comes from.
+    for (role, message_id) in [
+        (MoveRole::Bank, "moving-my-bank"),
+        (MoveRole::Employer, "moving-my-employer"),
+        (MoveRole::Insurer, "moving-my-insurer"),
+        (MoveRole::Energy, "moving-my-energy"),
     ] {
         let id = format!("my-{}", role.word());
-        if role == MoveRole::Bank
-            || known.tick([&id]).is_some()
-            || tasks.iter().all(|task| task.role != role)
-        {
-            let name = Messages::of(lang).text(format!("moving-my-{}", role.word()));
-            tasks.insert(0, known.ticked(task(id, role, name), &[]));
+        let is_ticked = sources.find_tick([&id]).is_some();
+        let lacks_company = checklist.iter().all(|task| task.role != role);
+        if role == MoveRole::Bank || is_ticked || lacks_company {
+            let task = new_task(id, role, Messages::of(lang).text(message_id));
+            checklist.insert(0, sources.apply_tick(task, &[]));
         }
     }
 
-    let country = plan
-        .map_or(&current.lines, |plan| &plan.former)
-        .get("country");
-    for (number, [name, needs]) in
-        (1..).zip(public_bodies(country.map_or("", String::as_str), lang))
-    {
-        let line = task(format!("public-{number}"), MoveRole::Public, name);
-        tasks.push(known.ticked(
-            MoveTaskJson {
-                needs: Some(needs),
-                ..line
-            },
-            &[],
-        ));
+    let former_address = plan.map_or(&current.lines, |plan| &plan.former);
+    let country = former_address.get("country").map_or("", String::as_str);
+    for (number, [name, needs]) in (1..).zip(public_bodies(country, lang)) {
+        let task = MoveTaskJson {
+            needs: Some(needs),
+            ..new_task(format!("public-{number}"), MoveRole::Public, name)
+        };
+        checklist.push(sources.apply_tick(task, &[]));
     }
 
-    if known.is_cancelled() {
-        tasks.retain(|task| task.state == State::Outdated);
+    // After a cancellation, only those who were notified of the move need a correction.
+    if sources.is_cancelled() {
+        checklist.retain(|task| task.state == State::Outdated);
     }
 
-    tasks.sort_by_key(|task| task.role);
-    Ok(tasks)
+    checklist.sort_by_key(|task| task.role);
+    Ok(checklist)
 }
 
-/// The companies that have or may have the address, and any other to which the person wrote about
-/// the move.
-async fn companies(api: &Api, letters: &[Proceeding]) -> Reply<Vec<CompanyJson>> {
-    let mut all = lookup::having(api, ADDRESS_PATH).await?;
-    for id in letters.iter().map(Proceeding::addressee) {
-        if all.iter().all(|company| !company.ids.contains(&id)) {
-            match lookup::one(api, &id).await {
-                Err(failure) if failure.code == Code::NotFound => {}
-                found => all.push(CompanyJson {
-                    holds: Vec::new(),
-                    ..found?
-                }),
-            }
+/// Loads the companies that have or may have the address, and any other to which the person wrote
+/// about the move.
+async fn load_companies_to_notify(
+    api: &Api,
+    move_letters: &[Proceeding],
+) -> Reply<Vec<CompanyJson>> {
+    let mut companies = lookup::list_holders(api, ADDRESS_PATH).await?;
+    for letter in move_letters {
+        let id = letter.addressee();
+        if companies.iter().any(|company| company.ids.contains(&id)) {
+            continue;
+        }
+
+        match lookup::find_company(api, &id).await {
+            Ok(company) => companies.push(CompanyJson {
+                holds: Vec::new(),
+                ..company
+            }),
+            Err(failure) if failure.code == Code::NotFound => {}
+            Err(failure) => return Err(failure),
         }
     }
-    Ok(all)
+    Ok(companies)
 }
 
-fn task(id: String, role: MoveRole, company: String) -> MoveTaskJson {
+/// A task for somebody who has not been notified yet.
+fn new_task(id: String, role: MoveRole, company: String) -> MoveTaskJson {
     MoveTaskJson {
         id,
         role,
@@ -147,215 +151,261 @@ fn task(id: String, role: MoveRole, company: String) -> MoveTaskJson {
     }
 }
 
-/// What decides the state of a line.
-struct Known<'k> {
-    plan: Option<&'k Plan>,
-    connected: HashSet<String>,
-    /// The peers that are lent some of the address and have no line yet.
-    holders: BTreeMap<String, Holding>,
+/// The data from which the state of each task is derived.
+struct ChecklistSources<'p> {
+    plan: Option<&'p MovePlan>,
+    /// The petnames of the peers whose relationship is not closed.
+    connected_peers: HashSet<String>,
+    /// The peers that hold a grant on some of the address and have no task yet, by petname.
+    holders: BTreeMap<String, AddressAccess>,
+    /// The letters about the move, except those that were withdrawn unsent.
     letters: Vec<Proceeding>,
-    /// The requests that took the new address to a peer.
+    /// The requests over Allod that sent the new address to a peer.
     corrections: Vec<RequestJson>,
 }
 
-impl<'k> Known<'k> {
-    async fn read(api: &Api, plan: Option<&'k Plan>, current: &Current) -> Reply<Self> {
+impl<'p> ChecklistSources<'p> {
+    async fn load(api: &Api, plan: Option<&'p MovePlan>, current: &CurrentAddress) -> Reply<Self> {
         let books = books(api).await?;
-        let peers = peer_cache::peers(api, &books).await?.into_iter();
-        let connected = peers
+        let connected_peers = peer_cache::load_peers(api, &books)
+            .await?
+            .into_iter()
             .filter(|peer| peer.state != PeerState::Closed)
             .map(|peer| peer.peer)
             .collect();
-        let has_moved =
-            plan.is_some_and(|plan| matches!(plan.progress, Progress::Moved | Progress::Done));
-        let changed = has_moved.then_some(current.since);
-        let mut written = Vec::new();
-        let mut corrections = Vec::new();
 
+        let mut move_letters = Vec::new();
         if let Some(plan) = plan {
-            written = letters(api, plan).await?;
-            written.retain(|letter| {
-                may_have_left(letter) || letter.last_step(StepKind::Withdrawn).is_none()
+            move_letters = load_move_letters(api, plan).await?;
+            move_letters.retain(|letter| {
+                may_have_been_sent(letter) || letter.last_step(StepKind::Withdrawn).is_none()
             });
         }
 
-        if let Some(changed) = changed {
-            corrections = over_allod(api, Some(true)).await?;
-            corrections.retain(|one| {
-                one.right == RightWord::Rectify
-                    && one.state != RequestState::Withdrawn
-                    && one.asked.0 >= changed
-                    && one
-                        .paths
-                        .iter()
-                        .any(|path| path == ME || matches_query(path, ADDRESS_PATH))
-            });
+        let has_moved = plan
+            .is_some_and(|plan| matches!(plan.progress, MoveProgress::Moved | MoveProgress::Done));
+        let moved_at = has_moved.then_some(current.changed_at);
+        let mut corrections = Vec::new();
+        if let Some(moved_at) = moved_at {
+            corrections = list_sent_over_allod(api).await?;
+            corrections.retain(|request| corrects_address(request) && request.asked.0 >= moved_at);
         }
 
-        let paths = current
+        let address_paths = current
             .paths()
             .iter()
             .map(|path| parse_field_path(path))
             .collect::<Result<Vec<_>, _>>()?;
-        let due = plan
-            .filter(|plan| plan.progress == Progress::Pending)
+        let planned_day = plan
+            .filter(|plan| plan.progress == MoveProgress::Pending)
             .map(|plan| plan.day);
-        let mut loans = peer_cache::loans(api, &books).await?;
-        loans.retain(|loan| matches!(loan.state, GrantState::Active | GrantState::Suspended));
-
-        let of_loan = |loan: &GrantView| match loan.mode {
-            _ if loan
-                .until
-                .is_some_and(|until| Some(Day::from_timestamp(until)) < due) =>
-            {
-                State::Fixed
-            }
-            Mode::Follow | Mode::Reference if loan.state == GrantState::Suspended => State::Paused,
-            Mode::Follow | Mode::Reference => State::Follows,
-            _ if changed.is_some_and(|changed| loan.from >= changed) => State::Sent,
-            _ => State::Fixed,
-        };
-        let by_peer = loans
+        let grants_by_peer = peer_cache::load_grants(api, &books)
+            .await?
             .into_iter()
-            .into_group_map_by(|loan| loan.peer.clone())
-            .into_iter();
-        let holders = by_peer
-            .filter_map(|(peer, loans)| Some((peer, holding(&loans, &paths, of_loan)?)))
-            .collect();
+            .filter(|grant| matches!(grant.state, GrantState::Active | GrantState::Suspended))
+            .into_group_map_by(|grant| grant.peer.clone());
+
+        let mut holders = BTreeMap::new();
+        for (peer, grants) in grants_by_peer {
+            let state_of = |grant: &GrantView| task_state_for_grant(grant, planned_day, moved_at);
+            if let Some(access) = AddressAccess::from_grants(&grants, &address_paths, state_of) {
+                holders.insert(peer, access);
+            }
+        }
 
         Ok(Self {
             plan,
-            connected,
+            connected_peers,
             holders,
-            letters: written,
+            letters: move_letters,
             corrections,
         })
     }
 
-    /// The line of a company. One that was only a peer, and is forgotten, has none.
-    fn company(&mut self, company: CompanyJson) -> Option<MoveTaskJson> {
+    /// Builds a company's task, and removes its peer from `holders`. A company that was known only
+    /// as a peer and is no longer connected has no task.
+    fn take_company_task(&mut self, company: CompanyJson) -> Option<MoveTaskJson> {
         let role = MoveRole::guess(&company);
         let who = &company.who;
         let peer = who
             .peer
             .clone()
-            .filter(|peer| self.connected.contains(peer));
+            .filter(|peer| self.connected_peers.contains(peer));
         if peer.is_none() && !who.id.starts_with(ID_PREFIX) {
             return None;
         }
 
-        let lent = peer.as_ref().and_then(|peer| self.holders.remove(peer));
+        let access = peer.as_ref().and_then(|peer| self.holders.remove(peer));
         let letter = self.letters.iter().rfind(|letter| {
             company.ids.contains(&letter.addressee())
-                && (!self.is_cancelled() || self.is_outdated(written(letter)))
+                && (!self.is_cancelled() || self.is_outdated(written_at(letter)))
         });
         let correction = self
             .corrections
             .iter()
-            .rfind(|one| company.peers.contains(&one.who));
+            .rfind(|request| company.peers.contains(&request.who));
         let recipient = if role == MoveRole::Other {
             who.clone()
         } else {
             who.clone().with_contract_addresses()
         };
 
-        let state = match (letter, lent) {
-            _ if correction.is_some() => State::Sent,
-            (Some(letter), _) if self.is_outdated(written(letter)) => State::Outdated,
-            (Some(letter), _) if letter.posted_letters().is_empty() => State::Draft,
-            (Some(_), _) => State::Sent,
-            (None, Some(lent)) => lent.state,
-            _ if !self.is_needed(&company, role) => State::Optional,
-            _ if peer.is_some() || recipient.is_confirmed() => State::Untold,
-            _ => State::Unaddressed,
+        let state = if correction.is_some() {
+            State::Sent
+        } else if let Some(letter) = letter {
+            self.task_state_for_letter(letter)
+        } else if let Some(access) = access {
+            access.state
+        } else if !self.must_be_notified(&company, role) {
+            State::Optional
+        } else if peer.is_some() || recipient.is_confirmed() {
+            State::Untold
+        } else {
+            State::Unaddressed
         };
 
-        let request = correction
-            .map(|one| &one.request)
-            .or(letter.map(|letter| &letter.request))
-            .cloned();
-        let follows = lent.is_some_and(|lent| lent.follows);
-        let line = task(who.id.clone(), role, who.company.clone());
-        Some(self.ticked(
-            MoveTaskJson {
-                state,
-                who: Some(who.handle.clone()),
-                peer,
-                follows,
-                request,
-                ..line
-            },
-            &company.ids,
-        ))
+        let request_id = correction
+            .map(|correction| &correction.request)
+            .or(letter.map(|letter| &letter.request));
+        let task = MoveTaskJson {
+            state,
+            who: Some(who.handle.clone()),
+            peer,
+            follows: access.is_some_and(|access| access.follows),
+            request: request_id.cloned(),
+            ..new_task(who.id.clone(), role, who.company.clone())
+        };
+        Some(self.apply_tick(task, &company.ids))
     }
 
-    /// Whether a contract from before the move, or the person's own note, says that it has the old
-    /// address. Mail alone never does, so a stranger can't add to what there is to do.
-    fn is_needed(&self, company: &CompanyJson, role: MoveRole) -> bool {
-        let after = self.plan.map(|plan| String::from(plan.day.add_days(1)));
-        let is_newer = after.is_some() && company.first >= after;
-        (role != MoveRole::Other && !is_newer)
-            || company.holds.iter().any(|hold| hold.by == KnownBy::Typed)
+    fn task_state_for_letter(&self, letter: &Proceeding) -> State {
+        if self.is_outdated(written_at(letter)) {
+            State::Outdated
+        } else if letter.posted_letters().is_empty() {
+            State::Draft
+        } else {
+            State::Sent
+        }
     }
 
-    /// Applies the person's tick. After a merge, it may stand under another of the company's `ids`.
-    fn ticked(&self, task: MoveTaskJson, ids: &[String]) -> MoveTaskJson {
-        let state = match (self.tick(ids.iter().chain([&task.id])), task.state) {
-            (None, state) | (_, state @ (State::Follows | State::Sent)) => state,
-            (Some((_, at)), state @ (State::Draft | State::Outdated)) if self.is_outdated(at) => {
-                state
-            }
-            (Some((MoveTick::Told, at)), _) if self.is_outdated(at) => State::Outdated,
-            (Some((MoveTick::Told, _)), _) => State::Told,
-            (Some((MoveTick::Skipped, _)), _) => State::Skipped,
+    /// Whether a contract from before the move, or the person's own note, shows that the company
+    /// has the old address. Mail alone never does, so a stranger can't add required tasks.
+    fn must_be_notified(&self, company: &CompanyJson, role: MoveRole) -> bool {
+        let has_contract = role != MoveRole::Other;
+        let day_after_move = self.plan.map(|plan| String::from(plan.day.add_days(1)));
+        let began_after_move = day_after_move.is_some() && company.first >= day_after_move;
+        let is_noted_by_person = company.holds.iter().any(|hold| hold.by == KnownBy::Typed);
+
+        (has_contract && !began_after_move) || is_noted_by_person
+    }
+
+    /// Applies the person's tick to a task's state. After a merge, the tick may be stored under
+    /// another of the `find_company_ids`.
+    fn apply_tick(&self, task: MoveTaskJson, company_ids: &[String]) -> MoveTaskJson {
+        let Some((tick, ticked_at)) = self.find_tick(company_ids.iter().chain([&task.id])) else {
+            return task;
+        };
+
+        let is_tick_outdated = self.is_outdated(ticked_at);
+        let state = match (task.state, tick) {
+            (State::Follows | State::Sent, _) => task.state,
+            (State::Draft | State::Outdated, _) if is_tick_outdated => task.state,
+            (_, MoveTick::Told) if is_tick_outdated => State::Outdated,
+            (_, MoveTick::Told) => State::Told,
+            (_, MoveTick::Skipped) => State::Skipped,
         };
         MoveTaskJson { state, ..task }
     }
 
-    fn tick<'i>(&self, ids: impl IntoIterator<Item = &'i String>) -> Option<(MoveTick, Timestamp)> {
+    /// Finds the tick, with its time, of the first of these task ids that has one.
+    fn find_tick<'i>(
+        &self,
+        ids: impl IntoIterator<Item = &'i String>,
+    ) -> Option<(MoveTick, Timestamp)> {
         let ticks = &self.plan?.ticks;
         ids.into_iter()
             .find_map(|id| ticks.get(&short_digest(id.as_bytes())))
             .copied()
     }
 
-    fn is_outdated(&self, told: Timestamp) -> bool {
-        self.plan.is_some_and(|plan| told < plan.revised)
+    /// Whether the move was changed or cancelled after somebody was notified.
+    fn is_outdated(&self, notified_at: Timestamp) -> bool {
+        self.plan.is_some_and(|plan| notified_at < plan.revised)
     }
 
     fn is_cancelled(&self) -> bool {
         self.plan
-            .is_some_and(|plan| plan.progress == Progress::Cancelled)
+            .is_some_and(|plan| plan.progress == MoveProgress::Cancelled)
     }
 }
 
-/// Where one peer's loans leave it.
+/// Whether a request is a rectification that covers the address and was not withdrawn.
+fn corrects_address(request: &RequestJson) -> bool {
+    let covers_address = |path: &String| path == ME || matches_query(path, ADDRESS_PATH);
+    request.right == RightWord::Rectify
+        && request.state != RequestState::Withdrawn
+        && request.paths.iter().any(covers_address)
+}
+
+/// Whether the new address reaches a grant's holder. `planned_day` is set before the move, and
+/// `moved_at` after it.
+fn task_state_for_grant(
+    grant: &GrantView,
+    planned_day: Option<Day>,
+    moved_at: Option<Timestamp>,
+) -> State {
+    if let (Some(until), Some(planned_day)) = (grant.until, planned_day)
+        && Day::from_timestamp(until) < planned_day
+    {
+        return State::Fixed;
+    }
+
+    match grant.mode {
+        Mode::Follow | Mode::Reference if grant.state == GrantState::Suspended => State::Paused,
+        Mode::Follow | Mode::Reference => State::Follows,
+        _ if moved_at.is_some_and(|moved_at| grant.from >= moved_at) => State::Sent,
+        _ => State::Fixed,
+    }
+}
+
+/// How much of the new address one peer gets through its grants.
 #[derive(Clone, Copy)]
-struct Holding {
+struct AddressAccess {
     state: State,
-    /// Whether any line of the new address reaches it.
+    /// Whether any line of the new address reaches the peer automatically.
     follows: bool,
 }
 
-/// Each line of the address counts with its best loan, and the worst line decides.
-fn holding(
-    loans: &[GrantView],
-    paths: &[FieldPath],
-    of_loan: impl Fn(&GrantView) -> State,
-) -> Option<Holding> {
-    const BEST_FIRST: [State; 4] = [State::Follows, State::Sent, State::Paused, State::Fixed];
-    let rank = |state: &State| BEST_FIRST.iter().position(|one| one == state);
-    let of_line = |path: &FieldPath| {
-        let covers = |loan: &&GrantView| {
-            loan.selectors
-                .iter()
-                .any(|one| one.covers(path) && !loan.revoked_selectors.contains(one))
-        };
-        loans.iter().filter(covers).map(&of_loan).min_by_key(rank)
-    };
-    let lines = paths.iter().filter_map(of_line).collect_vec();
-    Some(Holding {
-        follows: lines.contains(&State::Follows),
-        state: lines.into_iter().max_by_key(rank)?,
-    })
+impl AddressAccess {
+    /// Each line of the address counts with its best grant, and the worst line decides the state.
+    /// Returns `None` if no grant covers any line.
+    fn from_grants(
+        grants: &[GrantView],
+        address_paths: &[FieldPath],
+        state_of: impl Fn(&GrantView) -> State,
+    ) -> Option<Self> {
+        const BEST_FIRST: [State; 4] = [State::Follows, State::Sent, State::Paused, State::Fixed];
+        let rank = |state: &State| BEST_FIRST.iter().position(|other| other == state);
+
+        let mut line_states = Vec::new();
+        for path in address_paths {
+            let covering = grants.iter().filter(|grant| grant_covers(grant, path));
+            if let Some(best) = covering.map(&state_of).min_by_key(rank) {
+                line_states.push(best);
+            }
+        }
+
+        Some(Self {
+            follows: line_states.contains(&State::Follows),
+            state: line_states.into_iter().max_by_key(rank)?,
+        })
+    }
+}
+
+/// Whether a selector of the grant that is not revoked covers `path`.
+fn grant_covers(grant: &GrantView, path: &FieldPath) -> bool {
+    grant
+        .selectors
+        .iter()
+        .any(|selector| selector.covers(path) && !grant.revoked_selectors.contains(selector))
 }

@@ -1,8 +1,9 @@
-//! The stored move, and the change of address on its day.
+//! Stores a planned move, and changes the person's address on the day of the move.
 //!
-//! The new address waits in a sealed row. That is not a record, so no loan, rule, assistant or
-//! computed answer can read it. On the day, one step writes all of its lines and a second notes
-//! that. After a crash between the two, the address is found to be the new one already.
+//! Until then the new address is stored in a sealed row. A row is not a record, so no grant, rule,
+//! assistant or computed answer can read it. On the day, one step writes all lines of the address
+//! and a second marks the move as made. After a crash between the two, the next check finds the new
+//! address in place and only sets the mark.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -29,68 +30,81 @@ use tokio::sync::{Mutex, Notify, OwnedMutexGuard};
 
 use super::{composer::Correction, listing::today};
 
-/// The record that moves with the person while it holds the same address.
-const HOME: &str = "address/home";
-/// The pause between two looks at the date. One long timer would not count the hours in which the
+/// The record that is updated too, as long as it holds the same address as the person's own
+/// details.
+const HOME_RECORD: &str = "address/home";
+/// The pause between two checks of the date. One long timer would not count the hours in which the
 /// computer sleeps.
-const PAUSE: Duration = Duration::from_secs(60);
+const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
-/// One move.
+/// A move to a new address, from its planning until its checklist is done.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct Plan {
-    pub progress: Progress,
+pub struct MovePlan {
+    pub progress: MoveProgress,
+    /// The day on which the new address takes effect.
     pub day: Day,
     pub new: AddressLines,
     /// The address that the person agreed to replace.
     pub former: AddressLines,
-    /// Letters since then belong to this move.
+    /// When the move was first planned. Letters written since then belong to it.
     pub began: Timestamp,
-    /// When it was last changed or cancelled. What somebody was told before then is out of date.
+    /// When it was last changed or cancelled. Any notification from before then is out of date.
     pub revised: Timestamp,
-    /// The ticks by the fingerprint of their line's id, so that no name of a forgotten company
-    /// stays here.
+    /// The person's ticks on the checklist, with their times. The key is a digest of the task's id,
+    /// so that the name of a removed company does not stay here.
     pub ticks: BTreeMap<u64, (MoveTick, Timestamp)>,
 }
 
+/// How far a move has come.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-pub enum Progress {
+pub enum MoveProgress {
+    /// The address has not been changed yet.
     Pending,
+    /// The address was changed, and the checklist may have open tasks.
     Moved,
+    /// The address was changed, and no task is open.
     Done,
     Cancelled,
 }
 
+/// The row that holds the move, if there is one.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Stored(Option<Plan>);
+struct MoveRow(Option<MovePlan>);
 
-impl Coded for Stored {}
+impl Coded for MoveRow {}
 
-impl SingletonRow for Stored {
+impl SingletonRow for MoveRow {
     const NAME: &'static str = "move";
 }
 
-/// Whether the person agreed to the move in this home. A restore deletes the row by its name.
+/// Whether the person approved the move in this home. A restore deletes this row by its name, so
+/// that a restored move needs a new approval.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Agreed(bool);
+struct ApprovalRow(bool);
 
-impl Coded for Agreed {}
+impl Coded for ApprovalRow {}
 
-impl SingletonRow for Agreed {
+impl SingletonRow for ApprovalRow {
     const NAME: &'static str = "move_agreed";
 }
 
-impl Plan {
+impl MovePlan {
+    /// Loads the move, if there is one.
     pub async fn load(api: &Api) -> Reply<Option<Self>> {
-        let Some(mut plan) = api.load_row::<Stored>().await?.0 else {
+        let Some(mut plan) = api.load_row::<MoveRow>().await?.0 else {
             return Ok(None);
         };
 
-        // A letter asks for the country if it is missing. Giving it changes neither address.
-        if plan.progress != Progress::Cancelled
+        // Writing a letter prompts for a missing country. Adding it must not count as a change of
+        // either address.
+        if plan.progress != MoveProgress::Cancelled
             && !plan.new.contains_key("country")
-            && let Some((line, country)) = Current::read(api).await?.lines.remove_entry("country")
+            && let Some((line, country)) = CurrentAddress::load(api)
+                .await?
+                .lines
+                .remove_entry("country")
         {
-            if plan.progress == Progress::Pending {
+            if plan.progress == MoveProgress::Pending {
                 plan.former.insert(line.clone(), country.clone());
             }
             plan.new.insert(line, country);
@@ -98,66 +112,77 @@ impl Plan {
         Ok(Some(plan))
     }
 
+    /// Removes the move, and shreds its stored addresses.
     pub async fn remove(api: &Api) -> Reply<()> {
-        api.shred_in_row(|row: &mut Stored| row.0 = None).await
+        api.shred_in_row(|row: &mut MoveRow| row.0 = None).await
     }
 
+    /// Stores the move.
     pub async fn save(&self, api: &Api) -> Reply<()> {
-        let stored = Stored(Some(self.clone()));
-        api.change_row(move |row: &mut Stored| *row = stored)
+        let stored = MoveRow(Some(self.clone()));
+        api.change_row(move |row: &mut MoveRow| *row = stored)
             .await
             .map(drop)
     }
 
-    /// Stores it after some of an address was taken out.
+    /// Stores the move and shreds its previous version. Use it after removing lines of an address.
     pub async fn save_and_shred(&self, api: &Api) -> Reply<()> {
-        let stored = Stored(Some(self.clone()));
-        api.shred_in_row(move |row: &mut Stored| *row = stored)
+        let stored = MoveRow(Some(self.clone()));
+        api.shred_in_row(move |row: &mut MoveRow| *row = stored)
             .await
     }
 
-    /// Stores it together with the person's yes.
-    pub async fn agree(self, api: &Api) -> Reply<()> {
+    /// Stores the move and the person's approval in one step.
+    pub async fn save_approved(self, api: &Api) -> Reply<()> {
         api.step(move |tx| {
-            tx.put(&Key::meta(Stored::NAME), &Stored(Some(self)));
-            tx.put(&Key::meta(Agreed::NAME), &Agreed(true));
-            // It may replace addresses that no later removal would find here.
-            Ok(Job::schedule_reseal(tx, Key::meta(Stored::NAME).bucket())?)
+            tx.put(&Key::meta(MoveRow::NAME), &MoveRow(Some(self)));
+            tx.put(&Key::meta(ApprovalRow::NAME), &ApprovalRow(true));
+
+            // The previous version may hold addresses that a later removal could not find.
+            Ok(Job::schedule_reseal(tx, Key::meta(MoveRow::NAME).bucket())?)
         })
         .await
     }
 
-    pub async fn stage(&self, api: &Api, current: &Current) -> Reply<MoveStage> {
+    /// Returns the stage that the person is shown. A pending move is on hold if it was restored
+    /// from a backup, or if the address was edited since it was planned.
+    pub async fn load_stage(&self, api: &Api, current: &CurrentAddress) -> Reply<MoveStage> {
         Ok(match self.progress {
-            Progress::Pending if !api.load_row::<Agreed>().await?.0 => MoveStage::Restored,
-            Progress::Pending if current.lines != self.former => MoveStage::Edited,
-            Progress::Pending => MoveStage::Waiting,
-            Progress::Moved => MoveStage::Moved,
-            Progress::Done => MoveStage::Done,
-            Progress::Cancelled => MoveStage::Cancelled,
+            MoveProgress::Pending if !api.load_row::<ApprovalRow>().await?.0 => MoveStage::Restored,
+            MoveProgress::Pending if current.lines != self.former => MoveStage::Edited,
+            MoveProgress::Pending => MoveStage::Waiting,
+            MoveProgress::Moved => MoveStage::Moved,
+            MoveProgress::Done => MoveStage::Done,
+            MoveProgress::Cancelled => MoveStage::Cancelled,
         })
     }
 
-    /// The move that a letter about the address tells of, unless a later address has replaced it.
-    pub async fn to_announce(api: &Api) -> Reply<Option<Self>> {
+    /// Loads the move that a letter about the address announces. There is none if it was cancelled,
+    /// or if a later address has replaced it.
+    ///
+    /// # Errors
+    /// [`LetterRefusal::MoveOnHold`] if the move waits for a new approval.
+    pub async fn load_to_announce(api: &Api) -> Reply<Option<Self>> {
         let plan = Self::load(api).await?;
-        let current = Current::read(api).await?;
+        let current = CurrentAddress::load(api).await?;
         if let Some(plan) = &plan
-            && plan.stage(api, &current).await?.is_on_hold()
+            && plan.load_stage(api, &current).await?.is_on_hold()
         {
             return Err(LetterRefusal::MoveOnHold {}.into());
         }
 
         Ok(plan.filter(|plan| match plan.progress {
-            Progress::Pending => true,
-            Progress::Moved | Progress::Done => plan.new == current.lines,
-            Progress::Cancelled => false,
+            MoveProgress::Pending => true,
+            MoveProgress::Moved | MoveProgress::Done => plan.new == current.lines,
+            MoveProgress::Cancelled => false,
         }))
     }
 
-    /// What a letter says. `earlier` is the former address of somebody who typed the new one before
-    /// planning the move.
-    pub fn correction(&self, earlier: Option<String>) -> Correction {
+    /// The change of address as a letter states it. The country is left out if it stays the same.
+    ///
+    /// `earlier_address` serves as the old address if the person typed the new one before planning
+    /// the move.
+    pub fn to_correction(&self, earlier_address: Option<String>) -> Correction {
         let mut new = self.new.clone();
         let mut former = self.former.clone();
         former.retain(|_, text| !text.is_empty());
@@ -167,7 +192,7 @@ impl Plan {
         }
 
         let old = if new == former {
-            earlier
+            earlier_address
         } else {
             former.contains_key("street").then(|| address_line(&former))
         };
@@ -178,174 +203,199 @@ impl Plan {
     }
 }
 
-/// The address that loans have now.
-pub struct Current {
+/// The address in the person's records, which holders of grants get.
+pub struct CurrentAddress {
     pub lines: AddressLines,
     /// When its street, postcode or city was last written.
-    pub since: Timestamp,
-    /// The lines of [`HOME`], if that is the same address.
-    home: AddressLines,
+    pub changed_at: Timestamp,
+    /// The lines of [`HOME_RECORD`], if that is the same address.
+    home_lines: AddressLines,
 }
 
-impl Current {
-    pub async fn read(api: &Api) -> Reply<Self> {
-        let own = load_fields(api, ME).await?;
-        let lines = lines_of(&own);
-        let mut home = lines_of(&load_fields(api, HOME).await?);
-        if MAIN_LINES
+impl CurrentAddress {
+    /// Loads the address from the person's own details and from the record of their home.
+    pub async fn load(api: &Api) -> Reply<Self> {
+        let own_fields = load_fields(api, ME).await?;
+        let lines = extract_address_lines(&own_fields);
+
+        let mut home = extract_address_lines(&load_fields(api, HOME_RECORD).await?);
+        let is_another_address = MAIN_LINES
             .iter()
-            .any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line))
-        {
+            .any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line));
+        if is_another_address {
             home.clear();
         }
 
-        let since = own
+        let last_change = own_fields
             .iter()
             .filter(|field| MAIN_LINES.contains(&field_name(field)))
             .map(|field| field.at)
             .max();
         Ok(Self {
             lines,
-            since: since.unwrap_or_default(),
-            home,
+            changed_at: last_change.unwrap_or_default(),
+            home_lines: home,
         })
     }
 
-    /// The paths of the street, postcode and city in each record that moves.
+    /// The paths of the street, postcode and city in each record that a move changes.
     pub fn paths(&self) -> Vec<String> {
-        let records = chain([ME], (!self.home.is_empty()).then_some(HOME));
+        let mut records = vec![ME];
+        if !self.home_lines.is_empty() {
+            records.push(HOME_RECORD);
+        }
+
         records
+            .into_iter()
             .flat_map(|record| MAIN_LINES.map(|line| format!("{record}/{line}")))
             .collect()
     }
 
     /// Writes the new address in one step. A line that it lacks is emptied, since the old flat's
     /// number would otherwise stand beside the new street.
-    async fn replace(&self, api: &Api, new: &AddressLines) -> Reply<()> {
+    async fn replace_with(&self, api: &Api, new: &AddressLines) -> Reply<()> {
+        let mut records = vec![(ME, &self.lines)];
+        if !self.home_lines.is_empty() {
+            records.push((HOME_RECORD, &self.home_lines));
+        }
+
         let mut items = Vec::new();
-        for (record, old) in [(ME, &self.lines), (HOME, &self.home)] {
+        for (record, old) in records {
             for line in chain(MAIN_LINES, FURTHER_LINES) {
                 let value = new.get(line);
-                let is_kept =
-                    (line == "country" && value == self.lines.get(line)) || value == old.get(line);
-                if !is_kept && (record == ME || !old.is_empty()) {
-                    let path = parse_field_path(&format!("{record}/{line}"))?;
-                    let input = Input::Typed(Value::text(value.map_or("", String::as_str)));
-                    items.push(SetItem {
-                        path,
-                        explicit_type: None,
-                        schema_type: None,
-                        input,
-                    });
+                let is_same_country = line == "country" && value == self.lines.get(line);
+                if is_same_country || value == old.get(line) {
+                    continue;
                 }
+
+                items.push(SetItem {
+                    path: parse_field_path(&format!("{record}/{line}"))?,
+                    explicit_type: None,
+                    schema_type: None,
+                    input: Input::Typed(Value::text(value.map_or("", String::as_str))),
+                });
             }
         }
 
-        api.run(command::Set {
-            items,
-            about: Vec::new(),
-        })
-        .await
-        .map(drop)
+        let about = Vec::new();
+        api.run(command::Set { items, about }).await?;
+        Ok(())
     }
 }
 
-fn lines_of(record: &[FieldView]) -> AddressLines {
-    let lines = record.iter().filter(|field| is_of_address(&field.path));
-    lines
+/// The non-empty lines of the address among a record's fields.
+fn extract_address_lines(fields: &[FieldView]) -> AddressLines {
+    fields
+        .iter()
+        .filter(|field| is_of_address(&field.path))
         .map(|field| (field_name(field).to_owned(), field_text(field)))
         .filter(|(_, value)| !value.is_empty())
         .collect()
 }
 
+/// What the routes share with the task that waits for the day of the move.
 #[derive(Default)]
-struct Work {
-    woken: Notify,
-    turn: Arc<Mutex<()>>,
+struct WatcherState {
+    wake: Notify,
+    lock: Arc<Mutex<()>>,
 }
 
-/// The lock that is held from reading the move to storing it, so that a cancelled move can't take
-/// effect.
+/// Takes the lock that is held from loading the move to storing it, so that a cancelled move can't
+/// take effect.
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
-    Arc::clone(&api.state::<Work>().turn).lock_owned().await
+    Arc::clone(&api.state::<WatcherState>().lock)
+        .lock_owned()
+        .await
 }
 
-/// Empties the move's copies of the lines that the person removed from their own details, and
+/// Clears the move's copies of the lines that the person removed from their own details, and
 /// returns the move. A pending one is then on hold, as after any other change. The caller holds the
 /// [`lock`].
-async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
-    let Some(before) = Plan::load(api).await? else {
+async fn clear_removed_lines(api: &Api) -> Reply<Option<MovePlan>> {
+    let Some(stored) = MovePlan::load(api).await? else {
         return Ok(None);
     };
+    let own_fields = load_fields(api, ME).await?;
 
-    let mut plan = before.clone();
-    let own = load_fields(api, ME).await?;
-    let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
-    for (line, text) in chain(&mut plan.former, new.into_iter().flatten()) {
-        if own.iter().all(|field| field_name(field) != line) {
-            text.clear();
-        }
+    let mut plan = stored.clone();
+    clear_lines_missing_from(&own_fields, &mut plan.former);
+    // Before the move, the new address is not a copy of the person's details.
+    if plan.progress != MoveProgress::Pending {
+        clear_lines_missing_from(&own_fields, &mut plan.new);
     }
-    if plan != before {
+
+    if plan != stored {
         plan.save_and_shred(api).await?;
     }
     Ok(Some(plan))
 }
 
-/// Lets no removed line of the address live on in the move.
-pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+fn clear_lines_missing_from(fields: &[FieldView], address: &mut AddressLines) {
+    for (line, text) in address {
+        if fields.iter().all(|field| field_name(field) != line) {
+            text.clear();
+        }
+    }
+}
+
+/// Clears removed lines of the address from the move too. `kind` is the kind of the removed
+/// records, if it is known.
+pub async fn clean_up_after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     if kind.is_some_and(|kind| kind.as_str() != "contact") {
         return Ok(());
     }
-    let _turn = lock(api).await;
-    forget_removed(api).await.map(drop)
+
+    let _guard = lock(api).await;
+    clear_removed_lines(api).await.map(drop)
 }
 
-/// Changes the address if its day has come, and returns the move. The caller holds the [`lock`].
-pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
-    let mut stored = forget_removed(api).await?;
-    let Some(plan) = stored
-        .as_mut()
-        .filter(|plan| plan.progress == Progress::Pending)
-    else {
-        return Ok(stored);
+/// Changes the address if the day of the move has come, and returns the move. The caller holds the
+/// [`lock`].
+pub async fn apply_if_due(api: &Api) -> Reply<Option<MovePlan>> {
+    let Some(mut plan) = clear_removed_lines(api).await? else {
+        return Ok(None);
     };
-
-    let current = Current::read(api).await?;
-    if current.lines != plan.new {
-        if plan.day > today(api) || plan.stage(api, &current).await? != MoveStage::Waiting {
-            return Ok(stored);
-        }
-        current.replace(api, &plan.new).await?;
+    if plan.progress != MoveProgress::Pending {
+        return Ok(Some(plan));
     }
 
-    plan.progress = Progress::Moved;
-    plan.save(api).await?;
-    Ok(stored)
-}
-
-/// Runs until the node stops. Without a pending move, and while the node is locked, it only waits
-/// to be woken.
-pub async fn keep_watching(api: Api) {
-    let work = api.state::<Work>();
-    let watching = async {
-        while !api.is_company() {
-            let turn = lock(&api).await;
-            let looks_again = match settle(&api).await {
-                Ok(plan) => plan.is_some_and(|plan| plan.progress == Progress::Pending),
-                Err(failure) => failure.code != Code::Locked,
-            };
-            drop(turn);
-            tokio::select! {
-                () = work.woken.notified() => {}
-                () = tokio::time::sleep(PAUSE), if looks_again => {}
-            }
+    let current = CurrentAddress::load(api).await?;
+    if current.lines != plan.new {
+        if plan.day > today(api) || plan.load_stage(api, &current).await? != MoveStage::Waiting {
+            return Ok(Some(plan));
         }
-    };
-    api.until_stopped(watching).await;
+        current.replace_with(api, &plan.new).await?;
+    }
+
+    plan.progress = MoveProgress::Moved;
+    plan.save(api).await?;
+    Ok(Some(plan))
 }
 
-/// Looks at the move now, as after unlocking.
-pub fn wake(api: &Api) {
-    api.state::<Work>().woken.notify_one();
+/// Applies a pending move when its day comes, and runs until the node stops. Without a pending
+/// move, and while the node is locked, it only waits for [`wake_watcher`].
+pub async fn run_watcher(api: Api) {
+    api.until_stopped(watch_move(&api)).await;
+}
+
+async fn watch_move(api: &Api) {
+    let state = api.state::<WatcherState>();
+    while !api.is_company() {
+        let guard = lock(api).await;
+        let must_check_again = match apply_if_due(api).await {
+            Ok(plan) => plan.is_some_and(|plan| plan.progress == MoveProgress::Pending),
+            Err(failure) => failure.code != Code::Locked,
+        };
+        drop(guard);
+
+        tokio::select! {
+            () = state.wake.notified() => {}
+            () = tokio::time::sleep(CHECK_INTERVAL), if must_check_again => {}
+        }
+    }
+}
+
+/// Makes the watcher check the move now, for example after unlocking.
+pub fn wake_watcher(api: &Api) {
+    api.state::<WatcherState>().wake.notify_one();
 }

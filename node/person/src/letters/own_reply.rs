@@ -29,54 +29,58 @@ use itertools::{Itertools, chain};
 use tokio::sync::Mutex;
 
 use super::{
-    composer::{paragraphs, recipient, within_limits},
-    listing::{described, find, today},
-    replies::speaks_for,
-    sending::{keep_copy, new_message_id, sending_mailboxes},
-    store,
+    composer::{check_text_length, paragraphs, recipient_for_letter},
+    listing::{RequestChannel, describe_request, find_proceeding, today},
+    replies::may_answer_for,
+    sending::{copy_to_sent_folder, list_sending_addresses, new_message_id},
+    store::{self, ListItem},
 };
 use crate::{companies::lookup, mailboxes, mailboxes::Service};
 
-/// The files of replies that are not sent yet, the oldest first. No record names them, so only this
-/// keeps them.
+/// The uploaded files of replies that are not sent yet, the oldest first. No record refers to them,
+/// so they would be deleted without these handles.
 #[derive(Default)]
-struct Held(Mutex<VecDeque<StoredFile>>);
+struct PendingAttachments(Mutex<VecDeque<StoredFile>>);
 
-/// What the names of addresses that nobody reads contain.
-const UNREAD: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
+/// The words that mark the local part of an address that nobody reads.
+const NO_REPLY_WORDS: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
 /// Enough for three replies that are written side by side.
-const HELD_MAX: usize = 3 * ATTACHMENTS_MAX;
+const PENDING_ATTACHMENTS_MAX: usize = 3 * ATTACHMENTS_MAX;
 
-fn too_large() -> LetterRefusal {
+fn attachment_limit_refusal() -> LetterRefusal {
     LetterRefusal::TooManyFiles {
         most: ATTACHMENTS_MAX as u64,
         megabytes: ATTACHMENTS_MAX_BYTES as u64 / 1_000_000,
     }
 }
 
+/// Stores an uploaded file until a reply attaches it, and returns its fingerprint.
+///
+/// # Errors
+/// [`LetterRefusal::TooManyFiles`] if it is larger than [`ATTACHMENTS_MAX_BYTES`].
 pub async fn hold_attachment(
     api: Api,
-    file: BufferedBody,
-    asked: UploadAttachment,
+    body: BufferedBody,
+    request: UploadAttachment,
 ) -> Reply<AttachmentJson> {
-    let bytes: &[u8] = file.as_ref();
+    let bytes: &[u8] = body.as_ref();
     if bytes.len() > ATTACHMENTS_MAX_BYTES {
-        return Err(too_large().into());
+        return Err(attachment_limit_refusal().into());
     }
 
-    let stored = files::store_file(&api, &asked.name, bytes).await?;
-    let held = api.state::<Held>();
-    let file = files::find_file(&api, &stored.fingerprint)
+    let handle = files::store_file(&api, &request.name, bytes).await?;
+    let file = files::find_file(&api, &handle.fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
 
-    // The original of a document must still go when that document is removed.
+    // If a document already has this file, removing that document must still delete it.
     if !files::is_named(&api, &file.fingerprint).await? {
-        let mut held = held.0.lock().await;
-        if held.len() == HELD_MAX {
-            held.pop_front();
+        let state = api.state::<PendingAttachments>();
+        let mut pending = state.0.lock().await;
+        if pending.len() == PENDING_ATTACHMENTS_MAX {
+            pending.pop_front();
         }
-        held.push_back(stored);
+        pending.push_back(handle);
     }
 
     Ok(AttachmentJson {
@@ -85,70 +89,79 @@ pub async fn hold_attachment(
     })
 }
 
-/// Lets go of the files that were never sent. They are removed after the next unlocking.
-pub async fn forget_attachments(api: &Api) {
-    api.state::<Held>().0.lock().await.clear();
+/// Releases the uploaded files that were never sent. They are deleted after the next unlocking.
+pub async fn release_pending_attachments(api: &Api) {
+    api.state::<PendingAttachments>().0.lock().await.clear();
 }
 
-async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
-    let mut all = Vec::new();
-    let mut size_bytes = 0;
+/// Looks up a reply's files without duplicates, and checks their number and their total size.
+async fn resolve_attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
+    let mut attachments = Vec::new();
+    let mut total_bytes = 0;
     for fingerprint in fingerprints.iter().unique() {
         let file = files::find_file(api, fingerprint)
             .await?
             .ok_or(LetterRefusal::FileGone {})?;
-        size_bytes += file.size_bytes;
-        if all.len() == ATTACHMENTS_MAX || size_bytes > ATTACHMENTS_MAX_BYTES as u64 {
-            return Err(too_large().into());
+
+        total_bytes += file.size_bytes;
+        if attachments.len() == ATTACHMENTS_MAX || total_bytes > ATTACHMENTS_MAX_BYTES as u64 {
+            return Err(attachment_limit_refusal().into());
         }
 
-        all.push(AttachmentJson {
+        attachments.push(AttachmentJson {
             fingerprint: file.fingerprint,
             name: file.name,
         });
     }
-    Ok(all)
+    Ok(attachments)
 }
 
 /// The letter that the conversation is about.
-struct Origin<'p> {
-    place: usize,
+struct OriginalLetter<'p> {
+    /// Its index among the request's steps.
+    step_index: usize,
     letter: &'p Letter,
     /// The mail in which Allod sent it.
     mailing: Option<&'p Mailing>,
 }
 
-impl<'p> Origin<'p> {
-    /// The last letter to the sender of a confirmed mail or to a colleague, or else the last one to
-    /// the company.
-    fn of(proceeding: &'p Proceeding, confirmed: Option<&LetterReply>) -> Option<Self> {
-        proceeding
-            .posted_letters()
-            .into_iter()
-            .rev()
-            .find_map(|posted| {
-                let is_its = |one: &&Mailing| {
-                    one.letter == posted.index as u64 && one.outcome != MailingOutcome::Refused
-                };
-                let mailing = proceeding.mailings.iter().rfind(is_its);
-                let origin = Self {
-                    place: posted.index,
-                    letter: posted.written.letter.as_ref()?,
-                    mailing,
-                };
+impl<'p> OriginalLetter<'p> {
+    /// Finds the last letter to the sender of `confirmed_mail` or to a colleague. Without such a
+    /// mail, it finds the last letter to the company.
+    fn find(proceeding: &'p Proceeding, confirmed_mail: Option<&LetterReply>) -> Option<Self> {
+        for posted in proceeding.posted_letters().into_iter().rev() {
+            let Some(letter) = &posted.written.letter else {
+                continue;
+            };
+            let mailing = proceeding.mailings.iter().rfind(|mailing| {
+                mailing.letter == posted.index as u64 && mailing.outcome != MailingOutcome::Refused
+            });
+            let candidate = Self {
+                step_index: posted.index,
+                letter,
+                mailing,
+            };
 
-                let fits = match confirmed {
-                    Some(mail) => {
-                        let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
-                        speaks_for(&mail.from, &origin.address(), &own)
-                    }
-                    None => posted.written.what != StepKind::Complaint,
-                };
-                fits.then_some(origin)
-            })
+            let is_match = match confirmed_mail {
+                Some(mail) => {
+                    let own_address = mailing.map(|mailing| mailing.from.clone());
+                    may_answer_for(
+                        &mail.from,
+                        &candidate.recipient_email(),
+                        own_address.as_slice(),
+                    )
+                }
+                None => posted.written.what != StepKind::Complaint,
+            };
+            if is_match {
+                return Some(candidate);
+            }
+        }
+        None
     }
 
-    fn address(&self) -> String {
+    /// The email address to which the letter went, in lower case. It is empty if there is none.
+    fn recipient_email(&self) -> String {
         self.mailing
             .map_or(&self.letter.email, |mailing| &mailing.to)
             .to_lowercase()
@@ -156,317 +169,359 @@ impl<'p> Origin<'p> {
 
     /// Refuses a recipient that Allod guessed and the person has not confirmed since. A mail from
     /// there confirms nothing, because the owner of a wrong address can write one too.
-    async fn check_confirmed(&self, api: &Api, proceeding: &Proceeding) -> Reply<()> {
-        let step = &proceeding.steps[self.place];
-        let email = self.address();
-        if !step.guessed || !email.eq_ignore_ascii_case(&self.letter.email) {
+    async fn require_confirmed_recipient(&self, api: &Api, proceeding: &Proceeding) -> Reply<()> {
+        let step = &proceeding.steps[self.step_index];
+        let email = self.recipient_email();
+        let went_to_guess = step.guessed && email.eq_ignore_ascii_case(&self.letter.email);
+        if !went_to_guess {
             return Ok(());
         }
 
-        let company = recipient(
-            lookup::one(api, &proceeding.addressee()).await?.who,
-            proceeding,
-            self.place,
-        );
-        let (used, known) = if email.is_empty() {
+        let company = lookup::find_company(api, &proceeding.addressee()).await?;
+        let company = recipient_for_letter(company.who, proceeding, self.step_index);
+        let (used, registered) = if email.is_empty() {
             (&step.address, &company.address)
         } else {
             (&email, &company.email)
         };
 
-        if !company.guessed
-            && known
-                .as_ref()
-                .is_some_and(|known| known.eq_ignore_ascii_case(used))
-        {
+        let is_registered = registered
+            .as_ref()
+            .is_some_and(|registered| registered.eq_ignore_ascii_case(used));
+        if is_registered && !company.guessed {
             return Ok(());
         }
 
-        let peer = proceeding.who.clone();
-        let who = proceeding.addressee();
         Err(LetterRefusal::GuessedRecipient {
-            peer,
-            who,
+            peer: proceeding.who.clone(),
+            who: proceeding.addressee(),
             to: used.replace('\n', ", "),
         }
         .into())
     }
 
-    /// Where a reply may go. An address that bounced, or that nobody reads, comes last.
-    fn recipients(&self, proceeding: &Proceeding, confirmed: Option<&LetterReply>) -> Vec<String> {
-        let is_dead = |to: &String| {
-            let name = to
-                .split('@')
-                .next()
-                .unwrap_or_default()
-                .replace(['-', '_', '.'], "");
-            let last = proceeding
-                .all_mailings()
-                .rfind(|mailing| mailing.to.eq_ignore_ascii_case(to));
-            UNREAD.iter().any(|word| name.contains(word))
-                || last.is_some_and(|last| last.outcome == MailingOutcome::Bounced)
-        };
-        let all = chain(confirmed.map(|mail| mail.from.clone()), [self.address()]);
-        all.filter(|to| allod_mail::is_address(to))
+    /// The addresses to which a reply may go. One that bounced, or that nobody reads, comes last.
+    fn allowed_recipients(
+        &self,
+        proceeding: &Proceeding,
+        confirmed_mail: Option<&LetterReply>,
+    ) -> Vec<String> {
+        let sender = confirmed_mail.map(|mail| mail.from.clone());
+        chain(sender, [self.recipient_email()])
+            .filter(|to| allod_mail::is_address(to))
             .unique()
-            .sorted_by_cached_key(is_dead)
+            .sorted_by_cached_key(|to| is_no_reply_address(to) || has_bounced(proceeding, to))
             .collect()
     }
 }
 
-/// The subject keeps a help desk's ticket number, and has the reference by which the next answer is
-/// recognised.
-fn subject(answered: &str, reference: &str) -> String {
-    let lower = answered.to_lowercase();
-    let subject = format!(
-        "{}{answered}",
-        if lower.starts_with("re:") || lower.starts_with("re :") {
-            ""
-        } else {
-            "Re: "
-        }
-    );
+fn is_no_reply_address(address: &str) -> bool {
+    let local_part = address.split('@').next().unwrap_or_default();
+    let letters = local_part.replace(['-', '_', '.'], "");
+    NO_REPLY_WORDS.iter().any(|word| letters.contains(word))
+}
 
-    if lower.contains(reference) {
-        subject
+/// Whether the request's last mail to this address bounced.
+fn has_bounced(proceeding: &Proceeding, address: &str) -> bool {
+    proceeding
+        .all_mailings()
+        .rfind(|mailing| mailing.to.eq_ignore_ascii_case(address))
+        .is_some_and(|mailing| mailing.outcome == MailingOutcome::Bounced)
+}
+
+/// The subject of a reply. It retains a help desk's ticket number, and includes the reference by
+/// which the next answer is recognised.
+fn reply_subject(original: &str, reference: &str) -> String {
+    let lowercase = original.to_lowercase();
+    let has_prefix = lowercase.starts_with("re:") || lowercase.starts_with("re :");
+    let prefix = if has_prefix { "" } else { "Re: " };
+
+    if lowercase.contains(reference) {
+        format!("{prefix}{original}")
     } else {
-        format!("{subject} ({reference})")
+        format!("{prefix}{original} ({reference})")
     }
 }
 
-/// A hash of all that leaves, and of the number of earlier replies.
-fn fingerprint(shown: &ReplyPreviewJson, earlier: usize) -> String {
-    let all = (&shown.letter, &shown.files, &shown.thread, earlier);
-    files::fingerprint(&serde_json::to_vec(&all).expect("it is plain data"))
+/// A hash of everything that would be sent. It includes the number of earlier replies, so that it
+/// is valid for one mail only.
+fn preview_fingerprint(preview: &ReplyPreviewJson, earlier_replies: usize) -> String {
+    let contents = (
+        &preview.letter,
+        &preview.files,
+        &preview.thread,
+        earlier_replies,
+    );
+    files::fingerprint(&serde_json::to_vec(&contents).expect("it is plain data"))
 }
 
-async fn compose(
-    api: &Api,
-    id: String,
+/// Finds the company's mail that a draft answers, if it names one.
+///
+/// # Errors
+/// Fails if the request was withdrawn, or has no such mail that can be answered.
+fn find_answered_mail<'p>(
+    proceeding: &'p Proceeding,
     draft: &ReplyDraft,
-) -> Reply<(Proceeding, ReplyPreviewJson)> {
-    within_limits([&draft.text].into_iter())?;
-    let proceeding = find(api, &id)
-        .await?
-        .letter
-        .ok_or(LetterRefusal::OverAllod { id })?
-        .proceeding;
+) -> Reply<Option<&'p LetterReply>> {
     let id = proceeding.reference();
-    let answered = proceeding
+    if proceeding.last_step(StepKind::Withdrawn).is_some() {
+        let verb = "rights".to_owned();
+        return Err(Refusal::CaseIsOver { id, verb }.into());
+    }
+
+    let mail = proceeding
         .find_reply(&draft.reply)
         .filter(|mail| mail.may_answer());
-
-    if proceeding.last_step(StepKind::Withdrawn).is_some() {
-        return Err(Refusal::CaseIsOver {
-            id,
-            verb: "rights".to_owned(),
-        }
-        .into());
-    } else if answered.is_none() && !draft.reply.is_empty() {
+    if mail.is_none() && !draft.reply.is_empty() {
         return Err(LetterRefusal::NoReply { id }.into());
     }
+    Ok(mail)
+}
 
-    let confirmed =
-        answered.filter(|mail| mail.sure && Origin::of(&proceeding, Some(mail)).is_some());
-    let origin = Origin::of(&proceeding, confirmed)
+/// Loads a request, and composes the mail that a draft would become. Nothing is stored or sent.
+async fn compose_reply(
+    api: &Api,
+    request_id: String,
+    draft: &ReplyDraft,
+) -> Reply<(Proceeding, ReplyPreviewJson)> {
+    check_text_length([&draft.text].into_iter())?;
+    let proceeding = find_proceeding(api, request_id).await?;
+    let id = proceeding.reference();
+
+    let confirmed_mail = find_answered_mail(&proceeding, draft)?
+        .filter(|mail| mail.sure && OriginalLetter::find(&proceeding, Some(mail)).is_some());
+    let original = OriginalLetter::find(&proceeding, confirmed_mail)
         .ok_or_else(|| LetterRefusal::NotSent { id: id.clone() })?;
-    origin.check_confirmed(api, &proceeding).await?;
-    let recipients = origin.recipients(&proceeding, confirmed);
-    let email = match draft.to.as_str() {
-        "" => recipients.first().cloned().unwrap_or_default(),
-        _ if recipients.contains(&draft.to) => draft.to.clone(),
-        _ => return Err(LetterRefusal::WrongRecipient { id }.into()),
+    original
+        .require_confirmed_recipient(api, &proceeding)
+        .await?;
+
+    let recipients = original.allowed_recipients(&proceeding, confirmed_mail);
+    let email = if draft.to.is_empty() {
+        recipients.first().cloned().unwrap_or_default()
+    } else if recipients.contains(&draft.to) {
+        draft.to.clone()
+    } else {
+        return Err(LetterRefusal::WrongRecipient { id }.into());
     };
+
     let mut from = if email.is_empty() {
         Vec::new()
     } else {
-        sending_mailboxes(api).await?
+        list_sending_addresses(api).await?
     };
-    from.sort_by_key(|mailbox| {
-        origin
-            .mailing
-            .is_none_or(|mailing| mailing.from != *mailbox)
-    });
+    // The account that sent the letter is offered first.
+    let original_sender = original.mailing.map(|mailing| &mailing.from);
+    from.sort_by_key(|address| Some(address) != original_sender);
 
+    let subject = confirmed_mail.map_or(&original.letter.subject, |mail| &mail.subject);
     let letter = Letter {
-        from: vec![origin.letter.name.clone()],
+        from: vec![original.letter.name.clone()],
         email,
-        dated: long_date(today(api).0, Lang::from_locale(&origin.letter.lang)),
-        subject: subject(
-            confirmed.map_or(&origin.letter.subject, |mail| &mail.subject),
-            &id,
-        ),
+        dated: long_date(today(api).0, Lang::from_locale(&original.letter.lang)),
+        subject: reply_subject(subject, &id),
         body: paragraphs(&draft.text).collect(),
-        ..origin.letter.clone()
+        ..original.letter.clone()
     };
-    let files = attachments(api, &draft.files).await?;
-    let thread = chain(
-        origin.mailing.map(|mailing| &mailing.message_id),
-        confirmed.map(|mail| &mail.message_id),
+    let files = resolve_attachments(api, &draft.files).await?;
+    let message_ids = chain(
+        original.mailing.map(|mailing| &mailing.message_id),
+        confirmed_mail.map(|mail| &mail.message_id),
     );
-    let thread = thread.filter(|id| !id.is_empty()).cloned().collect();
 
-    let mut shown = ReplyPreviewJson {
+    let mut preview = ReplyPreviewJson {
         letter,
         files,
-        thread,
+        thread: message_ids.filter(|id| !id.is_empty()).cloned().collect(),
         recipients,
         from,
         fingerprint: String::new(),
     };
-    shown.fingerprint = fingerprint(&shown, proceeding.sent_own_replies().count());
-    Ok((proceeding, shown))
+    preview.fingerprint = preview_fingerprint(&preview, proceeding.sent_own_replies().count());
+    Ok((proceeding, preview))
 }
 
-/// The index of the next reply. It replaces one that never left.
-fn free_place(proceeding: &Proceeding) -> Result<usize, LetterRefusal> {
-    let place = proceeding.sent_own_replies().count();
-    if place < OWN_REPLIES_MAX {
-        Ok(place)
+/// The index of the next reply, which overwrites a reply that was never sent.
+fn next_reply_index(proceeding: &Proceeding) -> Result<usize, LetterRefusal> {
+    let index = proceeding.sent_own_replies().count();
+    if index < OWN_REPLIES_MAX {
+        Ok(index)
     } else {
         Err(LetterRefusal::TooManyReplies {})
     }
 }
 
+/// Shows the mail that a draft would become, with the fingerprint that sending it requires.
 pub async fn preview_reply(
     api: Api,
     PreviewReply { id, draft }: PreviewReply,
 ) -> Reply<ReplyPreviewJson> {
-    let (proceeding, shown) = compose(&api, id, &draft).await?;
-    free_place(&proceeding)?;
-    Ok(shown)
+    let (proceeding, preview) = compose_reply(&api, id, &draft).await?;
+
+    // Refuse now if the request has no capacity for another reply.
+    next_reply_index(&proceeding)?;
+    Ok(preview)
 }
 
-pub async fn send_reply(api: Api, asked: SendReply) -> Reply<MailedRequestJson> {
-    // A caller that hangs up must not leave the outcome unknown.
-    api.run_to_completion(|api| async move { send(&api, asked).await })
+/// Sends a previewed reply, or records that the person sent it by hand.
+pub async fn send_reply(api: Api, request: SendReply) -> Reply<MailedRequestJson> {
+    // A caller that disconnects must not leave the outcome unknown.
+    api.run_to_completion(|api| async move { send_and_record(&api, request).await })
         .await
 }
 
-async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
+async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJson> {
     // A second click and a quick bounce both wait here until the outcome is stored.
-    let turn = store::lock(api).await;
-    let (mut proceeding, shown) = compose(api, asked.id, &asked.draft).await?;
-    let id = proceeding.reference();
-    if (0..proceeding.sent_own_replies().count())
-        .any(|earlier| fingerprint(&shown, earlier) == asked.fingerprint)
-    {
-        return Err(LetterRefusal::NothingToSend { id }.into());
-    } else if asked.fingerprint != shown.fingerprint {
-        return Err(LetterRefusal::ReplyChanged {}.into());
-    } else if shown.letter.body.is_empty() && shown.files.is_empty() {
-        return Err(LetterRefusal::EmptyReply {}.into());
-    } else if shown.letter.email.is_empty() && !asked.by_hand {
-        return Err(LetterRefusal::NoEmail { id }.into());
-    }
-    let place = free_place(&proceeding)?;
-    let to = &shown.letter.email;
-    let at = api.now();
-    let mut attached = Vec::new();
-    for file in &shown.files {
-        attached.push((
-            file.name.clone(),
-            files::read_file(api, &file.fingerprint).await?,
-        ));
-    }
-    let mut own = OwnReply {
+    let guard = store::lock(api).await;
+    let (mut proceeding, preview) = compose_reply(api, request.id.clone(), &request.draft).await?;
+    require_sendable(&proceeding, &preview, &request)?;
+
+    let index = next_reply_index(&proceeding)?;
+    let to = &preview.letter.email;
+    let now = api.now();
+    let attachments = read_attachments(api, &preview.files).await?;
+    let mut reply = OwnReply {
         mailing: Mailing {
             to: to.clone(),
-            at: format_sortable(at),
+            at: format_sortable(now),
             ..Mailing::default()
         },
         after: proceeding.steps.len() as u64,
-        reply: asked.draft.reply,
-        subject: shown.letter.subject.clone(),
-        text: shown.letter.body.join("\n\n"),
+        reply: request.draft.reply,
+        subject: preview.letter.subject.clone(),
+        text: preview.letter.body.join("\n\n"),
         ..OwnReply::default()
     };
-    if asked.by_hand {
-        begin(api, &mut proceeding, place, own, &attached).await?;
-        finish(api, &mut proceeding, place).await?;
+
+    if request.by_hand {
+        store_unsent_reply(api, &mut proceeding, index, reply, &attachments).await?;
+        mark_reply_sent(api, &mut proceeding, index).await?;
         return Ok(MailedRequestJson {
-            request: described(proceeding, today(api), false),
+            request: describe_request(proceeding, today(api), RequestChannel::Letter),
             in_sent_folder: false,
         });
     }
 
-    let account = mailboxes::sender(api, asked.from.as_deref()).await?;
-    let from = &account.address;
+    let account = mailboxes::choose_sending_account(api, request.from.as_deref()).await?;
     let message_id = new_message_id(&account)?;
-    own.mailing.from = from.clone();
-    own.mailing.message_id = message_id.clone();
-    let mail = letter_format::render_reply(
-        &shown,
-        &attached,
-        Some(SendingHeaders {
-            from,
-            message_id: &message_id,
-            at,
-        }),
-    );
-    let failure = |error| mailboxes::failure(&account, Service::Smtp, error);
-    let server = Smtp::connect(&account).await.map_err(failure)?;
-    // Durable before sent: after a crash the person is told, and an answer still finds its request.
-    begin(api, &mut proceeding, place, own, &attached).await?;
+    reply.mailing.from = account.address.clone();
+    reply.mailing.message_id = message_id.clone();
+    let headers = SendingHeaders {
+        from: &account.address,
+        message_id: &message_id,
+        at: now,
+    };
+    let mail = letter_format::render_reply(&preview, &attachments, Some(headers));
+
+    let to_failure = |error| mailboxes::server_failure(&account, Service::Smtp, error);
+    let server = Smtp::connect(&account).await.map_err(to_failure)?;
+
+    // Durable before sent: after a crash the person is warned, and an answer still finds its
+    // request.
+    store_unsent_reply(api, &mut proceeding, index, reply, &attachments).await?;
     if let Err(error) = server.send(to, &mail).await {
         if error != allod_mail::Error::OutcomeUnknown {
-            proceeding.own_replies[place].mailing.outcome = MailingOutcome::Refused;
-            store::write(api, &proceeding, &[("own_replies", place)]).await?;
+            proceeding.own_replies[index].mailing.outcome = MailingOutcome::Refused;
+            store::save_items(api, &proceeding, &[ListItem::OwnReply(index)]).await?;
         }
-        return Err(failure(error));
+        return Err(to_failure(error));
     }
-    finish(api, &mut proceeding, place).await?;
-    drop(turn);
-    let in_sent_folder = keep_copy(&account, &message_id, &mail)
+    mark_reply_sent(api, &mut proceeding, index).await?;
+    drop(guard);
+
+    let in_sent_folder = copy_to_sent_folder(&account, &message_id, &mail)
         .await
         .unwrap_or(false);
     Ok(MailedRequestJson {
-        request: described(proceeding, today(api), false),
+        request: describe_request(proceeding, today(api), RequestChannel::Letter),
         in_sent_folder,
     })
 }
 
-/// Stores a reply whose outcome is not known yet, with its files.
-async fn begin(
+/// Refuses a reply that was sent before, differs from what the person saw, is empty, or has no
+/// recipient.
+fn require_sendable(
+    proceeding: &Proceeding,
+    preview: &ReplyPreviewJson,
+    request: &SendReply,
+) -> Result<(), LetterRefusal> {
+    let id = proceeding.reference();
+    let was_sent_before = (0..proceeding.sent_own_replies().count())
+        .any(|earlier| preview_fingerprint(preview, earlier) == request.fingerprint);
+
+    if was_sent_before {
+        Err(LetterRefusal::NothingToSend { id })
+    } else if request.fingerprint != preview.fingerprint {
+        Err(LetterRefusal::ReplyChanged {})
+    } else if preview.letter.body.is_empty() && preview.files.is_empty() {
+        Err(LetterRefusal::EmptyReply {})
+    } else if preview.letter.email.is_empty() && !request.by_hand {
+        Err(LetterRefusal::NoEmail { id })
+    } else {
+        Ok(())
+    }
+}
+
+/// Returns the name and the bytes of each file.
+async fn read_attachments(
+    api: &Api,
+    attachments: &[AttachmentJson],
+) -> Reply<Vec<(String, Vec<u8>)>> {
+    let mut contents = Vec::new();
+    for attachment in attachments {
+        let bytes = files::read_file(api, &attachment.fingerprint).await?;
+        contents.push((attachment.name.clone(), bytes));
+    }
+    Ok(contents)
+}
+
+/// Stores a reply at `index` with its files, before its outcome is known.
+async fn store_unsent_reply(
     api: &Api,
     proceeding: &mut Proceeding,
-    place: usize,
-    mut own: OwnReply,
-    attached: &[(String, Vec<u8>)],
+    index: usize,
+    mut reply: OwnReply,
+    attachments: &[(String, Vec<u8>)],
 ) -> Reply<()> {
-    for (name, bytes) in attached {
-        own.kept
+    let pending = api.state::<PendingAttachments>();
+    for (name, bytes) in attachments {
+        reply
+            .kept
             .push(files::store_answer_file(api, name, bytes).await?);
-        own.files.push(name.clone());
-        // From here on, deleting its record deletes the file.
-        let named = files::fingerprint(bytes);
-        api.state::<Held>()
+        reply.files.push(name.clone());
+
+        // From here on, deleting its record must delete the file.
+        let fingerprint = files::fingerprint(bytes);
+        pending
             .0
             .lock()
             .await
-            .retain(|held| held.fingerprint != named);
+            .retain(|file| file.fingerprint != fingerprint);
     }
 
-    store::clear(api, proceeding, ("own_replies", place), "mailing.outcome").await?;
-    proceeding.own_replies.truncate(place);
-    proceeding.own_replies.push(own);
-    store::write(api, proceeding, &[("own_replies", place)]).await
+    let item = ListItem::OwnReply(index);
+    store::clear_item_except(api, proceeding, item, "mailing.outcome").await?;
+    proceeding.own_replies.truncate(index);
+    proceeding.own_replies.push(reply);
+    store::save_items(api, proceeding, &[item]).await
 }
 
-/// Stores that the reply left. A clock that the company's question had stopped runs again.
-async fn finish(api: &Api, proceeding: &mut Proceeding, place: usize) -> Reply<()> {
-    proceeding.own_replies[place].mailing.outcome = MailingOutcome::Sent;
-    let mut changed = vec![("own_replies", place)];
+/// Records that a reply was sent. If the company's question had paused the deadline, it runs again.
+async fn mark_reply_sent(api: &Api, proceeding: &mut Proceeding, index: usize) -> Reply<()> {
+    proceeding.own_replies[index].mailing.outcome = MailingOutcome::Sent;
+    let mut changed = vec![ListItem::OwnReply(index)];
+
     let resumed = LetterStep {
         what: StepKind::Resumed,
         on: today(api),
         ..LetterStep::default()
     };
     if standing::check_next_step(proceeding, &resumed, resumed.on).is_ok() {
-        changed.push(("steps", proceeding.steps.len()));
+        changed.push(ListItem::Step(proceeding.steps.len()));
         proceeding.steps.push(resumed);
     }
-    store::write(api, proceeding, &changed).await
+
+    store::save_items(api, proceeding, &changed).await
 }
 
 #[cfg(test)]
@@ -494,7 +549,12 @@ mod tests {
                     sure: true,
                     ..LetterReply::default()
                 };
-                assert_eq!(Origin::of(&request, Some(&mail)).unwrap().address(), from);
+                assert_eq!(
+                    OriginalLetter::find(&request, Some(&mail))
+                        .unwrap()
+                        .recipient_email(),
+                    from
+                );
             }
         }
     }

@@ -1,8 +1,8 @@
-//! Finds the request that a mail answers, and keeps the mail with it.
+//! Finds the request that an incoming mail answers, and stores the mail with it.
 //!
 //! A mail matches by the Message-ID of a letter or by the request's reference, and never by its
-//! sender alone. Keeping it imports nothing and leaves the clock running. Only a bounce that quotes
-//! a Message-ID changes the request.
+//! sender alone. Storing it imports nothing and leaves the deadline running. Only a bounce that
+//! quotes a Message-ID changes the request's state.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
     import::mail::{HeaderSummary, is_mailing_service, is_provider},
     reply,
-    reply::{Delivery, MailContents},
+    reply::{Attachment, Delivery, MailContents},
     text::registered_domain,
     time_text::{format_sortable, parse_rfc3339},
 };
@@ -29,20 +29,20 @@ use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
 
 use super::{
-    listing::{described, find, today},
-    store,
+    listing::{RequestChannel, describe_request, find_proceeding, today},
+    store::{self, ListItem},
 };
 use crate::mailboxes;
 
 /// How far the provider's clock may be behind ours.
 const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
-/// For how long after a mailing the reports of mail servers are searched for it.
-const REPORTS_WITHIN: Duration = Duration::from_secs(30 * 86_400);
-/// How much is kept of the files of a mail that anybody could have written.
+/// For how long after a mailing delivery reports are searched for its Message-ID.
+const DELIVERY_REPORT_WINDOW: Duration = Duration::from_secs(30 * 86_400);
+/// The limit for the stored files of a mail that anybody could have written.
 const DOUBTFUL_MAX_BYTES: usize = 4 * 1024 * 1024;
 
 /// How the subjects of automatic replies begin. Not all of them have a header that says so.
-const AUTOMATIC: [&str; 6] = [
+const AUTO_REPLY_PREFIXES: [&str; 6] = [
     "automatic reply",
     "auto reply",
     "autoreply",
@@ -54,122 +54,174 @@ const AUTOMATIC: [&str; 6] = [
 /// The requests that may get a reply.
 pub struct OpenRequests {
     requests: Vec<Proceeding>,
-    /// The person's own addresses. What they write is not a reply.
-    own: Vec<String>,
+    /// The person's own addresses. A mail from one of them is not a reply.
+    own_addresses: Vec<String>,
 }
 
-/// What became of a mail.
+/// The result of filing a mail with its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FilingOutcome {
+    /// It was stored.
     New,
+    /// It was stored before.
     Known,
-    /// It is a reply, but its request keeps no more of its sort.
+    /// It is a reply, but its request has reached the limit for replies of its kind.
     TooMany,
+    /// It answers no request.
     NoReply,
 }
 
-/// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it
+/// The request that a mail is about.
+struct RequestMatch<'r> {
+    request: &'r Proceeding,
+    /// The last mailing whose Message-ID the mail names. It is `None` for a match by reference.
+    mailing: Option<&'r Mailing>,
+}
+
+/// Loads the requests that may get a reply. Call it after fetching the mails to test, so that it
 /// knows every letter that they can answer.
-pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
-    let mut requests = store::all(api, "").await?;
-    let mut own = Vec::new();
+pub async fn load_open_requests(api: &Api) -> Reply<OpenRequests> {
+    let mut requests = store::load_all(api).await?;
     requests.retain(|request| request.last_step(StepKind::Withdrawn).is_none());
+
+    let mut own_addresses = Vec::new();
     if !requests.is_empty() {
-        own.extend(
-            mailboxes::accounts(api)
-                .await?
-                .map(|account| account.address),
-        );
-        own.push(load_sender(api).await?.email.to_lowercase());
-        own.retain(|address| !address.is_empty());
+        let accounts = mailboxes::load_accounts(api).await?;
+        own_addresses.extend(accounts.map(|account| account.address));
+        own_addresses.push(load_sender(api).await?.email.to_lowercase());
+        own_addresses.retain(|address| !address.is_empty());
     }
-    Ok(OpenRequests { requests, own })
+
+    Ok(OpenRequests {
+        requests,
+        own_addresses,
+    })
 }
 
 impl OpenRequests {
+    /// Whether no request can get a reply.
     pub fn is_empty(&self) -> bool {
         self.requests.is_empty()
     }
 
-    /// Whether the whole mail is needed: its headers name a letter, or its text may.
-    pub fn wants(&self, head: &HeaderSummary, arrived: Timestamp) -> bool {
-        let is_after = |at: &str| parse_rfc3339(at).filter(|at| *at <= arrived.after(CLOCK_SLACK));
-        let is_recent = |mailing: &Mailing| {
-            is_after(&mailing.at).is_some_and(|at| arrived <= at.after(REPORTS_WITHIN))
-        };
-        let subject = head.subject.to_lowercase();
-        let is_ad = head.company.iter().any(|company| company.ads > 0);
+    /// Whether the whole mail must be downloaded: its headers name a letter, or its text may.
+    pub fn needs_full_mail(&self, headers: &HeaderSummary, arrived: Timestamp) -> bool {
+        // A real bounce often fails the provider's checks. Its Message-ID authenticates it instead.
+        if headers.has_failed && !may_be_delivery_report(headers) {
+            return false;
+        }
+        if self.own_addresses.contains(&headers.from) {
+            return false;
+        }
 
-        // Some mail servers give no sender, or a garbled one.
-        let is_report =
-            head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
-        let is_wanted = |request: &Proceeding| {
-            let is_running = request.last_step(StepKind::Answered).is_none()
-                && is_after(&request.written).is_some();
-            (is_report && request.all_mailings().any(is_recent))
-                || request
-                    .all_mailings()
-                    .any(|mailing| is_in_thread(mailing, head))
-                || subject.contains(&request.reference())
-                || (is_running && !is_ad && is_recipient(request, &head.from, &self.own))
-        };
-
-        // A real bounce often fails the provider's checks. It proves itself by the Message-ID.
-        (is_report || !head.has_failed)
-            && !self.own.contains(&head.from)
-            && self.requests.iter().any(is_wanted)
+        self.requests
+            .iter()
+            .any(|request| self.may_concern(request, headers, arrived))
     }
 
-    /// The words by which a mail's text can name a letter.
-    fn sought(&self) -> Vec<String> {
-        let ids = self
+    /// Whether a mail with these headers may be about `request`.
+    fn may_concern(
+        &self,
+        request: &Proceeding,
+        headers: &HeaderSummary,
+        arrived: Timestamp,
+    ) -> bool {
+        let names_request = headers
+            .subject
+            .to_lowercase()
+            .contains(&request.reference())
+            || request
+                .all_mailings()
+                .any(|mailing| is_in_thread(mailing, headers));
+        if names_request {
+            return true;
+        }
+
+        let was_mailed_recently = |mailing: &Mailing| {
+            parse_time_before(&mailing.at, arrived)
+                .is_some_and(|mailed_at| arrived <= mailed_at.after(DELIVERY_REPORT_WINDOW))
+        };
+        if may_be_delivery_report(headers) && request.all_mailings().any(was_mailed_recently) {
+            return true;
+        }
+
+        let awaits_answer = request.last_step(StepKind::Answered).is_none()
+            && parse_time_before(&request.written, arrived).is_some();
+        let is_ad = headers.company.iter().any(|company| company.ads > 0);
+        awaits_answer && !is_ad && is_from_recipient(request, &headers.from, &self.own_addresses)
+    }
+
+    /// The Message-ID tokens and the references by which a mail's text can name a letter.
+    fn search_terms(&self) -> Vec<String> {
+        let tokens = self
             .requests
             .iter()
             .flat_map(Proceeding::all_mailings)
-            .map(|mailing| secret(mailing).to_owned());
-        ids.chain(self.requests.iter().map(Proceeding::reference))
-            .collect()
+            .map(|mailing| message_id_token(mailing).to_owned());
+        let references = self.requests.iter().map(Proceeding::reference);
+        tokens.chain(references).collect()
     }
 
-    /// The request that a mail is about, with the last mailing that it names.
-    fn matched(
+    /// Finds the request that a mail is about. Its thread counts first, then a reference in its
+    /// subject, then one in its text.
+    fn find_match(
         &self,
-        head: &HeaderSummary,
+        headers: &HeaderSummary,
         contents: &MailContents,
-    ) -> Option<(&Proceeding, Option<&Mailing>)> {
-        let quotes = |word: &str| contents.quotes.iter().any(|quote| quote == word);
-        let by_id = |is_named: &dyn Fn(&Mailing) -> bool| {
-            self.requests.iter().find_map(|request| {
-                Some((
-                    request,
-                    Some(request.all_mailings().rfind(|one| is_named(one))?),
-                ))
-            })
-        };
+    ) -> Option<RequestMatch<'_>> {
+        let is_quoted = |term: &str| contents.quotes.iter().any(|quote| quote == term);
 
-        let by_reference = |is_named: &dyn Fn(&str) -> bool| {
-            self.requests
-                .iter()
-                .find(|request| is_named(&request.reference()))
-                .map(|request| (request, None))
-        };
+        // A delivery report never matches by reference: the report about a later reply carries the
+        // reference too, although the letter itself arrived.
         if contents.delivery.is_some() {
-            // The report about a reply also names the letter, which did arrive.
-            return by_id(&|mailing| is_in_thread(mailing, head) || quotes(secret(mailing)));
+            return self.find_by_mailing(|mailing| {
+                is_in_thread(mailing, headers) || is_quoted(message_id_token(mailing))
+            });
         }
-        if head.has_failed {
+        if headers.has_failed {
             return None;
         }
 
-        let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
-        let subject = head.subject.to_lowercase();
-        let found = in_thread.or_else(|| by_reference(&|word| subject.contains(word)));
-        found.or_else(|| by_reference(&quotes))
+        let subject = headers.subject.to_lowercase();
+        self.find_by_mailing(|mailing| is_in_thread(mailing, headers))
+            .or_else(|| self.find_by_reference(|reference| subject.contains(reference)))
+            .or_else(|| self.find_by_reference(is_quoted))
+    }
+
+    fn find_by_mailing(&self, is_named: impl Fn(&Mailing) -> bool) -> Option<RequestMatch<'_>> {
+        self.requests.iter().find_map(|request| {
+            let mailing = request.all_mailings().rfind(|mailing| is_named(mailing))?;
+            Some(RequestMatch {
+                request,
+                mailing: Some(mailing),
+            })
+        })
+    }
+
+    fn find_by_reference(&self, is_named: impl Fn(&str) -> bool) -> Option<RequestMatch<'_>> {
+        let request = self
+            .requests
+            .iter()
+            .find(|request| is_named(&request.reference()))?;
+        Some(RequestMatch {
+            request,
+            mailing: None,
+        })
     }
 }
 
-/// The random part of a Message-ID. Reports wrap and escape the rest.
-fn secret(mailing: &Mailing) -> &str {
+/// Parses a stored time. Returns `None` if it lies after `arrived` by more than clocks can differ.
+fn parse_time_before(time: &str, arrived: Timestamp) -> Option<Timestamp> {
+    parse_rfc3339(time).filter(|time| *time <= arrived.after(CLOCK_SLACK))
+}
+
+fn may_be_delivery_report(headers: &HeaderSummary) -> bool {
+    // Some mail servers give no sender, or a garbled one.
+    headers.is_report || headers.from.is_empty() || headers.from.starts_with("post_master@")
+}
+
+/// The random part of a mailing's Message-ID. Delivery reports wrap and escape the rest.
+fn message_id_token(mailing: &Mailing) -> &str {
     mailing
         .message_id
         .trim_start_matches('<')
@@ -178,205 +230,283 @@ fn secret(mailing: &Mailing) -> &str {
         .unwrap_or_default()
 }
 
-fn is_in_thread(mailing: &Mailing, head: &HeaderSummary) -> bool {
-    head.thread
+fn is_in_thread(mailing: &Mailing, headers: &HeaderSummary) -> bool {
+    headers
+        .thread
         .iter()
         .any(|id| id.eq_ignore_ascii_case(&mailing.message_id))
 }
 
-fn is_automatic(head: &HeaderSummary) -> bool {
-    let subject = head.subject.to_lowercase();
-    head.is_automatic
-        || head.is_report
-        || AUTOMATIC
+fn is_automatic(headers: &HeaderSummary) -> bool {
+    let subject = headers.subject.to_lowercase();
+    headers.is_automatic
+        || headers.is_report
+        || AUTO_REPLY_PREFIXES
             .iter()
-            .any(|beginning| subject.starts_with(beginning))
+            .any(|prefix| subject.starts_with(prefix))
 }
 
-fn domain_of(address: &str) -> Option<&str> {
-    registered_domain(address.rsplit_once('@')?.1)
+fn registered_domain_of(address: &str) -> Option<&str> {
+    let (_, host) = address.rsplit_once('@')?;
+    registered_domain(host)
 }
 
-/// Whether `from` is at the domain of the recipient `to`. Where strangers have addresses too, such
-/// as at a help desk service or beside the person's `own`, it must be the very address.
-pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
-    let Some(domain) = domain_of(from) else {
+/// Whether the sender `from` may answer a mail that went to `to`, because both are at one domain.
+///
+/// Where strangers have addresses too, such as at a mail provider, a help desk service or the
+/// domain of one of `own_addresses`, it must be the same address.
+pub(super) fn may_answer_for(from: &str, to: &str, own_addresses: &[String]) -> bool {
+    let Some(domain) = registered_domain_of(from) else {
         return false;
     };
-    let is_shared = is_provider(domain)
+    let is_at_domain = |address: &str| registered_domain_of(address) == Some(domain);
+    let is_shared_domain = is_provider(domain)
         || is_mailing_service(domain)
-        || own.iter().any(|own| domain_of(own) == Some(domain));
-    // Two hosts side by side may be two customers of a service that Allod does not know.
-    let host = |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
-    let is_nested = host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
-    to == from || (domain_of(to) == Some(domain) && !is_shared && is_nested)
+        || own_addresses.iter().any(|address| is_at_domain(address));
+
+    // Two sibling hosts may be two customers of a service that Allod does not know.
+    let dotted_host =
+        |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
+    let from_host = dotted_host(from);
+    let to_host = dotted_host(to);
+    let are_hosts_nested = to_host.ends_with(&from_host) || from_host.ends_with(&to_host);
+
+    to == from || (is_at_domain(to) && !is_shared_domain && are_hosts_nested)
 }
 
-/// Whether an address [`speaks_for`] the recipient of one of the request's letters.
-pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
-    let is_answered_for = |to: &str| speaks_for(from, &to.to_lowercase(), own);
+/// Whether the sender `from` may answer for the recipient of one of the request's letters, as
+/// [`may_answer_for`] decides.
+pub(super) fn is_from_recipient(
+    request: &Proceeding,
+    from: &str,
+    own_addresses: &[String],
+) -> bool {
+    let answers_for = |to: &str| may_answer_for(from, &to.to_lowercase(), own_addresses);
+
+    // Without a mailing, the person sent the letters by hand.
     if request.mailings.is_empty() {
-        let mut letters = request.steps.iter().filter_map(|step| step.letter.as_ref());
-        return letters.any(|letter| is_answered_for(&letter.email));
+        return request
+            .steps
+            .iter()
+            .filter_map(|step| step.letter.as_ref())
+            .any(|letter| answers_for(&letter.email));
     }
 
     // An address that was corrected before sending, or that bounced, may be a stranger's.
-    let mut mailed = request.mailings.iter().filter(|mailing| {
-        matches!(
-            mailing.outcome,
-            MailingOutcome::Sent | MailingOutcome::Unknown
-        )
-    });
-    mailed.any(|mailing| is_answered_for(&mailing.to))
+    request
+        .mailings
+        .iter()
+        .filter(|mailing| {
+            matches!(
+                mailing.outcome,
+                MailingOutcome::Sent | MailingOutcome::Unknown
+            )
+        })
+        .any(|mailing| answers_for(&mailing.to))
 }
 
-/// Keeps a mail with the request that it answers. This is durable, and a second call with the same
-/// mail adds nothing.
+/// Stores a mail durably with the request that it answers. A second call with the same mail adds
+/// nothing. `is_whole` is false if the download stopped at [`MAIL_MAX_BYTES`].
 ///
 /// # Errors
-/// Only if the store or the sandbox fails. A mail that can't be parsed is kept by its headers.
-pub async fn file(
+/// Only if the store or the sandbox fails. Of a mail that can't be parsed, the headers are stored.
+pub async fn file_reply(
     api: &Api,
-    head: &HeaderSummary,
+    headers: &HeaderSummary,
     arrived: Timestamp,
     mail: Vec<u8>,
     is_whole: bool,
 ) -> Reply<FilingOutcome> {
-    let id = format!("{:010x}", head.digest >> 24);
-    let before = awaited(api).await?;
-    if before
-        .requests
-        .iter()
-        .any(|request| request.find_reply(&id).is_some())
-    {
+    let reply_id = format!("{:010x}", headers.digest >> 24);
+    let open = load_open_requests(api).await?;
+    let has_reply = |request: &Proceeding| request.find_reply(&reply_id).is_some();
+    if open.requests.iter().any(has_reply) {
         return Ok(FilingOutcome::Known);
     }
-    let sought = before.sought();
-    let contents = match tokio::task::spawn_blocking(move || reply::read(&mail, &sought)).await {
-        Ok(Ok(contents)) => contents,
-        Ok(Err(Stopped::NotStarted)) => {
-            return Err(Failure::from_stopped_reader(
-                Stopped::NotStarted,
-                &head.from,
-            ));
-        }
-        _ => MailContents {
-            is_cut: true,
-            ..MailContents::default()
-        },
-    };
-    let Some((request, mailing)) = before.matched(head, &contents) else {
+
+    let contents = parse_in_sandbox(mail, open.search_terms(), &headers.from).await?;
+    let Some(RequestMatch { request, mailing }) = open.find_match(headers, &contents) else {
         return Ok(FilingOutcome::NoReply);
     };
 
-    let _turn = store::lock(api).await;
-    let Some(mut request) = store::named(api, &request.request).await? else {
+    // The request may have changed while the mail was parsed, so it is loaded again under the lock.
+    let _guard = store::lock(api).await;
+    let Some(mut request) = store::find_by_id_prefix(api, &request.request).await? else {
         return Ok(FilingOutcome::NoReply);
     };
+
+    let is_sender_confirmed = registered_domain_of(&headers.from) == Some(&headers.confirmed);
     let mut reply = LetterReply {
-        reply: id,
+        reply: reply_id,
         at: format_sortable(arrived),
-        from: head.from.clone(),
-        kind: match contents.delivery {
-            Some(Delivery::Failed) => ReplyKind::Bounce,
-            None if !is_automatic(head) => ReplyKind::Reply,
-            _ => ReplyKind::Automatic,
+        from: headers.from.clone(),
+        kind: classify_reply(headers, &contents),
+        matched_by: match mailing {
+            Some(_) => ReplyMatch::Thread,
+            None => ReplyMatch::Reference,
         },
-        matched_by: if mailing.is_some() {
-            ReplyMatch::Thread
-        } else {
-            ReplyMatch::Reference
-        },
-        sure: domain_of(&head.from) == Some(&head.confirmed)
-            && is_recipient(&request, &head.from, &before.own),
+        sure: is_sender_confirmed
+            && is_from_recipient(&request, &headers.from, &open.own_addresses),
         delayed: contents.delivery == Some(Delivery::Delayed),
-        subject: head.subject.clone(),
+        subject: headers.subject.clone(),
         text: contents.text,
         cut: contents.is_cut || !is_whole,
         ..LetterReply::default()
     };
     if reply.sure {
-        reply.message_id.clone_from(&head.message_id);
+        reply.message_id.clone_from(&headers.message_id);
     }
+
     let bounced = if reply.kind == ReplyKind::Bounce {
         mailing
     } else {
         None
     };
-    let comes_back = |one: &Mailing| {
-        one.outcome != MailingOutcome::Bounced
-            && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
-    };
-    if request.find_reply(&reply.reply).is_some()
-        || (bounced.is_some() && !request.all_mailings().any(comes_back))
-    {
+    let is_repeated_bounce = bounced.is_some_and(|bounced| {
+        !request
+            .all_mailings()
+            .any(|mailing| is_newly_bounced(mailing, bounced))
+    });
+    if is_repeated_bounce || request.find_reply(&reply.reply).is_some() {
         return Ok(FilingOutcome::Known);
-    } else if !request.has_room_for(&reply) {
+    }
+    if !request.has_room_for(&reply) {
         return Ok(FilingOutcome::TooMany);
     }
+
     // The files of a report are the person's own letter, and the last file of a cut mail is broken.
-    let mut room = if reply.is_doubtful() {
+    if contents.delivery.is_none() && is_whole {
+        store_reply_files(api, &mut reply, contents.files).await?;
+    }
+
+    let mut changed = vec![ListItem::Reply(request.replies.len())];
+    if let Some(bounced) = bounced {
+        changed.extend(mark_bounced(&mut request, bounced, &mut reply));
+    }
+    request.replies.push(reply);
+    store::save_items(api, &request, &changed).await?;
+    Ok(FilingOutcome::New)
+}
+
+/// Parses a mail in a child process, and searches it for `search_terms`. A mail that the parser
+/// fails on counts as empty and cut.
+async fn parse_in_sandbox(
+    mail: Vec<u8>,
+    search_terms: Vec<String>,
+    sender: &str,
+) -> Reply<MailContents> {
+    match tokio::task::spawn_blocking(move || reply::read(&mail, &search_terms)).await {
+        Ok(Ok(contents)) => Ok(contents),
+        Ok(Err(Stopped::NotStarted)) => {
+            Err(Failure::from_stopped_reader(Stopped::NotStarted, sender))
+        }
+        _ => Ok(MailContents {
+            is_cut: true,
+            ..MailContents::default()
+        }),
+    }
+}
+
+fn classify_reply(headers: &HeaderSummary, contents: &MailContents) -> ReplyKind {
+    match contents.delivery {
+        Some(Delivery::Failed) => ReplyKind::Bounce,
+        None if !is_automatic(headers) => ReplyKind::Reply,
+        _ => ReplyKind::Automatic,
+    }
+}
+
+/// Stores the attachments that fit within the reply's limit. If one does not, the reply is marked
+/// as cut.
+async fn store_reply_files(
+    api: &Api,
+    reply: &mut LetterReply,
+    attachments: Vec<Attachment>,
+) -> Reply<()> {
+    let mut bytes_left = if reply.is_doubtful() {
         DOUBTFUL_MAX_BYTES
     } else {
         MAIL_MAX_BYTES
     };
-    if contents.delivery.is_none() && is_whole {
-        for file in contents.files {
-            if file.bytes.len() > room {
-                reply.cut = true;
-                continue;
-            }
-            room -= file.bytes.len();
-            reply
-                .kept
-                .push(files::store_answer_file(api, &file.name, &file.bytes).await?);
-            reply.files.push(file.name);
+
+    for attachment in attachments {
+        if attachment.bytes.len() > bytes_left {
+            reply.cut = true;
+            continue;
         }
+
+        bytes_left -= attachment.bytes.len();
+        let stored = files::store_answer_file(api, &attachment.name, &attachment.bytes).await?;
+        reply.kept.push(stored);
+        reply.files.push(attachment.name);
     }
-    let mut changed = vec![("replies", request.replies.len())];
-    if let Some(place) = request.mailings.iter().position(comes_back) {
-        if request.is_undone_by(&request.mailings[place], reply.day()) {
-            changed.push(("steps", request.steps.len()));
+    Ok(())
+}
+
+/// Whether `mailing` is the one that bounced, and is not marked as such yet.
+fn is_newly_bounced(mailing: &Mailing, bounced: &Mailing) -> bool {
+    mailing.outcome != MailingOutcome::Bounced && mailing.message_id == bounced.message_id
+}
+
+/// Marks the mailing of a letter or of an own reply as bounced, and notes its recipient in
+/// `report`. Returns the items of the request that changed.
+fn mark_bounced(
+    request: &mut Proceeding,
+    bounced: &Mailing,
+    report: &mut LetterReply,
+) -> Vec<ListItem> {
+    let is_target = |mailing: &Mailing| is_newly_bounced(mailing, bounced);
+    let mut changed = Vec::new();
+
+    let mailing = if let Some(index) = request.mailings.iter().position(is_target) {
+        if request.is_undone_by(&request.mailings[index], report.day()) {
+            changed.push(ListItem::Step(request.steps.len()));
             request.steps.push(LetterStep {
                 what: StepKind::Bounced,
-                on: reply.day(),
+                on: report.day(),
                 ..LetterStep::default()
             });
         }
-
-        request.mailings[place].outcome = MailingOutcome::Bounced;
-        reply.undelivered_to.clone_from(&request.mailings[place].to);
-        changed.push(("mailings", place));
-    } else if let Some(place) = request
+        changed.push(ListItem::Mailing(index));
+        &mut request.mailings[index]
+    } else if let Some(index) = request
         .own_replies
         .iter()
-        .position(|own| comes_back(&own.mailing))
+        .position(|own| is_target(&own.mailing))
     {
-        let mailing = &mut request.own_replies[place].mailing;
-        mailing.outcome = MailingOutcome::Bounced;
-        reply.undelivered_to.clone_from(&mailing.to);
-        changed.push(("own_replies", place));
-    }
-    request.replies.push(reply);
-    store::write(api, &request, &changed).await?;
-    Ok(FilingOutcome::New)
+        changed.push(ListItem::OwnReply(index));
+        &mut request.own_replies[index].mailing
+    } else {
+        return changed;
+    };
+
+    mailing.outcome = MailingOutcome::Bounced;
+    report.undelivered_to.clone_from(&mailing.to);
+    changed
 }
 
+/// Records the person's decision that a received mail is not an answer.
 pub async fn set_reply_aside(
     api: Api,
-    SetReplyAside { id, reply }: SetReplyAside,
+    SetReplyAside {
+        id,
+        reply: reply_id,
+    }: SetReplyAside,
 ) -> Reply<RequestJson> {
-    let _turn = store::lock(&api).await;
-    let mut request = find(&api, &id)
-        .await?
-        .letter
-        .ok_or(LetterRefusal::OverAllod { id })?
-        .proceeding;
-    let place = request.replies.iter().position(|one| one.reply == reply);
-    let place = place.ok_or_else(|| LetterRefusal::NoReply {
-        id: request.reference(),
-    })?;
-    request.replies[place].aside = true;
-    store::write(&api, &request, &[("replies", place)]).await?;
-    Ok(described(request, today(&api), false))
+    let _guard = store::lock(&api).await;
+    let mut request = find_proceeding(&api, id).await?;
+    let index = request
+        .replies
+        .iter()
+        .position(|reply| reply.reply == reply_id)
+        .ok_or_else(|| LetterRefusal::NoReply {
+            id: request.reference(),
+        })?;
+
+    request.replies[index].aside = true;
+    store::save_items(&api, &request, &[ListItem::Reply(index)]).await?;
+    Ok(describe_request(
+        request,
+        today(&api),
+        RequestChannel::Letter,
+    ))
 }

@@ -3,9 +3,9 @@
 //! `/v1/rights` lists and shows these requests too.
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson,
-    LetterMove, LetterReply, LetterStep, Medium, MoveRole, Proceeding, RequestJson, RightWord,
-    SentRequestJson, StepKind, Time, Who, WriteLetter,
+    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, LetterMove,
+    LetterReply, LetterStep, Medium, MoveRole, Proceeding, RequestJson, RightWord, SentRequestJson,
+    StepKind, Time, Who, WriteLetter,
 };
 use allod_app::{
     records::{sender, sender::LetterSender},
@@ -24,16 +24,17 @@ use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::com
 use super::{
     cancellations,
     cancellations::letter_contracts,
-    composer::{Composer, Correction, recipient, within_limits},
-    listing::{described, find, today},
-    move_plan::Plan,
+    composer::{Composer, Correction, check_text_length, recipient_for_letter},
+    listing::{RequestChannel, describe_request, find_request, today},
+    move_plan::MovePlan,
     own_reply::{hold_attachment, preview_reply, send_reply},
     replies::set_reply_aside,
     sending::send_letter,
-    store,
+    store::{self, ListItem},
 };
 use crate::{companies::lookup, excerpt, mailboxes};
 
+/// The routes of letters and of the replies to them.
 pub fn routes() -> Routes {
     routes!(
         "rights",
@@ -50,129 +51,148 @@ pub fn routes() -> Routes {
     )
 }
 
-fn reply(request: RequestJson) -> Reply<SentRequestJson> {
-    Ok(SentRequestJson::new(request, "letter", Vec::new()))
+fn letter_response(request: RequestJson) -> SentRequestJson {
+    SentRequestJson::new(request, "letter", Vec::new())
 }
 
-/// Returns the sender, the recipient, and whether that company is known to have the current postal
-/// address.
-async fn parties(api: &Api, name: &str) -> Reply<(LetterSender, CompanyJson, bool)> {
-    let company = lookup::one(api, name).await?;
-    let mut sender = sender::load_sender(api).await?;
-    if sender.name.is_empty() {
-        return Err(LetterRefusal::NoName {}.into());
-    }
-    if sender.email.is_empty() {
-        sender.email = mailbox_for(api, &company).await?;
-    }
-
-    // After a move the register can't tell which address a company has, and a letter must not give
-    // the new one away.
-    let has_address = company
-        .holds
-        .iter()
-        .any(|hold| hold.sure && hold.what == ADDRESS_PATH)
-        && store::former_address(api).await?.is_none();
-    Ok((sender, company, has_address))
+/// The two sides of a letter.
+struct Parties {
+    sender: LetterSender,
+    company: CompanyJson,
+    /// Whether the company is known to have the person's current postal address.
+    has_address: bool,
 }
 
-/// The address of the connected mailbox to which a company writes, or else of the first that can
-/// send, or of any.
-async fn mailbox_for(api: &Api, company: &CompanyJson) -> Reply<String> {
-    let is_known = |address: &str| {
+impl Parties {
+    /// Loads the person's details and the company that `name` names.
+    ///
+    /// # Errors
+    /// Fails if there is no such company, or if the person has not entered their name.
+    async fn load(api: &Api, name: &str) -> Reply<Self> {
+        let company = lookup::find_company(api, name).await?;
+
+        let mut sender = sender::load_sender(api).await?;
+        if sender.name.is_empty() {
+            return Err(LetterRefusal::NoName {}.into());
+        }
+        if sender.email.is_empty() {
+            sender.email = choose_own_email(api, &company).await?;
+        }
+
+        // After a move the register does not show which address a company has, and a letter must
+        // not disclose the new one.
+        let holds_an_address = company
+            .holds
+            .iter()
+            .any(|hold| hold.sure && hold.what == ADDRESS_PATH);
+        let has_address = holds_an_address && store::load_former_address(api).await?.is_none();
+
+        Ok(Self {
+            sender,
+            company,
+            has_address,
+        })
+    }
+}
+
+/// Chooses the address of a connected mail account: preferably one to which the company writes, and
+/// then one that can send. It is empty if no account is connected.
+async fn choose_own_email(api: &Api, company: &CompanyJson) -> Reply<String> {
+    let is_known_to_company = |address: &str| {
         company
             .mail
             .iter()
             .any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address))
     };
-    let accounts = mailboxes::accounts(api).await?;
-    let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
+
+    let accounts = mailboxes::load_accounts(api).await?;
+    let best = accounts.min_by_key(|account| {
+        (
+            !is_known_to_company(&account.address),
+            account.smtp.is_none(),
+        )
+    });
     Ok(best.map(|account| account.address).unwrap_or_default())
 }
 
-/// Checks that the person confirmed the recipient, as a letter with values requires. Approving the
-/// letter does not confirm a guess.
-fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
+/// Checks that the person confirmed the recipient, as a letter with personal data requires.
+/// Approving the letter does not confirm a guess. `about` selects the advice in the refusal.
+fn require_confirmed_recipient(company: &Who, about: &str) -> Result<(), LetterRefusal> {
     let (sort, found) = match company.destination() {
         Some(_) if !company.guessed => return Ok(()),
         Some(guess) => ("guess", guess.replace('\n', ", ")),
         None if company.claims.is_empty() => ("none", String::new()),
         None => ("claims", company.claimed_by()),
     };
-    let peer = company.company.clone();
-    let who = company.letter_handle().to_owned();
+
     Err(LetterRefusal::Unconfirmed {
-        peer,
-        who,
+        peer: company.company.clone(),
+        who: company.letter_handle().to_owned(),
         sort: sort.to_owned(),
         found,
         about: about.to_owned(),
     })
 }
 
-async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
-    let reason = new.contract.as_ref().map(|contract| &contract.reason);
-    within_limits(
-        new.paths
-            .iter()
-            .chain([&new.text, &new.number])
-            .chain(reason),
-    )?;
-    let (sender, company, has_address) = parties(&api, &new.who).await?;
-    let lang = Lang::from_locale(&new.lang);
+/// Composes the first letter of a new request, and stores the request unless this is a dry run.
+async fn write_letter(api: Api, input: WriteLetter) -> Reply<SentRequestJson> {
+    let reason = input.contract.as_ref().map(|contract| &contract.reason);
+    let own_texts = input.paths.iter().chain([&input.text, &input.number]);
+    check_text_length(own_texts.chain(reason))?;
+
+    let Parties {
+        sender,
+        company,
+        has_address,
+    } = Parties::load(&api, &input.who).await?;
+    let lang = Lang::from_locale(&input.lang);
     let today = today(&api);
-    let on = typed_day(&new.on, lang)?;
-    let by = new.contract.as_ref().and_then(|contract| contract.by);
-    let is_move = new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH];
-    let plan = if is_move {
-        Plan::to_announce(&api).await?
-    } else {
-        None
-    };
-    let moving = if is_move {
-        moving(&new, &company, on.or(plan.as_ref().map(|plan| plan.day)))?
-    } else {
-        None
-    };
-    let notice = notice(&new, &api, &sender, &company).await?;
-    let WriteLetter {
-        right,
-        paths,
-        text,
-        law,
-        dry_run,
-        request,
-        return_address,
-        ..
-    } = new;
-    let law = law.unwrap_or_else(|| law::propose_law(&sender.country, &sender.postcode, lang));
+    let stated_day = parse_optional_day(&input.on, lang)?;
+    // This is set if the person cancelled without a letter, for example on the company's site.
+    let cancelled_by = input.contract.as_ref().and_then(|contract| contract.by);
+
+    let mut plan = None;
+    let mut moving = None;
+    if input.right == RightWord::Rectify && input.paths == [ADDRESS_PATH] {
+        plan = MovePlan::load_to_announce(&api).await?;
+        let move_day = stated_day.or(plan.as_ref().map(|plan| plan.day));
+        moving = build_move_notice(&input, &company, move_day)?;
+    }
+    let notice = build_cancellation_notice(&input, &api, &sender, &company).await?;
     let corrections = match plan {
-        Some(plan) => vec![plan.correction(store::former_address(&api).await?)],
-        None if right == RightWord::Rectify => corrections(&api, &sender, &paths).await?,
+        Some(plan) => vec![plan.to_correction(store::load_former_address(&api).await?)],
+        None if input.right == RightWord::Rectify => {
+            load_corrections(&api, &sender, &input.paths).await?
+        }
         None => Vec::new(),
     };
-    if law::needs_text(law, right) && text.trim().is_empty() && corrections.is_empty() {
+
+    let law = input
+        .law
+        .unwrap_or_else(|| law::propose_law(&sender.country, &sender.postcode, lang));
+    let text = input.text.trim().to_owned();
+    if law::needs_text(law, input.right) && text.is_empty() && corrections.is_empty() {
         return Err(LetterRefusal::NeedsText {
-            right: right.word().to_owned(),
+            right: input.right.word().to_owned(),
         }
         .into());
     }
-    if return_address && sender.address.is_empty() {
+    if input.return_address && sender.address.is_empty() {
         return Err(LetterRefusal::NoAddress {}.into());
     }
 
-    let _turn = store::lock(&api).await;
+    let _guard = store::lock(&api).await;
     let mut proceeding = Proceeding {
-        request: new_id(&api, request).await?,
+        request: allocate_request_id(&api, input.request).await?,
         who: company.who.company.clone(),
         company: company.who.id.clone(),
-        right,
+        right: input.right,
         law,
         lang: lang.as_str().to_owned(),
         authority: String::new(),
         written: format_sortable(api.now()),
-        paths,
-        text: text.trim().to_owned(),
+        paths: input.paths,
+        text,
         notice,
         moving,
         steps: Vec::new(),
@@ -180,71 +200,85 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         replies: Vec::new(),
         own_replies: Vec::new(),
     };
-    let company = recipient(company.who, &proceeding, 0);
-    if by.is_none() && (proceeding.reveals_personal_data() || return_address) {
-        confirmed(
-            &company,
-            standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"),
-        )?;
+
+    let company = recipient_for_letter(company.who, &proceeding, 0);
+    if cancelled_by.is_none() && (proceeding.reveals_personal_data() || input.return_address) {
+        let must_be_on_paper = standing::paper_ways(&proceeding, 0).is_some();
+        let about = if must_be_on_paper {
+            "paper"
+        } else {
+            proceeding.family()
+        };
+        require_confirmed_recipient(&company, about)?;
     }
+
     let composer = Composer::new(&proceeding, &sender, &company, today);
-    let authority = composer.authority();
-    let first_letter = composer.request(&corrections, has_address || return_address);
+    let authority = composer.authority_name();
+    let first_letter = composer.compose_request(&corrections, has_address || input.return_address);
     proceeding.authority = authority;
     proceeding.steps = vec![first_letter];
-    if let Some(by) = by {
-        without_a_letter(&mut proceeding, by, on.unwrap_or(today), today)?;
+    if let Some(medium) = cancelled_by {
+        let cancelled_on = stated_day.unwrap_or(today);
+        mark_cancelled_without_letter(&mut proceeding, medium, cancelled_on, today)?;
     }
-    if !dry_run {
-        store::add(&api, &proceeding).await?;
+
+    if !input.dry_run {
+        store::insert(&api, &proceeding).await?;
     }
-    reply(described(proceeding, today, false))
+    Ok(letter_response(describe_request(
+        proceeding,
+        today,
+        RequestChannel::Letter,
+    )))
 }
 
-fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
-    let typed = Some(new.number.trim()).filter(|number| !number.is_empty());
-    typed
-        .or(company.who.number.as_deref())
-        .unwrap_or_default()
-        .to_owned()
+/// The customer number that the person typed, or else the one in the register. It may be empty.
+fn customer_number(input: &WriteLetter, company: &CompanyJson) -> String {
+    let typed = input.number.trim();
+    if typed.is_empty() {
+        company.who.number.clone().unwrap_or_default()
+    } else {
+        typed.to_owned()
+    }
 }
 
-async fn notice(
-    new: &WriteLetter,
+/// Identifies the contract that a cancellation ends. Returns `None` for any other right.
+async fn build_cancellation_notice(
+    input: &WriteLetter,
     api: &Api,
     sender: &LetterSender,
     company: &CompanyJson,
 ) -> Reply<Option<ContractNotice>> {
-    let asked = match (new.right, new.contract.clone()) {
-        (RightWord::Cancel, asked) => asked.unwrap_or_default(),
+    let contract = match (input.right, input.contract.clone()) {
+        (RightWord::Cancel, contract) => contract.unwrap_or_default(),
         (_, None) => return Ok(None),
         (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
     };
 
-    // The remembered number may be that of another contract with this company.
-    let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
+    // The number in the register may be that of another contract with this company.
+    let must_be_typed = contract.kind.is_tenancy() || company.guess.contracts.len() > 1;
     let number = if must_be_typed {
-        new.number.trim().to_owned()
+        input.number.trim().to_owned()
     } else {
-        number_at(new, company)
+        customer_number(input, company)
     };
-    if number.is_empty() && new.text.trim().is_empty() && asked.by.is_none() {
+    if number.is_empty() && input.text.trim().is_empty() && contract.by.is_none() {
         return Err(LetterRefusal::NeedsNumber {}.into());
     }
 
-    Ok(Some(ContractNotice {
-        number,
-        ..cancellations::notice(&asked, api, company, country_of(&sender.country, new.law)).await?
-    }))
+    let country = country_of(&sender.country, input.law);
+    let notice = cancellations::build_contract_notice(&contract, api, company, country).await?;
+    Ok(Some(ContractNotice { number, ..notice }))
 }
 
-/// A company with a contract gets a notice, which must name the day.
-fn moving(
-    new: &WriteLetter,
+/// Builds the details of a move for a letter. The day is required if the person has a contract with
+/// the company. Otherwise a letter without a day is a plain correction, and the result is `None`.
+fn build_move_notice(
+    input: &WriteLetter,
     company: &CompanyJson,
     day: Option<Day>,
 ) -> Result<Option<LetterMove>, LetterRefusal> {
-    let number = number_at(new, company);
+    let number = customer_number(input, company);
     match (MoveRole::guess(company), day) {
         (MoveRole::Other, None) => Ok(None),
         (_, None) => Err(LetterRefusal::NeedsDay {
@@ -255,8 +289,13 @@ fn moving(
 }
 
 /// Replaces the letter with a note that the contract was cancelled in another way.
-fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day) -> Reply<()> {
-    if !by.needs_no_letter() {
+fn mark_cancelled_without_letter(
+    proceeding: &mut Proceeding,
+    medium: Medium,
+    on: Day,
+    today: Day,
+) -> Reply<()> {
+    if !medium.needs_no_letter() {
         return Err(bad_parameter("by", "is not button or insurer"));
     }
 
@@ -264,10 +303,11 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
         on,
         ..LetterStep::default()
     }];
+
     let sent = LetterStep {
         what: StepKind::Sent,
         on,
-        by: Some(by),
+        by: Some(medium),
         ..LetterStep::default()
     };
     standing::check_next_step(proceeding, &sent, today)?;
@@ -275,81 +315,86 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
     Ok(())
 }
 
-async fn new_id(api: &Api, wanted: Option<String>) -> Reply<String> {
-    let mut random = [0; 16];
-    getrandom::fill(&mut random).map_err(|_| internal_failure("random"))?;
-    let bytes = wanted.map_or(Some(random), |id| {
-        RequestId::parse_prefix(&id)?.try_into().ok()
-    });
-    match bytes.map(|bytes| RequestId::from_bytes(bytes).long()) {
-        Some(id) if find(api, &id).await.is_err() => Ok(id),
-        _ => Err(bad_parameter("request", "is not a whole, unused id")),
+/// Returns the id for a new request: the one that a dry run showed, or else a random one.
+async fn allocate_request_id(api: &Api, previewed_id: Option<String>) -> Reply<String> {
+    let invalid = || bad_parameter("request", "is not a whole, unused id");
+
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).map_err(|_| internal_failure("random"))?;
+    if let Some(id) = previewed_id {
+        let parsed = RequestId::parse_prefix(&id).ok_or_else(invalid)?;
+        bytes = parsed.try_into().map_err(|_| invalid())?;
     }
+
+    let id = RequestId::from_bytes(bytes).to_full_string();
+    if find_request(api, &id).await.is_ok() {
+        return Err(invalid());
+    }
+    Ok(id)
 }
 
-async fn corrections(api: &Api, sender: &LetterSender, paths: &[String]) -> Reply<Vec<Correction>> {
-    let mut all = Vec::new();
+/// Loads the current values at `paths`, for a rectification to state. A plain word that is not a
+/// path has no value.
+async fn load_corrections(
+    api: &Api,
+    sender: &LetterSender,
+    paths: &[String],
+) -> Reply<Vec<Correction>> {
+    let mut corrections = Vec::new();
     for path in paths {
-        if path == ADDRESS_PATH && sender.address.is_empty() {
-            return Err(LetterRefusal::NoAddress {}.into());
-        } else if path == ADDRESS_PATH {
-            all.push(Correction::Moved {
+        if path == ADDRESS_PATH {
+            if sender.address.is_empty() {
+                return Err(LetterRefusal::NoAddress {}.into());
+            }
+            corrections.push(Correction::Moved {
                 new: sender.address.join(", "),
-                old: store::former_address(api).await?,
+                old: store::load_former_address(api).await?,
             });
         } else if path.contains('/') {
             let fields = sender::load_fields(api, path)
                 .await?
                 .into_iter()
                 .filter(|field| !field.path.ends_with("/id"));
-            all.extend(fields.map(|field| Correction::Value {
+            corrections.extend(fields.map(|field| Correction::Value {
                 value: sender::field_text(&field),
                 path: field.path,
             }));
         }
     }
-    Ok(all)
+    Ok(corrections)
 }
 
-async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson> {
-    let AddLetterStep {
-        id,
-        what,
-        mut by,
-        ground,
-        text,
-        told,
-        mut found,
-        reply: filed,
-        ..
-    } = new;
-    within_limits(told.iter().chain([&ground, &text]))?;
-
+/// Records what happened to a request, or composes its next letter.
+async fn add_letter_step(api: Api, input: AddLetterStep) -> Reply<SentRequestJson> {
+    let kind = input.what;
+    check_text_length(input.told.iter().chain([&input.ground, &input.text]))?;
     if matches!(
-        what,
+        kind,
         StepKind::Request | StepKind::Escalation | StepKind::Bounced
     ) {
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
 
-    let lang = Lang::from_locale(&new.lang);
+    let lang = Lang::from_locale(&input.lang);
     let today = today(&api);
-    let mut on = typed_day(&new.on, lang)?;
-    let mut received = typed_day(&new.received, lang)?;
-    let _turn = store::lock(&api).await;
-    let (mut proceeding, over_allod) = match find(&api, &id).await? {
-        RequestJson {
-            letter: Some(letter),
-            ..
-        } => (letter.proceeding, false),
-        request if request.is_ours() && what.is_letter() => {
-            (adopted(&api, request, lang).await?, true)
-        }
-        _ => return Err(LetterRefusal::OverAllod { id }.into()),
+    let mut on = parse_optional_day(&input.on, lang)?;
+    let mut received = parse_optional_day(&input.received, lang)?;
+    let mut by = input.by;
+    let mut found = input.found;
+
+    let _guard = store::lock(&api).await;
+    let request = find_request(&api, &input.id).await?;
+    let (mut proceeding, channel) = if let Some(letter) = request.letter {
+        (letter.proceeding, RequestChannel::Letter)
+    } else if request.is_ours() && kind.is_letter() {
+        let proceeding = proceeding_from_allod_request(&api, request, lang).await?;
+        (proceeding, RequestChannel::Allod)
+    } else {
+        return Err(LetterRefusal::OverAllod { id: input.id }.into());
     };
 
     // A proof of delivery arrives days later, and is merged with the details noted before.
-    if what == StepKind::Sent
+    if kind == StepKind::Sent
         && let Some(noted) = proceeding.sent_step(proceeding.newest_letter_index())
     {
         on = on.or(Some(noted.on));
@@ -357,184 +402,205 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         by = by.or(noted.by);
     }
 
-    if !filed.is_empty() {
-        let reply = reply_to_file(&proceeding, &filed, what)?;
-        // The provider's clock and the day that the person noted may both be a little off.
-        let sent_on = proceeding
-            .posted_letters()
-            .first()
-            .map(|first| first.sent.on);
-        on = on.or(Some(reply.day().min(today)).max(sent_on));
-        if what.is_answer() {
+    if !input.reply.is_empty() {
+        let reply = find_reply_to_file(&proceeding, &input.reply, kind)?;
+        on = on.or(Some(plausible_reply_day(&proceeding, reply, today)));
+        if kind.is_answer() {
             found
                 .covers
                 .extend(covered_questions(&proceeding, &reply.text));
         }
     }
-
-    if what.is_answer() {
-        found.covers.extend(covered_questions(&proceeding, &text));
+    if kind.is_answer() {
+        found
+            .covers
+            .extend(covered_questions(&proceeding, &input.text));
     }
 
-    let on = on.or(received).unwrap_or(today);
-    let ends = typed_day(&new.ends, lang)?;
     let mut step = LetterStep {
-        what,
-        on,
+        what: kind,
+        on: on.or(received).unwrap_or(today),
         received,
-        ends,
+        ends: parse_optional_day(&input.ends, lang)?,
         by,
-        ground,
-        text,
-        told,
+        ground: input.ground,
+        text: input.text,
+        told: input.told,
         found,
-        reply: filed,
+        reply: input.reply,
         ..LetterStep::default()
     };
-
     match standing::check_next_step(&proceeding, &step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
-        Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
+        Err(refusal) if channel == RequestChannel::Allod && refusal.id == "letter-remind-first" => {
+        }
         other => other?,
     }
-
-    if what.is_letter() {
-        // An older letter has only a name, which may have been a peer's.
-        let (sender, company, has_address) = match parties(&api, &proceeding.addressee()).await {
-            Err(_) if proceeding.company.is_empty() => parties(&api, &proceeding.who).await?,
-            found => found?,
-        };
-        let company = recipient(company.who, &proceeding, proceeding.steps.len());
-
-        // A return address that the first letter gave is no news to the company.
-        let first = proceeding.steps[0]
-            .letter
-            .as_ref()
-            .zip(sender.address.first());
-        let has_address =
-            has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
-        let what = if what == StepKind::Complaint && standing::escalates(&proceeding) {
-            StepKind::Escalation
-        } else {
-            what
-        };
-
-        // A complaint goes to the authority, whose address is not a guess.
-        if what != StepKind::Complaint
-            && (proceeding.reveals_personal_data() || !step.text.is_empty())
-        {
-            confirmed(&company, proceeding.family())?;
-        }
-
-        step = Composer::new(&proceeding, &sender, &company, today).follow_up(
-            what,
-            &step.text,
-            new.named,
-            has_address,
-        );
+    if kind.is_letter() {
+        step = write_follow_up(&api, &proceeding, &step, input.named, today).await?;
     }
 
+    let index = proceeding.steps.len();
     proceeding.steps.push(step);
-    if !new.dry_run && !over_allod {
-        store::write(&api, &proceeding, &[("steps", proceeding.steps.len() - 1)]).await?;
+    if !input.dry_run && channel == RequestChannel::Letter {
+        store::save_items(&api, &proceeding, &[ListItem::Step(index)]).await?;
     }
-    reply(described(proceeding, today, over_allod))
+    Ok(letter_response(describe_request(
+        proceeding, today, channel,
+    )))
 }
 
-fn reply_to_file<'p>(
+/// The day of a reply, but not after today or before the first letter was sent. The provider's
+/// clock and the day that the person noted may both be a little off.
+fn plausible_reply_day(proceeding: &Proceeding, reply: &LetterReply, today: Day) -> Day {
+    let day = reply.day().min(today);
+    match proceeding.posted_letters().first() {
+        Some(first) => day.max(first.sent.on),
+        None => day,
+    }
+}
+
+/// Composes the reminder or the complaint that `step` asks for. `may_be_named` allows the authority
+/// to tell the company who complains.
+async fn write_follow_up(
+    api: &Api,
+    proceeding: &Proceeding,
+    step: &LetterStep,
+    may_be_named: bool,
+    today: Day,
+) -> Reply<LetterStep> {
+    let Parties {
+        sender,
+        company,
+        has_address,
+    } = match Parties::load(api, &proceeding.addressee()).await {
+        // An older request has only a name, which may have been a peer's.
+        Err(_) if proceeding.company.is_empty() => Parties::load(api, &proceeding.who).await?,
+        parties => parties?,
+    };
+    let company = recipient_for_letter(company.who, proceeding, proceeding.steps.len());
+
+    // The company also has the address if the first letter gave it as the return address.
+    let first_letter_had_address = match (&proceeding.steps[0].letter, sender.address.first()) {
+        (Some(letter), Some(street)) => letter.from.contains(street),
+        _ => false,
+    };
+    let has_address = has_address || first_letter_had_address;
+
+    let kind = if step.what == StepKind::Complaint && standing::escalates(proceeding) {
+        StepKind::Escalation
+    } else {
+        step.what
+    };
+
+    // A complaint goes to the authority, whose address is not a guess.
+    if kind != StepKind::Complaint && (proceeding.reveals_personal_data() || !step.text.is_empty())
+    {
+        require_confirmed_recipient(&company, proceeding.family())?;
+    }
+
+    let composer = Composer::new(proceeding, &sender, &company, today);
+    Ok(composer.compose_follow_up(kind, &step.text, may_be_named, has_address))
+}
+
+/// Finds the received reply that the person files as a step of this kind.
+///
+/// # Errors
+/// Fails if there is no such reply, if it can't be such a step, or if it was just filed as one.
+fn find_reply_to_file<'p>(
     proceeding: &'p Proceeding,
-    reply: &str,
-    what: StepKind,
+    reply_id: &str,
+    kind: StepKind,
 ) -> Result<&'p LetterReply, LetterRefusal> {
     let id = proceeding.reference();
-    match proceeding.find_reply(reply) {
-        None => Err(LetterRefusal::NoReply { id }),
-        Some(reply) if !reply.may_answer() || !(what.is_answer() || what == StepKind::Extended) => {
-            Err(LetterRefusal::NoAnswer { id })
-        }
-        Some(_)
-            if proceeding
-                .steps
-                .last()
-                .is_some_and(|last| last.reply == reply && last.what == what) =>
-        {
-            Err(LetterRefusal::FiledAlready { id })
-        }
-        Some(reply) => Ok(reply),
+    let Some(reply) = proceeding.find_reply(reply_id) else {
+        return Err(LetterRefusal::NoReply { id });
+    };
+
+    let is_step_of_company = kind.is_answer() || kind == StepKind::Extended;
+    if !reply.may_answer() || !is_step_of_company {
+        return Err(LetterRefusal::NoAnswer { id });
     }
+
+    let last_step = proceeding.steps.last();
+    if last_step.is_some_and(|step| step.reply == reply_id && step.what == kind) {
+        return Err(LetterRefusal::FiledAlready { id });
+    }
+    Ok(reply)
 }
 
-pub(super) fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
-    let written = typed::normalise(Type::Date, text, lang);
-    match Day::parse(written.as_deref().unwrap_or(text)) {
-        None if !text.is_empty() => Err(LetterRefusal::BadDay {
+/// Parses a day as a person types it in this language. An empty text gives `None`.
+pub(super) fn parse_optional_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
+    let normalised = typed::normalise(Type::Date, text, lang);
+    let day = Day::parse(normalised.as_deref().unwrap_or(text));
+    if day.is_none() && !text.is_empty() {
+        return Err(LetterRefusal::BadDay {
             text: excerpt(text),
-        }),
-        day => Ok(day),
+        });
     }
+    Ok(day)
 }
 
 /// Converts a request that went over Allod into steps, so that a reminder or a complaint can be
 /// written about it.
-async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceeding> {
-    let RequestJson {
-        request,
-        who,
-        right,
-        paths,
-        text,
-        asked,
-        received,
-        state,
-        extension,
-        answer,
-        ..
-    } = request;
-    let peer = api.output(command::Peer { name: who.clone() }).await?;
-    let (sender, company, _) = parties(api, &peer.id.long()).await?;
-    let day = |at: Time| Day::from_timestamp(at.0);
-    let step = |what, at| LetterStep {
-        what,
-        on: day(at),
-        ..LetterStep::default()
-    };
-    let sent = LetterStep {
-        received: received.map(day),
-        ..step(StepKind::Sent, asked)
-    };
-    let mut steps = vec![step(StepKind::Request, asked), sent];
-    steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
+async fn proceeding_from_allod_request(
+    api: &Api,
+    request: RequestJson,
+    lang: Lang,
+) -> Reply<Proceeding> {
+    let name = request.who.clone();
+    let peer = api.output(command::Peer { name }).await?;
+    let Parties {
+        sender, company, ..
+    } = Parties::load(api, &peer.id.to_full_string()).await?;
     let law = law::propose_law(&sender.country, &sender.postcode, lang);
 
-    if let Some(ExplanationJson { at, ground, .. }) = answer {
-        let what = [StepKind::Refused, StepKind::Withdrawn]
+    let day_of = |at: Time| Day::from_timestamp(at.0);
+    let step_at = |what, at| LetterStep {
+        what,
+        on: day_of(at),
+        ..LetterStep::default()
+    };
+
+    let sent = LetterStep {
+        received: request.received.map(day_of),
+        ..step_at(StepKind::Sent, request.asked)
+    };
+    let mut steps = vec![step_at(StepKind::Request, request.asked), sent];
+    if let Some(extension) = request.extension {
+        steps.push(step_at(StepKind::Extended, extension.at));
+    }
+
+    if let Some(answer) = request.answer {
+        let kind = [StepKind::Refused, StepKind::Withdrawn]
             .into_iter()
-            .find(|what| what.word() == state.as_str());
+            .find(|kind| kind.word() == request.state.as_str())
+            .unwrap_or(StepKind::Partly);
 
         // The answer was not compared with the questions, so the letter must not call any of them
         // open.
         let found = AnswerContents {
-            covers: [law::questions(law, right), &paths].concat(),
+            covers: [law::questions(law, request.right), &request.paths].concat(),
             ..AnswerContents::default()
         };
         steps.push(LetterStep {
-            ground,
+            ground: answer.ground,
             found,
-            ..step(what.unwrap_or(StepKind::Partly), at)
+            ..step_at(kind, answer.at)
         });
     }
 
     let mut proceeding = Proceeding {
-        request,
-        who,
-        company: peer.id.long(),
-        right,
+        request: request.request,
+        who: request.who,
+        company: peer.id.to_full_string(),
+        right: request.right,
         law,
         lang: lang.as_str().to_owned(),
         authority: String::new(),
-        written: asked.to_string(),
-        paths,
-        text,
+        written: request.asked.to_string(),
+        paths: request.paths,
+        text: request.text,
         notice: None,
         moving: None,
         steps,
@@ -544,6 +610,6 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
     };
 
     proceeding.authority =
-        Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
+        Composer::new(&proceeding, &sender, &company.who, today(api)).authority_name();
     Ok(proceeding)
 }

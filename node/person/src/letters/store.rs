@@ -1,4 +1,4 @@
-//! Keeps each request by letter as one of the person's own records, `request/ID`.
+//! Stores each request by letter as one of the person's own records, `request/ID`.
 //!
 //! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and
 //! `export` show readable values.
@@ -27,198 +27,257 @@ use itertools::Itertools;
 use serde_json::{Value as Json, json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
-/// Lock held from reading a request to storing what is new, so that two steps or replies can't get
-/// the same index.
+/// One item in a list of a [`Proceeding`], by its index.
+#[derive(Clone, Copy)]
+pub enum ListItem {
+    Step(usize),
+    Mailing(usize),
+    Reply(usize),
+    OwnReply(usize),
+}
+
+impl ListItem {
+    /// The name of its list in JSON, and its index.
+    fn location(self) -> (&'static str, usize) {
+        match self {
+            Self::Step(index) => ("steps", index),
+            Self::Mailing(index) => ("mailings", index),
+            Self::Reply(index) => ("replies", index),
+            Self::OwnReply(index) => ("own_replies", index),
+        }
+    }
+}
+
 #[derive(Default)]
 struct WriteLock(Arc<Mutex<()>>);
 
+/// Takes the lock that is held from loading a request to storing its changes, so that two steps or
+/// replies can't get the same index.
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
     Arc::clone(&api.state::<WriteLock>().0).lock_owned().await
 }
 
-/// The address before the street last changed, as one line.
-pub async fn former_address(api: &Api) -> Reply<Option<String>> {
-    let mut parts = Vec::new();
-    let mut halfway = None;
-    for field in ["street", "postcode", "city"] {
-        let path = parse_field_path(&format!("contact/me/{field}"))?;
-        let page = Page {
-            limit: PAGE_MAX,
-            after: None,
-        };
-        let Ok(listing) = api.output(view::History { path, page }).await else {
-            return Ok(None);
-        };
+/// Loads the person's address from before the street last changed, as one line. Returns `None` if
+/// the street never changed, or the history of a line can't be read.
+pub async fn load_former_address(api: &Api) -> Reply<Option<String>> {
+    let Some(streets) = load_own_history(api, "street").await? else {
+        return Ok(None);
+    };
+    let [.., old, new] = streets.as_slice() else {
+        return Ok(None);
+    };
 
-        let mut versions = listing.items;
-        versions.sort_by_key(|version| version.version);
-        versions.dedup_by_key(|version| field_text(version));
+    // The postcode and the city may have been typed a little before or after their street, so all
+    // are read as they were halfway between the two streets.
+    let halfway_millis = old.at.as_millis().midpoint(new.at.as_millis());
 
-        // The postcode and the city may have been typed a little before or after their street.
-        let at = match (halfway, versions.as_slice()) {
-            (Some(at), _) => at,
-            (None, [.., old, new]) => {
-                *halfway.insert(old.at.as_millis().midpoint(new.at.as_millis()))
-            }
-            (None, _) => return Ok(None),
-        };
-        let then = versions
-            .iter()
-            .rfind(|version| version.at.as_millis() <= at)
-            .or(versions.first());
-        parts.push(then.map(field_text).unwrap_or_default());
-    }
-    Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
+    let Some(postcodes) = load_own_history(api, "postcode").await? else {
+        return Ok(None);
+    };
+    let Some(cities) = load_own_history(api, "city").await? else {
+        return Ok(None);
+    };
+
+    let street = text_at(&streets, halfway_millis);
+    let postcode = text_at(&postcodes, halfway_millis);
+    let city = text_at(&cities, halfway_millis);
+    Ok(Some(format!("{street}, {postcode} {city}")))
 }
 
-/// Returns the requests whose ids start with `beginning`. A record that was edited and does not
-/// parse is skipped.
-pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
-    let mut found = Vec::new();
+/// Loads the versions of one of the person's own details, oldest first and without those that
+/// repeat the text before. Returns `None` if they can't be read.
+async fn load_own_history(api: &Api, field: &str) -> Reply<Option<Vec<FieldView>>> {
+    let path = parse_field_path(&format!("contact/me/{field}"))?;
+    let page = Page {
+        limit: PAGE_MAX,
+        after: None,
+    };
+    let Ok(listing) = api.output(view::History { path, page }).await else {
+        return Ok(None);
+    };
+
+    let mut versions = listing.items;
+    versions.sort_by_key(|version| version.version);
+    versions.dedup_by_key(|version| field_text(version));
+    Ok(Some(versions))
+}
+
+/// The text that a field had at a time, or its first text if it had none yet.
+fn text_at(versions: &[FieldView], at_millis: u64) -> String {
+    versions
+        .iter()
+        .rfind(|version| version.at.as_millis() <= at_millis)
+        .or(versions.first())
+        .map(field_text)
+        .unwrap_or_default()
+}
+
+/// Loads all requests by letter. A record that was edited and does not parse is skipped.
+pub async fn load_all(api: &Api) -> Reply<Vec<Proceeding>> {
+    load_with_id_prefix(api, "").await
+}
+
+async fn load_with_id_prefix(api: &Api, id_prefix: &str) -> Reply<Vec<Proceeding>> {
     let kind = parse_kind("request")?;
-    for record in api
-        .list_all(|page| command::List {
-            kind: Some(kind.clone()),
-            record: None,
-            from: None,
-            page,
-        })
-        .await?
-    {
+    let list_page = |page| command::List {
+        kind: Some(kind.clone()),
+        record: None,
+        from: None,
+        page,
+    };
+
+    let mut proceedings = Vec::new();
+    for record in api.list_all(list_page).await? {
         let id = record.id.trim_start_matches("request/");
-        if id.starts_with("r-") && id.starts_with(beginning) {
-            let read = read(&load_fields(api, &format!("request/{id}")).await?);
-            found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
+        if !id.starts_with("r-") || !id.starts_with(id_prefix) {
+            continue;
+        }
+
+        let fields = load_fields(api, &format!("request/{id}")).await?;
+        if let Some(proceeding) = parse_proceeding(&fields)
+            && proceeding.request == id
+            && !proceeding.steps.is_empty()
+        {
+            proceedings.push(proceeding);
         }
     }
-    Ok(found)
+    Ok(proceedings)
 }
 
-/// The one request whose id begins like this.
-pub async fn named(api: &Api, beginning: &str) -> Reply<Option<Proceeding>> {
-    let mut found = all(api, beginning).await?;
-    if found.len() > 1 {
-        let fits = found.iter().map(|one| &one.request).join(", ");
+/// Finds the request whose id starts with `id_prefix`.
+///
+/// # Errors
+/// [`Refusal::Ambiguous`] if several match.
+pub async fn find_by_id_prefix(api: &Api, id_prefix: &str) -> Reply<Option<Proceeding>> {
+    let mut matching = load_with_id_prefix(api, id_prefix).await?;
+    if matching.len() > 1 {
         return Err(Refusal::Ambiguous {
-            beginning: beginning.to_owned(),
-            fits,
+            beginning: id_prefix.to_owned(),
+            fits: matching
+                .iter()
+                .map(|proceeding| &proceeding.request)
+                .join(", "),
         }
         .into());
     }
-    Ok(found.pop())
+    Ok(matching.pop())
 }
 
 /// Stores a new request durably.
-pub async fn add(api: &Api, proceeding: &Proceeding) -> Reply<()> {
-    let mut leaves = Vec::new();
-    flatten("", &json!(proceeding), &mut leaves);
-    set(api, proceeding, leaves).await
+pub async fn insert(api: &Api, proceeding: &Proceeding) -> Reply<()> {
+    let mut fields = Vec::new();
+    flatten_json("", &json!(proceeding), &mut fields);
+    set_fields(api, proceeding, fields).await
 }
 
-/// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
-pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Reply<()> {
-    let whole = json!(proceeding);
-    let mut leaves = Vec::new();
-    for (list, place) in items {
-        flatten(
-            &format!("{list}.{place}."),
-            &whole[list][place],
-            &mut leaves,
-        );
+/// Stores items of a request's lists durably, all or none.
+pub async fn save_items(api: &Api, proceeding: &Proceeding, items: &[ListItem]) -> Reply<()> {
+    let root = json!(proceeding);
+    let mut fields = Vec::new();
+    for item in items {
+        let (list, index) = item.location();
+        flatten_json(&format!("{list}.{index}."), &root[list][index], &mut fields);
     }
-    set(api, proceeding, leaves).await
+    set_fields(api, proceeding, fields).await
 }
 
-/// Removes the members of a list's item except for one, before the item is replaced. [`write`]
-/// leaves empty members out, so their former values would stay.
-pub async fn clear(
+/// Removes all fields of an item but `except`, before the item is replaced. [`save_items()`] leaves
+/// empty members out, so their former values would stay.
+pub async fn clear_item_except(
     api: &Api,
     proceeding: &Proceeding,
-    (list, place): (&str, usize),
+    item: ListItem,
     except: &str,
 ) -> Reply<()> {
-    let mut leaves = Vec::new();
-    flatten("", &json!(proceeding)[list][place], &mut leaves);
-    for (name, _) in leaves {
+    let (list, index) = item.location();
+    let mut fields = Vec::new();
+    flatten_json("", &json!(proceeding)[list][index], &mut fields);
+
+    let id = &proceeding.request;
+    for (name, _) in fields {
         if name != except {
-            let path = parse_path(&format!(
-                "request/{}/{list}.{place}.{name}",
-                proceeding.request
-            ))?;
+            let path = parse_path(&format!("request/{id}/{list}.{index}.{name}"))?;
             api.run(command::Remove { path }).await?;
         }
     }
     Ok(())
 }
 
-async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Reply<()> {
-    let record = format!("request/{}", proceeding.request);
+/// Writes named values to a request's record in one step. Each is a scalar or a list of scalars.
+async fn set_fields(api: &Api, proceeding: &Proceeding, fields: Vec<(String, Json)>) -> Reply<()> {
     let mut items = Vec::new();
-    for (name, leaf) in leaves {
-        let at = format!("{record}/{name}");
-        let value = json::infer_scalar(&leaf).map_or_else(
-            || json::from_json(Type::List, &leaf),
-            |one| Ok(Value::Scalar(one)),
-        );
-        let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
+    for (name, member) in fields {
+        let path = format!("request/{}/{name}", proceeding.request);
+        let value = match json::infer_scalar(&member) {
+            Some(scalar) => Value::Scalar(scalar),
+            None => json::from_json(Type::List, &member)
+                .map_err(|error| Refusal::bad_value(&path, &error))?,
+        };
+
         items.push(SetItem {
-            path: parse_field_path(&at)?,
+            path: parse_field_path(&path)?,
             explicit_type: None,
             schema_type: None,
-            input,
+            input: Input::Typed(value),
         });
     }
 
-    api.run(command::Set {
-        items,
-        about: Vec::new(),
-    })
-    .await?;
+    let about = Vec::new();
+    api.run(command::Set { items, about }).await?;
     Ok(())
 }
 
-/// Empty members are left out, and read back as their defaults.
-fn flatten(prefix: &str, json: &Json, leaves: &mut Vec<(String, Json)>) {
+/// Appends the leaves of `json` to `fields` under dotted names, such as `steps.0.on`. Empty members
+/// are left out, and read back as their defaults.
+fn flatten_json(prefix: &str, json: &Json, fields: &mut Vec<(String, Json)>) {
     match json {
-        Json::Object(members) => members
-            .iter()
-            .for_each(|(name, one)| flatten(&format!("{prefix}{name}."), one, leaves)),
+        Json::Object(members) => {
+            for (name, member) in members {
+                flatten_json(&format!("{prefix}{name}."), member, fields);
+            }
+        }
         Json::Array(items) if items.iter().all(Json::is_object) => {
-            items
-                .iter()
-                .enumerate()
-                .for_each(|(place, one)| flatten(&format!("{prefix}{place}."), one, leaves));
+            for (index, item) in items.iter().enumerate() {
+                flatten_json(&format!("{prefix}{index}."), item, fields);
+            }
         }
         Json::Null | Json::Bool(false) => {}
         _ if *json == "" || *json == 0 => {}
-        _ => leaves.push((prefix.trim_end_matches('.').to_owned(), json.clone())),
+        _ => fields.push((prefix.trim_end_matches('.').to_owned(), json.clone())),
     }
 }
 
-fn read(fields: &[FieldView]) -> Option<Proceeding> {
-    let mut whole = Json::Null;
+/// Rebuilds a request from the fields that [`flatten_json`] produced.
+fn parse_proceeding(fields: &[FieldView]) -> Option<Proceeding> {
+    let mut root = Json::Null;
     for field in fields {
-        let mut slot = &mut whole;
-        for part in field_name(field).split('.') {
-            let place = part.parse::<u8>().ok().map(usize::from);
-            if slot.is_null() {
-                *slot = if place.is_some() {
-                    json!([])
-                } else {
-                    json!({})
-                };
-            }
-
-            slot = match place {
-                Some(place) => {
-                    let items = slot.as_array_mut()?;
-                    items.resize(items.len().max(place + 1), Json::Null);
-                    &mut items[place]
-                }
-                None => slot.as_object_mut()?.entry(part).or_insert(Json::Null),
-            };
+        let mut slot = &mut root;
+        for segment in field_name(field).split('.') {
+            slot = get_or_insert_child(slot, segment)?;
         }
         *slot = json::to_json(&field.value);
     }
-    serde_json::from_value(whole).ok()
+    serde_json::from_value(root).ok()
+}
+
+/// Returns the array element or the object member that `segment` names, and creates what is
+/// missing. Returns `None` if `parent` has the wrong type.
+fn get_or_insert_child<'j>(parent: &'j mut Json, segment: &str) -> Option<&'j mut Json> {
+    // An index is a `u8`, so that an edited field name can't allocate a huge array.
+    let Ok(index) = segment.parse::<u8>() else {
+        if parent.is_null() {
+            *parent = json!({});
+        }
+        return Some(parent.as_object_mut()?.entry(segment).or_insert(Json::Null));
+    };
+
+    if parent.is_null() {
+        *parent = json!([]);
+    }
+    let index = usize::from(index);
+    let items = parent.as_array_mut()?;
+    if items.len() <= index {
+        items.resize(index + 1, Json::Null);
+    }
+    Some(&mut items[index])
 }

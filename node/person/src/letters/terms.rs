@@ -12,51 +12,54 @@ use allod_messages::{Lang, Messages, letter_format::long_date};
 
 use crate::companies::lookup;
 
+/// The route that writes terms as a letter.
 pub fn routes() -> Routes {
     routes!("terms", [terms_letter])
 }
 
 async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
     let lang = Lang::from_locale(&request.lang.unwrap_or_default());
-    let set = show_terms(api.clone(), ShowTerms::new(request.name)).await?;
-    let company = lookup::one(&api, &request.who).await?.who;
-    let word = |part: &str| Messages::of(lang).text(format!("terms-letter-{part}"));
-    let mut body = vec![word("greeting"), word("opening")];
-    body.extend(
-        set.clauses
-            .iter()
-            .zip(1..)
-            .map(|(clause, number)| format!("{number}. {}", clause.text_in(lang))),
-    );
-    body.extend(["answer", "rights", "closing"].map(word));
+    let messages = Messages::of(lang);
+    let terms = show_terms(api.clone(), ShowTerms::new(request.name)).await?;
+    let company = lookup::find_company(&api, &request.who).await?.who;
+
+    let mut body = vec![
+        messages.text("terms-letter-greeting"),
+        messages.text("terms-letter-opening"),
+    ];
+    for (number, clause) in (1..).zip(&terms.clauses) {
+        body.push(format!("{number}. {}", clause.text_in(lang)));
+    }
+    body.extend([
+        messages.text("terms-letter-answer"),
+        messages.text("terms-letter-rights"),
+        messages.text("terms-letter-closing"),
+    ]);
+
     Ok(Letter {
-        subject: word("subject"),
+        subject: messages.text("terms-letter-subject"),
         body,
-        ..addressed(&api, company, lang).await?
+        ..blank_letter_to(&api, company, lang).await?
     })
 }
 
-/// A letter without subject and body, which gives the company the person's name and one way to
-/// answer.
-pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
+/// Creates a letter without subject and body, which gives the company the person's name and one way
+/// to answer.
+pub async fn blank_letter_to(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
     let sender = sender::load_sender(api).await?;
-    let is_by_post = company.answers_by_post() && !sender.address.is_empty();
-    let mut from = if is_by_post {
-        sender.address
-    } else {
-        vec![sender.email]
-    };
-    from.insert(0, sender.name.clone());
-    from.retain(|line| !line.is_empty());
-    let mut to = vec![company.legal_name.unwrap_or(company.company)];
 
-    to.extend(
-        company
-            .address
-            .unwrap_or_default()
-            .lines()
-            .map(str::to_owned),
-    );
+    let mut from = vec![sender.name.clone()];
+    if company.answers_by_post() && !sender.address.is_empty() {
+        from.extend(sender.address);
+    } else {
+        from.push(sender.email);
+    }
+    from.retain(|line| !line.is_empty());
+
+    let company_address = company.address.unwrap_or_default();
+    let mut to = vec![company.legal_name.unwrap_or(company.company)];
+    to.extend(company_address.lines().map(str::to_owned));
+
     Ok(Letter {
         lang: lang.as_str().to_owned(),
         from,

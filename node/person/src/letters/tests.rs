@@ -25,7 +25,7 @@ use clap::ValueEnum;
 
 use super::{
     composer::{Composer, Correction},
-    replies::is_recipient,
+    replies::is_from_recipient,
 };
 
 #[test]
@@ -279,11 +279,11 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
             ..sent(law, right, "2027-01-04")
         };
         let composer = || Composer::new(&request, &sender, &company, day("2027-06-01"));
-        let first = composer().request(&[], false).letter.unwrap();
+        let first = composer().compose_request(&[], false).letter.unwrap();
         assert!(
             first.body.len() >= 6
                 && first.text().contains("MINE")
-                && !composer().authority().is_empty()
+                && !composer().authority_name().is_empty()
         );
 
         // A cancellation of no known kind cites no law, so laws may share it.
@@ -298,7 +298,12 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
             StepKind::Escalation,
             StepKind::Complaint,
         ];
-        let later = later.map(|what| composer().follow_up(what, "", true, false).letter.unwrap());
+        let later = later.map(|what| {
+            composer()
+                .compose_follow_up(what, "", true, false)
+                .letter
+                .unwrap()
+        });
         for letter in later.into_iter().chain([first]) {
             let of_another_law: &[&str] = match law {
                 Uk => &["rticle 77", "RGPD", "2011/83", "Cal. "],
@@ -349,8 +354,8 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
             guessed,
             ..Who::default()
         };
-        let step =
-            Composer::new(&request, &sender, &company, day("2027-01-04")).request(&[], has_address);
+        let step = Composer::new(&request, &sender, &company, day("2027-01-04"))
+            .compose_request(&[], has_address);
         assert_eq!(
             (&*step.letter.unwrap().from.join(" "), step.guessed),
             (from, guessed)
@@ -454,7 +459,7 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
         let company = Who::default();
         let composer = Composer::new(&request, &sender, &company, day("2027-03-01"));
         composer
-            .follow_up(StepKind::Reminder, "", true, false)
+            .compose_follow_up(StepKind::Reminder, "", true, false)
             .letter
             .unwrap()
             .text()
@@ -473,7 +478,7 @@ fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
     let sender = LetterSender::default();
     let company = Who::default();
     Composer::new(request, &sender, &company, day("2027-01-04"))
-        .request(corrections, false)
+        .compose_request(corrections, false)
         .letter
         .unwrap()
         .text()
@@ -502,7 +507,11 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
             outcome: MailingOutcome::Sent,
             ..Mailing::default()
         }];
-        assert_eq!(is_recipient(&request, from, &own), is_it, "{to} {from}");
+        assert_eq!(
+            is_from_recipient(&request, from, &own),
+            is_it,
+            "{to} {from}"
+        );
     }
 
     request.steps[0]
@@ -511,11 +520,11 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
         .email
         .clone_from(&request.mailings[0].to);
     request.mailings[0].outcome = MailingOutcome::Bounced;
-    assert!(!is_recipient(&request, "shop@small.example", &own));
+    assert!(!is_from_recipient(&request, "shop@small.example", &own));
 
     request.mailings.clear();
     assert!(
-        is_recipient(&request, "shop@small.example", &own),
+        is_from_recipient(&request, "shop@small.example", &own),
         "she sent it herself"
     );
 }

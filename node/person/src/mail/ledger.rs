@@ -22,25 +22,25 @@ use allod_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The digests of a bucket, which makes half a million in all. The oldest are forgotten, but stay
-/// behind their cursors.
+/// The most digests in a bucket, which makes half a million in all. The oldest are dropped, but
+/// their mails are behind the cursors and are not read again.
 const DIGESTS_MAX: usize = 2_048;
-/// The tallies of a bucket, which makes 20,000 in all. With this many of the largest, it still fits
-/// a row.
+/// The most tallies in a bucket, which makes 20,000 in all. A bucket with this many of the largest
+/// still fits in a row.
 const TALLIES_MAX: usize = 80;
-/// How many companies go to the register at once, at least.
-const WAITING_PAGE: usize = 2_000;
+/// The least number of senders that go to the register in one write, if that many wait.
+const PENDING_PAGE_MIN: usize = 2_000;
 /// How many skipped mails are remembered until the person asks. The newest are kept.
 const SKIPPED_MAX: usize = 20;
 
-/// The state of all mailboxes. That of a removed one stays, so that it goes on if it is added
-/// again.
+/// The progress of all mailboxes. That of a removed one stays, so that reading resumes if it is
+/// added again.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ledger {
     /// By the fingerprint of the address.
-    mailboxes: BTreeMap<u64, Progress>,
+    mailboxes: BTreeMap<u64, MailboxProgress>,
     /// Whether a tally has yet to reach the register.
-    pub has_waiting: bool,
+    pub has_pending_senders: bool,
     /// The one import of all companies. Otherwise each new mail would add a line to the list of
     /// imports.
     pub import: Option<String>,
@@ -53,30 +53,36 @@ impl SingletonRow for Ledger {
 }
 
 impl Ledger {
-    pub fn of(&mut self, address: &str) -> &mut Progress {
+    /// The progress of the mailbox with this address, which starts empty.
+    pub fn progress_mut(&mut self, address: &str) -> &mut MailboxProgress {
         self.mailboxes
             .entry(short_digest(address.as_bytes()))
             .or_default()
     }
 }
 
+/// How far one mailbox was read, and what was found.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct MailboxProgress {
     /// By the fingerprint of the server and the folder's name.
-    pub cursors: BTreeMap<u64, Cursor>,
+    pub cursors: BTreeMap<u64, FolderCursor>,
+    /// How many mails were counted in all.
     pub mails: u64,
     /// What came since the person last asked.
     pub new: MailNewJson,
+    /// The mails that were skipped since then.
     pub skipped: Vec<MailSkippedJson>,
 }
 
 /// How far a folder was read.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Cursor {
+pub struct FolderCursor {
+    /// The folder's UIDVALIDITY. If the server changes it, all UIDs are void.
     pub uid_validity: u32,
-    pub last: u32,
-    /// The mails before `last` that the server did not hand over, each with the number of tries.
-    pub again: BTreeMap<u32, u8>,
+    /// The highest UID that was handled.
+    pub last_uid: u32,
+    /// The UIDs up to `last_uid` that the server failed to deliver, each with the number of tries.
+    pub retries: BTreeMap<u32, u8>,
 }
 
 /// The results of some mails of one folder.
@@ -84,7 +90,9 @@ pub struct Cursor {
 pub struct Batch {
     /// Each mail's digest, and its company.
     pub mails: Vec<(u64, Option<Sender>)>,
+    /// How many documents are new.
     pub documents: u64,
+    /// How many replies to letters are new.
     pub replies: u64,
     pub skipped: Vec<MailSkippedJson>,
 }
@@ -93,7 +101,7 @@ pub struct Batch {
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Bucket {
     digests: Vec<u64>,
-    tallies: BTreeMap<u64, SenderTotals>,
+    tallies: BTreeMap<u64, SenderTally>,
 }
 
 impl Coded for Bucket {}
@@ -101,16 +109,18 @@ impl Coded for Bucket {}
 /// All mail of one company, either confirmed or unconfirmed. It names the company only until the
 /// register has it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct SenderTotals {
+struct SenderTally {
+    /// The time of its first mail.
     first: String,
     mails: u32,
     purchases: u32,
     ads: u32,
     /// The [`Sender`] for the register, as JSON, which lets that type gain members.
-    waiting: Option<String>,
+    pending_json: Option<String>,
 }
 
-impl SenderTotals {
+impl SenderTally {
+    /// Counts one mail, and prepares the new totals for the register.
     fn add(&mut self, mut mail: Sender) {
         self.mails = self.mails.saturating_add(1);
         self.purchases = self.purchases.saturating_add(mail.purchases);
@@ -118,56 +128,53 @@ impl SenderTotals {
         if self.first.is_empty() || mail.first < self.first {
             self.first.clone_from(&mail.first);
         }
-        if let Some(mut earlier) = self.sender() {
+
+        if let Some(mut earlier) = self.pending_sender() {
             earlier.merge(mail);
             mail = earlier;
         }
 
-        let Self {
-            mails,
-            purchases,
-            ads,
-            ..
-        } = *self;
-        self.waiting = serde_json::to_string(&Sender {
+        let totals = Sender {
             first: self.first.clone(),
-            mails,
-            purchases,
-            ads,
+            mails: self.mails,
+            purchases: self.purchases,
+            ads: self.ads,
             ..mail
-        })
-        .ok();
+        };
+        self.pending_json = serde_json::to_string(&totals).ok();
     }
 
-    fn sender(&self) -> Option<Sender> {
-        serde_json::from_str(self.waiting.as_ref()?).ok()
+    /// The sender with its totals, unless the register already has them.
+    fn pending_sender(&self) -> Option<Sender> {
+        serde_json::from_str(self.pending_json.as_ref()?).ok()
     }
 }
 
 /// The buckets that one step has read.
 #[derive(Default)]
-struct Buckets(BTreeMap<u8, Bucket>);
+struct BucketCache(BTreeMap<u8, Bucket>);
 
-impl Buckets {
+impl BucketCache {
     fn key(number: u8) -> Key {
         Key::meta(&format!("mail/{number}"))
     }
 
-    fn read(tx: &Tx<'_>, number: u8) -> Result<Bucket, StepError> {
+    fn load(tx: &Tx<'_>, number: u8) -> Result<Bucket, StepError> {
         Ok(tx.get(&Self::key(number))?.unwrap_or_default())
     }
 
-    fn of(&mut self, tx: &Tx<'_>, id: u64) -> Result<&mut Bucket, StepError> {
+    /// Returns the bucket for a digest or a fingerprint, and loads it on first use.
+    fn bucket_for(&mut self, tx: &Tx<'_>, id: u64) -> Result<&mut Bucket, StepError> {
         let [number, ..] = id.to_be_bytes();
         Ok(match self.0.entry(number) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(free) => free.insert(Self::read(tx, number)?),
+            Entry::Occupied(cached) => cached.into_mut(),
+            Entry::Vacant(slot) => slot.insert(Self::load(tx, number)?),
         })
     }
 
-    /// Returns whether the mail is new.
-    fn note(&mut self, tx: &Tx<'_>, digest: u64) -> Result<bool, StepError> {
-        let digests = &mut self.of(tx, digest)?.digests;
+    /// Remembers a mail's digest, and returns whether it is new. A full bucket drops its oldest.
+    fn insert_digest(&mut self, tx: &Tx<'_>, digest: u64) -> Result<bool, StepError> {
+        let digests = &mut self.bucket_for(tx, digest)?.digests;
         let is_new = !digests.contains(&digest);
         if is_new {
             digests.drain(..digests.len().saturating_sub(DIGESTS_MAX - 1));
@@ -176,33 +183,42 @@ impl Buckets {
         Ok(is_new)
     }
 
-    fn count(&mut self, tx: &Tx<'_>, mail: Sender) -> Result<(), StepError> {
-        let id = short_digest(format!("{} {}", mail.proven, mail.sender).as_bytes());
-        let tallies = &mut self.of(tx, id)?.tallies;
+    /// Adds one mail to its sender's tally, unless that needs a new tally and the bucket is full.
+    fn add_to_tally(&mut self, tx: &Tx<'_>, mail: Sender) -> Result<(), StepError> {
         // Senders that cost nothing to invent may fill only half, so that spam cannot crowd out a
         // real company.
-        let has_domain = mail.proven && !mail.sender.contains('@');
-        if tallies.contains_key(&id)
-            || tallies.len()
-                < if has_domain {
-                    TALLIES_MAX
-                } else {
-                    TALLIES_MAX / 2
-                }
-        {
+        let has_proven_domain = mail.proven && !mail.sender.contains('@');
+        let capacity = if has_proven_domain {
+            TALLIES_MAX
+        } else {
+            TALLIES_MAX / 2
+        };
+
+        let id = short_digest(format!("{} {}", mail.proven, mail.sender).as_bytes());
+        let tallies = &mut self.bucket_for(tx, id)?.tallies;
+        if tallies.contains_key(&id) || tallies.len() < capacity {
             tallies.entry(id).or_default().add(mail);
         }
         Ok(())
     }
 }
 
+impl MailboxProgress {
+    /// Appends to the skipped mails, and drops the oldest beyond [`SKIPPED_MAX`].
+    fn add_skipped(&mut self, skipped: Vec<MailSkippedJson>) {
+        self.skipped.extend(skipped);
+        let excess = self.skipped.len().saturating_sub(SKIPPED_MAX);
+        self.skipped.drain(..excess);
+    }
+}
+
 /// Returns those of the digests whose mails were counted before.
-pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
+pub async fn find_known_digests(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
     api.step(move |tx| {
-        let mut buckets = Buckets::default();
+        let mut buckets = BucketCache::default();
         let mut known = BTreeSet::new();
         for digest in digests {
-            if buckets.of(tx, digest)?.digests.contains(&digest) {
+            if buckets.bucket_for(tx, digest)?.digests.contains(&digest) {
                 known.insert(digest);
             }
         }
@@ -213,63 +229,63 @@ pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
 
 /// Stores a batch together with its folder's cursor. Returns how many mails of this mailbox were
 /// counted so far.
-pub async fn commit(
+pub async fn commit_batch(
     api: &Api,
     address: String,
-    folder: u64,
-    cursor: Cursor,
+    folder_id: u64,
+    cursor: FolderCursor,
     batch: Batch,
 ) -> Reply<u64> {
     api.step(move |tx| {
         let mut ledger: Ledger = tx.get(&Key::meta(Ledger::NAME))?.unwrap_or_default();
-        let mut buckets = Buckets::default();
-        let mut mails = 0;
+        let mut buckets = BucketCache::default();
+
+        let mut new_mails = 0;
         for (digest, company) in batch.mails {
-            if buckets.note(tx, digest)? {
-                mails += 1;
+            if buckets.insert_digest(tx, digest)? {
+                new_mails += 1;
                 if let Some(company) = company {
-                    ledger.has_waiting = true;
-                    buckets.count(tx, company)?;
+                    ledger.has_pending_senders = true;
+                    buckets.add_to_tally(tx, company)?;
                 }
             }
         }
 
-        if mails > 0 {
+        if new_mails > 0 {
             for (number, bucket) in &buckets.0 {
-                tx.put(&Buckets::key(*number), bucket);
+                tx.put(&BucketCache::key(*number), bucket);
             }
         }
 
-        let progress = ledger.of(&address);
-        progress.cursors.insert(folder, cursor);
-        progress.mails += mails;
-        progress.new.mails += mails;
+        let progress = ledger.progress_mut(&address);
+        progress.cursors.insert(folder_id, cursor);
+        progress.mails += new_mails;
+        progress.new.mails += new_mails;
         progress.new.documents += batch.documents;
         progress.new.replies += batch.replies;
-        progress.skipped.extend(batch.skipped);
-        progress
-            .skipped
-            .drain(..progress.skipped.len().saturating_sub(SKIPPED_MAX));
+        progress.add_skipped(batch.skipped);
         let total = progress.mails;
+
         tx.put(&Key::meta(Ledger::NAME), &ledger);
         Ok(total)
     })
     .await
 }
 
-/// Returns companies that wait for the register from this bucket on, and the last bucket that they
-/// are from.
-pub async fn waiting(api: &Api, first: u8) -> Reply<(Vec<Sender>, u8)> {
+/// Loads a page of the senders that the register does not have yet, from the bucket `first` on.
+/// Also returns the number of the last bucket that was read.
+pub async fn load_pending_senders(api: &Api, first: u8) -> Reply<(Vec<Sender>, u8)> {
     api.step(move |tx| {
         let mut senders = Vec::new();
         for number in first..=u8::MAX {
+            let bucket = BucketCache::load(tx, number)?;
             senders.extend(
-                Buckets::read(tx, number)?
+                bucket
                     .tallies
                     .values()
-                    .filter_map(SenderTotals::sender),
+                    .filter_map(SenderTally::pending_sender),
             );
-            if senders.len() >= WAITING_PAGE {
+            if senders.len() >= PENDING_PAGE_MIN {
                 return Ok((senders, number));
             }
         }
@@ -278,20 +294,23 @@ pub async fn waiting(api: &Api, first: u8) -> Reply<(Vec<Sender>, u8)> {
     .await
 }
 
-/// Notes that the register has the companies of these buckets.
-pub async fn written(api: &Api, first: u8, last: u8) -> Reply<()> {
+/// Records that the register has the senders of the buckets from `first` to `last`.
+pub async fn clear_pending_senders(api: &Api, first: u8, last: u8) -> Reply<()> {
     api.step(move |tx| {
         for number in first..=last {
-            let mut bucket = Buckets::read(tx, number)?;
+            let mut bucket = BucketCache::load(tx, number)?;
             if bucket
                 .tallies
-                .values_mut()
-                .filter_map(|tally| tally.waiting.take())
-                .count()
-                > 0
+                .values()
+                .all(|tally| tally.pending_json.is_none())
             {
-                tx.put(&Buckets::key(number), &bucket);
+                continue;
             }
+
+            for tally in bucket.tallies.values_mut() {
+                tally.pending_json = None;
+            }
+            tx.put(&BucketCache::key(number), &bucket);
         }
         Ok(())
     })

@@ -4,92 +4,127 @@ use std::{collections::HashMap, time::Duration};
 
 use allod_api::{MailSkippedJson, MailboxState};
 use allod_app::server::{Api, Reply};
-use allod_core::failure::Failure;
 use allod_protocol::model::refusal::Code;
-use tokio::{sync::Mutex, time::Instant};
+use tokio::{
+    sync::{Mutex, watch},
+    time::Instant,
+};
 
 use super::reading;
 use crate::mailboxes;
 
 /// The pause after the list of mailboxes could not be read.
-const PAUSE: Duration = Duration::from_secs(60);
+const RETRY_PAUSE: Duration = Duration::from_secs(60);
 
 /// The lock that lets one reading run at a time.
 #[derive(Default)]
 struct ReadingLock(Mutex<()>);
 
-/// Who wants a reading.
+/// Why a mailbox is read.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Cause {
+pub enum Trigger {
     /// The interval is over. A refused password is not sent again, since providers lock an account
     /// for that.
     Interval,
+    /// The person asked for it.
     Person,
 }
 
-/// Runs until the node stops. Without a mailbox, and while the node is locked, it only waits for a
-/// change.
-pub async fn keep_reading(api: Api) {
-    let mut changes = mailboxes::changes(&api);
+/// When each mailbox is read next, by its address and the revision of its settings.
+type Schedule = HashMap<(String, u64), Instant>;
+
+/// Reads each mailbox at its interval until the node stops. Without a mailbox, and while the node
+/// is locked, it only waits for a change.
+pub async fn poll_forever(api: Api) {
+    let mut changes = mailboxes::subscribe_to_changes(&api);
     let polling = async {
-        // When each mailbox is read next, by its address and the revision of its settings.
-        let mut due = HashMap::new();
+        let mut schedule = Schedule::new();
         loop {
             changes.mark_unchanged();
-            let next = match poll(&api, &mut due).await {
-                Ok(()) => due.values().min().copied(),
+            let wake_at = match read_due_mailboxes(&api, &mut schedule).await {
+                Ok(()) => schedule.values().min().copied(),
                 Err(failure) => {
-                    due.clear();
-                    (failure.code != Code::Locked).then(|| Instant::now() + PAUSE)
+                    schedule.clear();
+                    (failure.code != Code::Locked).then(|| Instant::now() + RETRY_PAUSE)
                 }
             };
+
+            let timer = tokio::time::sleep_until(wake_at.unwrap_or_else(Instant::now));
             tokio::select! {
                 _ = changes.changed() => {}
-                () = tokio::time::sleep_until(next.unwrap_or_else(Instant::now)), if next.is_some() => {}
+                () = timer, if wake_at.is_some() => {}
             }
         }
     };
     api.until_stopped(polling).await;
 }
 
-async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Reply<()> {
-    let all = mailboxes::all(api).await?.into_iter();
-    let all: Vec<_> = all
-        .map(|one| ((one.account.address.clone(), one.revision), one.every))
-        .collect();
-    due.retain(|known, _| all.iter().any(|(key, _)| key == known));
-    for (key, every) in all {
-        if due.get(&key).is_none_or(|at| *at <= Instant::now()) {
-            if let Err(failure) = read(api, &key.0, Cause::Interval).await {
-                tracing::debug!(id = failure.id, "a mailbox is read again later");
-            }
-            due.insert(key, Instant::now() + every);
+/// Reads the mailboxes that are due, new or changed, and schedules their next reading.
+async fn read_due_mailboxes(api: &Api, schedule: &mut Schedule) -> Reply<()> {
+    let mut intervals = Vec::new();
+    for mailbox in mailboxes::load_all(api).await? {
+        intervals.push((
+            (mailbox.account.address.clone(), mailbox.revision),
+            mailbox.interval,
+        ));
+    }
+    schedule.retain(|scheduled, _| intervals.iter().any(|(key, _)| key == scheduled));
+
+    for (key, interval) in intervals {
+        let is_due = schedule.get(&key).is_none_or(|at| *at <= Instant::now());
+        if !is_due {
+            continue;
         }
+
+        let (address, _) = &key;
+        if let Err(failure) = read_exclusively(api, address, Trigger::Interval).await {
+            tracing::debug!(id = failure.id, "a mailbox is read again later");
+        }
+        schedule.insert(key, Instant::now() + interval);
     }
     Ok(())
 }
 
-/// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is
-/// locked or the mailbox is removed, and starts again if the mailbox gets other settings.
-pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkippedJson>> {
-    let turn = api.state::<ReadingLock>();
-    let _turn = turn.0.lock().await;
-    let mut changes = mailboxes::changes(api);
+/// Reads a mailbox once no other reading runs, and returns the folders that could not be finished.
+/// It starts again if the mailbox gets other settings.
+///
+/// # Errors
+/// The server failed, the node is locked, or the mailbox is removed. The last two end it at once.
+pub async fn read_exclusively(
+    api: &Api,
+    address: &str,
+    cause: Trigger,
+) -> Reply<Vec<MailSkippedJson>> {
+    let lock = api.state::<ReadingLock>();
+    let _guard = lock.0.lock().await;
+
+    let mut changes = mailboxes::subscribe_to_changes(api);
     loop {
-        let mailbox = mailboxes::get(api, address).await?;
-        if cause == Cause::Interval && mailbox.state == MailboxState::LoginRefused {
+        let mailbox = mailboxes::require(api, address).await?;
+        if cause == Trigger::Interval && mailbox.state == MailboxState::LoginRefused {
             return Ok(Vec::new());
         }
 
-        let replaced = async {
-            while changes.changed().await.is_ok()
-                && mailboxes::get(api, address).await?.revision == mailbox.revision
-            {}
-            Ok::<_, Failure>(())
-        };
+        let replaced = wait_for_new_settings(api, address, mailbox.revision, &mut changes);
         tokio::select! {
-            left = Box::pin(reading::read(api, &mailbox)) => return left,
-            replaced = replaced => replaced?,
+            unfinished = Box::pin(reading::read_mailbox(api, &mailbox)) => return unfinished,
+            outcome = replaced => outcome?,
         }
     }
+}
+
+/// Waits until a mailbox's settings no longer have this revision. It fails if the node is locked or
+/// the mailbox is removed.
+async fn wait_for_new_settings(
+    api: &Api,
+    address: &str,
+    revision: u64,
+    changes: &mut watch::Receiver<()>,
+) -> Reply<()> {
+    while changes.changed().await.is_ok() {
+        if mailboxes::require(api, address).await?.revision != revision {
+            break;
+        }
+    }
+    Ok(())
 }

@@ -26,17 +26,16 @@ use allod_formats::{
     text::plain,
     time_text::format_sortable,
 };
-use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, Role};
+use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, MailSummary, Role};
 use allod_protocol::model::time::Timestamp;
 use itertools::Itertools;
 
 use super::{
-    ledger,
-    ledger::{Batch, Cursor, Ledger},
-    papers,
+    documents, ledger,
+    ledger::{Batch, FolderCursor, Ledger},
 };
 use crate::{
-    bills::attachments::Envelope,
+    bills::attachments::SourceMail,
     companies::mail_senders::companies_senders,
     letters::{
         replies,
@@ -46,34 +45,36 @@ use crate::{
     mailboxes::{Mailbox, Service},
 };
 
-/// A mail without files is read for its words only if it is younger than this. Each costs a
-/// download.
-const WORDS_WITHIN: Duration = Duration::from_secs(400 * 86_400);
-/// Of a folder's newest mails, this many are read for their words whatever their subject, if they
-/// are this small.
-const NEWEST_READ: usize = 200;
-const WORDS_MAX_BYTES: u32 = 256 << 10;
-/// How much of a mail's subject says which one was not read.
-const SUBJECT_SHOWN: usize = 60;
+/// The text of a mail without files is read only if the mail is younger than this, since each costs
+/// a download.
+const TEXT_AGE_MAX: Duration = Duration::from_secs(400 * 86_400);
+/// The text of this many of a folder's newest mails is read whatever their subject, if they are no
+/// larger than [`SMALL_MAIL_MAX_BYTES`].
+const NEWEST_COUNT: usize = 200;
+const SMALL_MAIL_MAX_BYTES: u32 = 256 << 10;
+/// How many characters of its subject identify a skipped mail.
+const SUBJECT_SHOWN_CHARS: usize = 60;
 /// How many readings try a mail for which the server gives no answer.
 const TRIES_MAX: u8 = 10;
 /// With this many such mails in a folder, the server is to blame, and the reading ends.
-const AGAIN_MAX: usize = 20;
+const POSTPONED_MAX: usize = 20;
 /// In a long reading, the register is written after this many batches, so that the person sees it
 /// grow.
 const BATCHES_PER_WRITE: usize = 20;
 
 /// Why a reading, or that of one folder or mail, ended early.
-enum Stop {
+enum ReadError {
+    /// The server can't be reached, or failed at something other than a fetch.
     Server(Error),
     /// The server failed at one mail, or at a batch of them.
     Fetch(Error),
     /// The mail or its folder is no longer where it was. A later reading finds it.
     Moved,
+    /// This node failed, or is locked.
     Node(Failure),
 }
 
-impl From<Failure> for Stop {
+impl From<Failure> for ReadError {
     fn from(failure: Failure) -> Self {
         Self::Node(failure)
     }
@@ -88,510 +89,639 @@ struct Connection<'l> {
 }
 
 impl Connection<'_> {
-    async fn imap(&mut self) -> Result<&mut Imap, Stop> {
+    /// Returns the open connection, or else connects and opens the current folder again.
+    async fn ensure_connected(&mut self) -> Result<&mut Imap, ReadError> {
         if let Some(imap) = self.imap.take() {
             return Ok(self.imap.insert(imap));
         }
-        let mut imap = Imap::connect(self.account).await.map_err(Stop::Server)?;
-        if let Some((name, validity)) = &self.folder
-            && imap.examine(name).await.map_err(Stop::Server)?.uid_validity != *validity
-        {
-            return Err(Stop::Server(Error::Unreachable));
+
+        let mut imap = Imap::connect(self.account)
+            .await
+            .map_err(ReadError::Server)?;
+        if let Some((name, uid_validity)) = &self.folder {
+            let status = imap.examine(name).await.map_err(ReadError::Server)?;
+            // The UIDs of this reading would now name other mails.
+            if status.uid_validity != *uid_validity {
+                return Err(ReadError::Server(Error::Unreachable));
+            }
         }
         Ok(self.imap.insert(imap))
     }
 
-    async fn examine(&mut self, name: &str) -> Result<FolderStatus, Stop> {
+    async fn list_folders(&mut self) -> Result<Vec<Folder>, ReadError> {
+        let imap = self.ensure_connected().await?;
+        imap.list_folders().await.map_err(ReadError::Server)
+    }
+
+    /// Opens a folder read-only, and makes it the current one.
+    async fn examine(&mut self, name: &str) -> Result<FolderStatus, ReadError> {
         self.folder = None;
-        let examined = self
-            .imap()
-            .await?
-            .examine(name)
-            .await
-            .map_err(Stop::Server)?;
-        self.folder = Some((name.to_owned(), examined.uid_validity));
-        Ok(examined)
+        let imap = self.ensure_connected().await?;
+        let status = imap.examine(name).await.map_err(ReadError::Server)?;
+
+        self.folder = Some((name.to_owned(), status.uid_validity));
+        Ok(status)
+    }
+
+    async fn uids_after(&mut self, uid: u32) -> Result<Vec<u32>, ReadError> {
+        let imap = self.ensure_connected().await?;
+        imap.uids_after(uid).await.map_err(ReadError::Server)
+    }
+
+    async fn fetch_summaries(&mut self, uids: &[u32]) -> Result<Vec<MailSummary>, ReadError> {
+        let outcome = self.ensure_connected().await?.fetch_summaries(uids).await;
+        self.check_fetch(outcome)
+    }
+
+    /// Fetches a raw mail, cut off after `max_bytes`.
+    async fn fetch_mail(&mut self, uid: u32, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        let imap = self.ensure_connected().await?;
+        let outcome = imap.fetch_mail(uid, max_bytes).await;
+        self.check_fetch(outcome)?.ok_or(ReadError::Moved)
     }
 
     /// Passes on the outcome of a fetch. A failure closes the connection, unless the server only
     /// refused.
-    fn fetched<T>(&mut self, outcome: Result<T, Error>) -> Result<T, Stop> {
-        self.imap
-            .take_if(|_| !matches!(outcome, Ok(_) | Err(Error::Rejected(_))));
-        outcome.map_err(Stop::Fetch)
+    fn check_fetch<T>(&mut self, outcome: Result<T, Error>) -> Result<T, ReadError> {
+        if !matches!(outcome, Ok(_) | Err(Error::Rejected(_))) {
+            self.imap = None;
+        }
+        outcome.map_err(ReadError::Fetch)
     }
 }
 
 /// A folder while it is read.
 struct OpenFolder {
+    /// The key of its cursor in the ledger.
     id: u64,
+    /// The name that the person sees.
     name: String,
     is_junk: bool,
     /// The lowest UID among its newest mails.
     newest_from: u32,
-    cursor: Cursor,
+    cursor: FolderCursor,
+    /// The results that are not committed yet.
     batch: Batch,
 }
 
 impl OpenFolder {
-    fn skip(&mut self, mail: &str, why: MailWhy) {
-        self.batch.skipped.push(MailSkippedJson {
-            place: format!("{}, {mail}", self.name),
-            why,
-        });
-    }
-
-    /// Moves the cursor past a mail at which the server failed.
-    fn postpone(&mut self, uid: u32, error: &Error) {
-        self.cursor.last = self.cursor.last.max(uid);
-        let tries = self.cursor.again.remove(&uid).unwrap_or_default() + 1;
-        match error {
-            Error::Misbehaved => self.skip(&format!("UID {uid}"), MailWhy::Unreadable),
-            _ if tries >= TRIES_MAX => self.skip(&format!("UID {uid}"), MailWhy::Refused),
-            _ => drop(self.cursor.again.insert(uid, tries)),
+    fn new(id: u64, folder: &Folder, cursor: FolderCursor) -> Self {
+        Self {
+            id,
+            name: plain(&folder.display_name()).chars().take(100).collect(),
+            is_junk: folder.role == Role::Junk,
+            newest_from: 0,
+            cursor,
+            batch: Batch::default(),
         }
     }
 
-    fn pass(&mut self, uid: u32) {
-        self.cursor.last = self.cursor.last.max(uid);
-        self.cursor.again.remove(&uid);
+    /// Notes for the person that a mail was not read. `description` says which one.
+    fn report_skipped(&mut self, description: &str, reason: MailWhy) {
+        self.batch.skipped.push(MailSkippedJson {
+            place: format!("{}, {description}", self.name),
+            why: reason,
+        });
+    }
+
+    /// Moves the cursor past a mail at which the server failed. A later reading tries it again,
+    /// unless the answer was malformed or the tries are used up.
+    fn postpone(&mut self, uid: u32, error: &Error) {
+        self.cursor.last_uid = self.cursor.last_uid.max(uid);
+        let tries = self.cursor.retries.remove(&uid).unwrap_or_default() + 1;
+
+        if matches!(error, Error::Misbehaved) {
+            self.report_skipped(&format!("UID {uid}"), MailWhy::Unreadable);
+        } else if tries >= TRIES_MAX {
+            self.report_skipped(&format!("UID {uid}"), MailWhy::Refused);
+        } else {
+            self.cursor.retries.insert(uid, tries);
+        }
+    }
+
+    fn has_too_many_postponed(&self) -> bool {
+        self.cursor.retries.len() >= POSTPONED_MAX
+    }
+
+    /// Moves the cursor past a mail for good.
+    fn mark_done(&mut self, uid: u32) {
+        self.cursor.last_uid = self.cursor.last_uid.max(uid);
+        self.cursor.retries.remove(&uid);
     }
 }
 
-struct Reading<'r> {
+/// One reading of one mailbox.
+struct MailboxReader<'r> {
     api: &'r Api,
     mailbox: &'r Mailbox,
-    line: Connection<'r>,
-    heads: HeaderReader,
-    batches: usize,
-    /// What is left for a later reading.
-    left: Vec<MailSkippedJson>,
+    connection: Connection<'r>,
+    header_reader: HeaderReader,
+    /// How many batches were committed.
+    batch_count: usize,
+    /// The folders that a later reading has to finish.
+    unfinished: Vec<MailSkippedJson>,
 }
 
-/// Reads what is new in a mailbox, and notes its state. Returns what is left.
+/// Reads what is new in a mailbox, and stores its state. Returns the folders that could not be
+/// finished.
 ///
 /// Only one reading may run at a time, since all mailboxes share the tallies.
-pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
+pub async fn read_mailbox(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     let account = &mailbox.account;
-    let line = Connection {
-        account,
-        imap: None,
-        folder: None,
-    };
-    let heads = HeaderReader::new(Provider::new(&account.address, &account.imap.host));
-    let mut reading = Reading {
-        api,
-        mailbox,
-        line,
-        heads,
-        batches: 0,
-        left: Vec::new(),
-    };
+    let mut reader = MailboxReader::new(api, mailbox);
 
-    let error = match reading.folders().await {
-        Ok(()) | Err(Stop::Moved) => None,
-        Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
-        Err(Stop::Node(failure)) => return Err(failure),
+    let server_error = match reader.read_folders().await {
+        Ok(()) | Err(ReadError::Moved) => None,
+        Err(ReadError::Server(error) | ReadError::Fetch(error)) => Some(error),
+        Err(ReadError::Node(failure)) => return Err(failure),
     };
-    if let Some(imap) = reading.line.imap.take()
-        && error.is_none()
+    if let Some(imap) = reader.connection.imap.take()
+        && server_error.is_none()
     {
         imap.logout().await;
     }
 
     // The state comes first: whatever fails next, a refused password is not sent again.
-    if let Some(error) = &error {
-        mailboxes::report(api, mailbox, mailboxes::state_after(error), None).await?;
+    if let Some(error) = &server_error {
+        mailboxes::record_check(api, mailbox, mailboxes::state_for_error(error), None).await?;
     }
 
-    reading.write_companies().await?;
-    if let Some(error) = error {
-        return Err(mailboxes::failure(account, Service::Imap, error));
+    reader.write_senders_to_register().await?;
+    if let Some(error) = server_error {
+        return Err(mailboxes::server_failure(account, Service::Imap, error));
     }
 
-    let mails = api.load_row::<Ledger>().await?.of(&account.address).mails;
-    mailboxes::report(api, mailbox, MailboxState::Ok, Some(mails)).await?;
-    Ok(reading.left)
+    let mail_count = api
+        .load_row::<Ledger>()
+        .await?
+        .progress_mut(&account.address)
+        .mails;
+    mailboxes::record_check(api, mailbox, MailboxState::Ok, Some(mail_count)).await?;
+    Ok(reader.unfinished)
 }
 
-/// The folders that are read. Gmail shows each mail in all its labels, and once in `\All`.
+/// Selects the folders to read. Gmail shows each mail in all its labels, and once in `\All`.
 /// Elsewhere `\All` may hold Junk.
-fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
-    let is_gmails = |folder: &Folder| {
-        folder.role == Role::All
-            && ["[Gmail]/", "[Google Mail]/"]
-                .iter()
-                .any(|top| folder.name.starts_with(top))
-    };
-    let is_gmail = folders.iter().any(is_gmails);
-    let is_aside = |role| matches!(role, Role::Junk | Role::Trash | Role::Sent | Role::Drafts);
-    let aside = folders
-        .iter()
-        .filter(|one| is_aside(one.role))
-        .map(|one| one.name.clone())
-        .collect_vec();
+fn folders_to_read(mut folders: Vec<Folder>) -> Vec<Folder> {
+    let is_gmail = folders.iter().any(is_gmail_all_mail);
 
-    let is_below_aside = |name: &str| {
-        aside.iter().any(|top| {
-            name.strip_prefix(top.as_str())
-                .is_some_and(|rest| rest.starts_with(['/', '.']))
+    // The subfolders of these are not read.
+    let excluded_parents = folders
+        .iter()
+        .filter(|folder| {
+            matches!(
+                folder.role,
+                Role::Junk | Role::Trash | Role::Sent | Role::Drafts
+            )
         })
+        .map(|folder| folder.name.clone())
+        .collect_vec();
+    let is_excluded = |name: &str| {
+        excluded_parents
+            .iter()
+            .any(|parent| is_subfolder(name, parent))
     };
+
     folders.retain(|folder| match folder.role {
         Role::Junk => true,
-        Role::All => is_gmails(folder),
-        Role::Inbox | Role::Other => !is_gmail && !is_below_aside(&folder.name),
+        Role::All => is_gmail_all_mail(folder),
+        Role::Inbox | Role::Other => !is_gmail && !is_excluded(&folder.name),
         Role::Sent | Role::Trash | Role::Drafts | Role::Virtual => false,
     });
     folders
 }
 
-impl Reading<'_> {
-    async fn folders(&mut self) -> Result<(), Stop> {
-        let account = &self.mailbox.account;
-        let folders = chosen(
-            self.line
-                .imap()
-                .await?
-                .list_folders()
-                .await
-                .map_err(Stop::Server)?,
-        );
+fn is_gmail_all_mail(folder: &Folder) -> bool {
+    let has_gmail_prefix =
+        folder.name.starts_with("[Gmail]/") || folder.name.starts_with("[Google Mail]/");
+    folder.role == Role::All && has_gmail_prefix
+}
 
-        let id = |folder: &Folder| {
-            short_digest(
-                format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes(),
-            )
-        };
-        let address = account.address.clone();
-        let ids = folders.iter().map(id).collect::<BTreeSet<_>>();
-        let forget_others =
-            move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
+fn is_subfolder(name: &str, parent: &str) -> bool {
+    name.strip_prefix(parent)
+        .is_some_and(|rest| rest.starts_with(['/', '.']))
+}
 
-        let mut cursors = std::mem::take(
-            &mut self
-                .api
-                .change_row(forget_others)
-                .await?
-                .of(&account.address)
-                .cursors,
-        );
+/// The key of a folder's cursor in the ledger.
+fn folder_id(account: &Account, folder: &Folder) -> u64 {
+    let location = format!("{} {} {}", account.imap.host, account.user, folder.name);
+    short_digest(location.as_bytes())
+}
+
+/// When the provider received a mail. A time that is missing or in the future counts as `now`.
+fn arrival_time(mail: &MailSummary, now: Timestamp) -> Timestamp {
+    let millis = mail
+        .arrived_s
+        .and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
+    millis.map_or(now, Timestamp::from_millis).min(now)
+}
+
+/// The day of a time in UTC, such as `2026-03-14`.
+fn day_text(time: Timestamp) -> String {
+    let text = format_sortable(time);
+    text.split('T').next().unwrap_or_default().to_owned()
+}
+
+/// Sets the times of a sender that describes a single mail.
+fn set_mail_times(sender: &mut Sender, arrived: Timestamp) {
+    let arrived = format_sortable(arrived);
+
+    // The author writes the date, and with one in the future could stay the newest for ever.
+    if sender.last.is_empty() || sender.last > arrived {
+        sender.last.clone_from(&arrived);
+    }
+    sender.first.clone_from(&sender.last);
+    sender.last_ad = if sender.ads > 0 {
+        arrived
+    } else {
+        String::new()
+    };
+}
+
+/// Merges the tallies of each sender. It has one of its confirmed mail, and one of the rest.
+fn merge_by_sender(tallies: Vec<Sender>) -> Vec<Sender> {
+    let mut merged = BTreeMap::<String, Sender>::new();
+    for tally in tallies {
+        match merged.get_mut(&tally.sender) {
+            Some(sender) => sender.merge(tally),
+            None => {
+                merged.insert(tally.sender.clone(), tally);
+            }
+        }
+    }
+    merged.into_values().collect()
+}
+
+impl<'r> MailboxReader<'r> {
+    fn new(api: &'r Api, mailbox: &'r Mailbox) -> Self {
+        let account = &mailbox.account;
+        Self {
+            api,
+            mailbox,
+            connection: Connection {
+                account,
+                imap: None,
+                folder: None,
+            },
+            header_reader: HeaderReader::new(Provider::new(&account.address, &account.imap.host)),
+            batch_count: 0,
+            unfinished: Vec::new(),
+        }
+    }
+
+    /// Reads the new mail of all folders. If the server refuses the junk folder or one of the
+    /// person's own, the others are still read.
+    async fn read_folders(&mut self) -> Result<(), ReadError> {
+        let folders = folders_to_read(self.connection.list_folders().await?);
+        let mut cursors = self.load_and_prune_cursors(&folders).await?;
 
         for folder in folders {
-            let name = plain(&folder.display_name()).chars().take(100).collect();
-            let id = id(&folder);
-            let is_junk = folder.role == Role::Junk;
-            let cursor = cursors.remove(&id).unwrap_or_default();
-            let mut place = OpenFolder {
-                id,
-                name,
-                is_junk,
-                newest_from: 0,
-                cursor,
-                batch: Batch::default(),
-            };
+            let id = folder_id(&self.mailbox.account, &folder);
+            let mut open = OpenFolder::new(id, &folder, cursors.remove(&id).unwrap_or_default());
+            let is_optional = matches!(folder.role, Role::Other | Role::Junk);
 
-            let why = match self.folder(&folder.name, &mut place).await {
-                Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
-                Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
-                    Some(MailWhy::Refused)
-                }
-                Err(stop) => return Err(stop),
+            let reason = match self.read_folder(&folder.name, &mut open).await {
+                Ok(()) if open.cursor.retries.is_empty() => continue,
+                Ok(()) => MailWhy::Later,
+                Err(ReadError::Server(Error::Rejected(_))) if is_optional => MailWhy::Refused,
+                Err(error) => return Err(error),
             };
-            self.left.extend(why.map(|why| MailSkippedJson {
-                place: place.name,
-                why,
-            }));
+            self.unfinished.push(MailSkippedJson {
+                place: open.name,
+                why: reason,
+            });
         }
         Ok(())
     }
 
-    async fn folder(&mut self, name: &str, place: &mut OpenFolder) -> Result<(), Stop> {
-        let FolderStatus {
-            uid_validity,
-            uid_next,
-            ..
-        } = self.line.examine(name).await?;
-        let before = place.cursor.clone();
-        let newest = uid_next.map(|next| next.saturating_sub(1));
-        if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last)
-        {
-            place.cursor = Cursor {
-                uid_validity,
-                ..Cursor::default()
+    /// Returns the stored cursors, and deletes those of folders that are not among `folders`.
+    async fn load_and_prune_cursors(
+        &self,
+        folders: &[Folder],
+    ) -> Reply<BTreeMap<u64, FolderCursor>> {
+        let account = &self.mailbox.account;
+        let address = account.address.clone();
+        let ids: BTreeSet<u64> = folders
+            .iter()
+            .map(|folder| folder_id(account, folder))
+            .collect();
+
+        let prune = move |ledger: &mut Ledger| {
+            ledger
+                .progress_mut(&address)
+                .cursors
+                .retain(|id, _| ids.contains(id))
+        };
+        let mut before = self.api.change_row(prune).await?;
+        Ok(std::mem::take(
+            &mut before.progress_mut(&account.address).cursors,
+        ))
+    }
+
+    /// Reads the postponed and the new mails of the folder that the server calls `name`.
+    async fn read_folder(&mut self, name: &str, folder: &mut OpenFolder) -> Result<(), ReadError> {
+        let status = self.connection.examine(name).await?;
+        let newest_uid = status.uid_next.map(|next| next.saturating_sub(1));
+        let mut stored_cursor = folder.cursor.clone();
+
+        let is_renumbered = status.uid_validity != folder.cursor.uid_validity
+            || newest_uid.is_some_and(|newest| newest < folder.cursor.last_uid);
+        if is_renumbered {
+            folder.cursor = FolderCursor {
+                uid_validity: status.uid_validity,
+                ..FolderCursor::default()
             };
         }
 
-        // A letter that goes out after this look gets its reply under a later number.
-        let is_of_use = !place.is_junk
-            || newest == Some(place.cursor.last)
-            || !replies::awaited(self.api).await?.is_empty();
-        let mut uids = Vec::new();
-        if newest.is_none() || newest != Some(place.cursor.last) && is_of_use {
-            uids = self
-                .line
-                .imap()
-                .await?
-                .uids_after(place.cursor.last)
-                .await
-                .map_err(Stop::Server)?;
-        }
+        let new_uids = self.list_new_uids(folder, newest_uid).await?;
+        let first_of_newest = new_uids.len().saturating_sub(NEWEST_COUNT);
+        folder.newest_from = new_uids.get(first_of_newest).copied().unwrap_or_default();
 
-        place.newest_from = uids
-            .get(uids.len().saturating_sub(NEWEST_READ))
-            .copied()
-            .unwrap_or_default();
-        let again = place.cursor.again.keys().copied().collect_vec();
-        let mut rest = again
+        // A stack of batches. The postponed mails are on top, each alone.
+        let postponed = folder.cursor.retries.keys().copied().collect_vec();
+        let mut batches = postponed
             .chunks(1)
-            .chain(uids.chunks(BATCH_MAX))
+            .chain(new_uids.chunks(BATCH_MAX))
             .rev()
             .collect_vec();
-        let mut stored = before;
 
-        while let Some(some) = rest.pop() {
-            if some[0] > place.cursor.last && place.cursor.again.len() >= AGAIN_MAX {
-                return Err(Stop::Server(Error::Unreachable));
+        while let Some(uids) = batches.pop() {
+            if uids[0] > folder.cursor.last_uid && folder.has_too_many_postponed() {
+                return Err(ReadError::Server(Error::Unreachable));
             }
 
-            let heads = self.line.imap().await?.fetch_summaries(some).await;
-            match (self.line.fetched(heads), some) {
-                (Ok(mails), _) => {
-                    let done = self.mails(some, mails, place).await?;
-                    rest.extend(Some(&some[done..]).filter(|later| !later.is_empty()));
+            match self.connection.fetch_summaries(uids).await {
+                Ok(mails) => {
+                    let handled = self.handle_batch(uids, mails, folder).await?;
+                    if handled < uids.len() {
+                        batches.push(&uids[handled..]);
+                    }
                 }
-                (Err(Stop::Fetch(error)), [uid]) => place.postpone(*uid, &error),
-                (Err(_), _) => {
-                    let (earlier, later) = some.split_at(some.len() / 2);
-                    rest.extend([later, earlier]);
+                Err(ReadError::Fetch(error)) if uids.len() == 1 => folder.postpone(uids[0], &error),
+                Err(ReadError::Fetch(_)) => {
+                    let (earlier, later) = uids.split_at(uids.len() / 2);
+                    batches.extend([later, earlier]);
                     continue;
                 }
+                Err(error) => return Err(error),
             }
 
-            let mails = self.commit(place).await?;
-            stored = place.cursor.clone();
-            if uids.len() > BATCH_MAX {
-                mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails))
-                    .await?;
+            let mail_count = self.commit_folder(folder).await?;
+            stored_cursor = folder.cursor.clone();
+            if new_uids.len() > BATCH_MAX {
+                mailboxes::record_check(
+                    self.api,
+                    self.mailbox,
+                    MailboxState::Reading,
+                    Some(mail_count),
+                )
+                .await?;
             }
 
-            self.batches += 1;
-            if self.batches.is_multiple_of(BATCHES_PER_WRITE) {
-                self.write_companies().await?;
+            self.batch_count += 1;
+            if self.batch_count.is_multiple_of(BATCHES_PER_WRITE) {
+                self.write_senders_to_register().await?;
             }
         }
 
-        place.cursor.last = place.cursor.last.max(newest.unwrap_or_default());
-        if place.cursor != stored {
-            self.commit(place).await?;
+        folder.cursor.last_uid = folder.cursor.last_uid.max(newest_uid.unwrap_or_default());
+        if folder.cursor != stored_cursor {
+            self.commit_folder(folder).await?;
         }
         Ok(())
     }
 
-    async fn commit(&self, place: &mut OpenFolder) -> Reply<u64> {
+    /// Lists the UIDs after the cursor. `newest_uid` is the folder's highest, if the server names
+    /// it.
+    async fn list_new_uids(
+        &mut self,
+        folder: &OpenFolder,
+        newest_uid: Option<u32>,
+    ) -> Result<Vec<u32>, ReadError> {
+        if newest_uid == Some(folder.cursor.last_uid) {
+            return Ok(Vec::new());
+        }
+
+        // Junk is read only for replies. A letter that goes out after this check gets its reply
+        // under a later UID.
+        let is_useless_junk =
+            folder.is_junk && replies::load_open_requests(self.api).await?.is_empty();
+        if is_useless_junk && newest_uid.is_some() {
+            return Ok(Vec::new());
+        }
+        self.connection.uids_after(folder.cursor.last_uid).await
+    }
+
+    /// Stores a folder's batch and cursor. Returns how many mails of the mailbox were counted so
+    /// far.
+    async fn commit_folder(&self, folder: &mut OpenFolder) -> Reply<u64> {
         let address = self.mailbox.account.address.clone();
-        let batch = std::mem::take(&mut place.batch);
-        ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
+        let batch = std::mem::take(&mut folder.batch);
+        ledger::commit_batch(self.api, address, folder.id, folder.cursor.clone(), batch).await
     }
 
     /// Handles the fetched mails among `uids`. Returns how many of `uids` the cursor has passed.
-    async fn mails(
+    async fn handle_batch(
         &mut self,
         uids: &[u32],
-        mut mails: Vec<allod_mail::MailSummary>,
-        place: &mut OpenFolder,
-    ) -> Result<usize, Stop> {
-        let heads = self
-            .parse(
-                mails
-                    .iter_mut()
-                    .map(|mail| std::mem::take(&mut mail.header))
-                    .collect(),
-            )
-            .await?;
+        mut mails: Vec<MailSummary>,
+        folder: &mut OpenFolder,
+    ) -> Result<usize, ReadError> {
+        let raw_headers = mails
+            .iter_mut()
+            .map(|mail| std::mem::take(&mut mail.header))
+            .collect();
+        let headers = self.parse_headers(raw_headers).await?;
 
-        let digests = heads
+        let company_digests = headers
             .iter()
             .flatten()
-            .filter(|head| head.company.is_some())
-            .map(|head| head.digest)
+            .filter(|header| header.company.is_some())
+            .map(|header| header.digest)
             .collect();
-        let known = ledger::known(self.api, digests).await?;
-        let awaited = replies::awaited(self.api).await?;
-        let mut mails: BTreeMap<_, _> = mails
-            .into_iter()
-            .zip(heads)
-            .map(|one| (one.0.uid, one))
-            .collect();
+        let known_digests = ledger::find_known_digests(self.api, company_digests).await?;
+        let awaited = replies::load_open_requests(self.api).await?;
 
-        for (done, uid) in uids.iter().enumerate() {
-            let outcome = match mails.remove(uid) {
-                Some((mail, Some(head))) => self.mail(mail, head, &awaited, &known, place).await,
-                Some((_, None)) => Err(Stop::Fetch(Error::Misbehaved)),
-                None => Err(Stop::Moved),
+        let mut by_uid = BTreeMap::new();
+        for (mail, header) in mails.into_iter().zip(headers) {
+            by_uid.insert(mail.uid, (mail, header));
+        }
+
+        for (index, &uid) in uids.iter().enumerate() {
+            let outcome = match by_uid.remove(&uid) {
+                Some((mail, Some(header))) => {
+                    self.handle_mail(mail, header, &awaited, &known_digests, folder)
+                        .await
+                }
+                Some((_, None)) => Err(ReadError::Fetch(Error::Misbehaved)),
+                None => Err(ReadError::Moved),
             };
+
             match outcome {
-                Ok(()) | Err(Stop::Moved) => place.pass(*uid),
-                Err(Stop::Fetch(error)) => {
-                    place.postpone(*uid, &error);
-                    if place.cursor.again.len() >= AGAIN_MAX {
-                        return Ok(done + 1);
+                Ok(()) | Err(ReadError::Moved) => folder.mark_done(uid),
+                Err(ReadError::Fetch(error)) => {
+                    folder.postpone(uid, &error);
+                    if folder.has_too_many_postponed() {
+                        return Ok(index + 1);
                     }
                 }
-                Err(stop) => return Err(stop),
+                Err(error) => return Err(error),
             }
         }
         Ok(uids.len())
     }
 
-    async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<HeaderSummary>>> {
-        let heads = self.heads.clone();
+    /// Parses headers in a child process. One that can't be read gives `None`.
+    async fn parse_headers(&self, raw_headers: Vec<Vec<u8>>) -> Reply<Vec<Option<HeaderSummary>>> {
+        let reader = self.header_reader.clone();
         let address = self.mailbox.account.address.clone();
+
         blocking(move || {
-            let read = heads.read(&headers.iter().map(Vec::as_slice).collect_vec());
-            Ok(read
-                .map_err(|why| Failure::from_stopped_reader(why, &address))?
-                .into_iter()
-                .map(Result::ok)
-                .collect())
+            let raw_headers = raw_headers.iter().map(Vec::as_slice).collect_vec();
+            let headers = reader
+                .read(&raw_headers)
+                .map_err(|stopped| Failure::from_stopped_reader(stopped, &address))?;
+            Ok(headers.into_iter().map(Result::ok).collect())
         })
         .await
     }
 
-    /// Files one mail as a reply, or else imports its documents unless its digest is `known`.
-    async fn mail(
+    /// Files one mail as a reply, or else imports its documents unless its digest is known. Then it
+    /// adds the mail to the folder's batch.
+    async fn handle_mail(
         &mut self,
-        mail: allod_mail::MailSummary,
-        mut head: HeaderSummary,
+        mail: MailSummary,
+        mut header: HeaderSummary,
         awaited: &OpenRequests,
-        known: &BTreeSet<u64>,
-        place: &mut OpenFolder,
-    ) -> Result<(), Stop> {
+        known_digests: &BTreeSet<u64>,
+        folder: &mut OpenFolder,
+    ) -> Result<(), ReadError> {
         let now = self.api.now();
-        let millis = mail
-            .arrived_s
-            .and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
-        let arrived = millis.map_or(now, Timestamp::from_millis).min(now);
-        let at = format_sortable(arrived);
-        let day = at.split('T').next().unwrap_or_default();
-        let mut filed = FilingOutcome::NoReply;
-        if awaited.wants(&head, arrived) {
-            let whole = self
-                .line
-                .imap()
-                .await?
-                .fetch_mail(mail.uid, replies::MAIL_MAX_BYTES)
-                .await;
-            let whole = self.line.fetched(whole)?.ok_or(Stop::Moved)?;
-            let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
-            filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
-        }
+        let arrived = arrival_time(&mail, now);
 
-        match filed {
-            FilingOutcome::New => place.batch.replies += 1,
-            FilingOutcome::TooMany => place.skip(day, MailWhy::RequestFull),
+        let filing = if awaited.needs_full_mail(&header, arrived) {
+            self.file_as_reply(mail.uid, &header, arrived).await?
+        } else {
+            FilingOutcome::NoReply
+        };
+        match filing {
+            FilingOutcome::New => folder.batch.replies += 1,
+            FilingOutcome::TooMany => {
+                folder.report_skipped(&day_text(arrived), MailWhy::RequestFull)
+            }
             FilingOutcome::Known | FilingOutcome::NoReply => {}
         }
 
         // Junk gets no digest, so that a mail counts once the person takes it out of there.
-        if place.is_junk {
+        if folder.is_junk {
             return Ok(());
         }
-
-        if let Some(company) = &mut head.company {
-            // The author writes the date, and could stay the newest for ever.
-            if company.last.is_empty() || company.last > at {
-                company.last.clone_from(&at);
-            }
-            company.first.clone_from(&company.last);
-            company.last_ad = if company.ads > 0 {
-                at.clone()
-            } else {
-                String::new()
-            };
+        if let Some(company) = &mut header.company {
+            set_mail_times(company, arrived);
         }
 
-        let is_new_and_small = mail.uid >= place.newest_from && mail.size_bytes <= WORDS_MAX_BYTES;
-        let is_proven = head.company.as_ref().is_some_and(|company| company.proven);
-        let has_words_to_read = head.is_about_money || is_proven && is_new_and_small;
-        if let Some(company) = &head.company
-            && filed == FilingOutcome::NoReply
-            && !known.contains(&head.digest)
-            && (mail.may_have_files || has_words_to_read && arrived.after(WORDS_WITHIN) > now)
+        let is_new_and_small =
+            mail.uid >= folder.newest_from && mail.size_bytes <= SMALL_MAIL_MAX_BYTES;
+        let is_proven = header
+            .company
+            .as_ref()
+            .is_some_and(|company| company.proven);
+        let has_useful_text = header.is_about_money || (is_proven && is_new_and_small);
+        let is_recent = arrived.after(TEXT_AGE_MAX) > now;
+        let is_worth_fetching = mail.may_have_files || (has_useful_text && is_recent);
+        if is_worth_fetching
+            && filing == FilingOutcome::NoReply
+            && !known_digests.contains(&header.digest)
         {
-            let envelope = Envelope {
-                sender: company,
-                arrived,
-                digest: head.digest,
-                subject: &head.subject,
-            };
-            let (kept, left) = match mail.size_bytes as usize > MAIL_MAX_BYTES {
-                true => papers::too_large(self.api, &envelope, head.is_about_money).await?,
-                false => {
-                    let whole = self
-                        .line
-                        .imap()
-                        .await?
-                        .fetch_mail(mail.uid, MAIL_MAX_BYTES)
-                        .await;
-                    papers::import(
-                        self.api,
-                        self.line.fetched(whole)?.ok_or(Stop::Moved)?,
-                        &envelope,
-                    )
-                    .await?
-                }
-            };
-            place.batch.documents += kept;
-            let subject: String = head.subject.chars().take(SUBJECT_SHOWN).collect();
-            left.into_iter()
-                .for_each(|why| place.skip(&format!("{day}, {}: {subject}", company.sender), why));
+            self.import_documents(&mail, &header, arrived, folder)
+                .await?;
         }
 
-        place.batch.mails.push((head.digest, head.company));
+        folder.batch.mails.push((header.digest, header.company));
         Ok(())
     }
 
-    /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
-    async fn write_companies(&self) -> Reply<()> {
+    /// Fetches a mail, and files it with the letter that it answers, if there is one.
+    async fn file_as_reply(
+        &mut self,
+        uid: u32,
+        header: &HeaderSummary,
+        arrived: Timestamp,
+    ) -> Result<FilingOutcome, ReadError> {
+        let raw_mail = self
+            .connection
+            .fetch_mail(uid, replies::MAIL_MAX_BYTES)
+            .await?;
+        let is_whole = raw_mail.len() < replies::MAIL_MAX_BYTES;
+        Ok(replies::file_reply(self.api, header, arrived, raw_mail, is_whole).await?)
+    }
+
+    /// Fetches a mail if it is from a company, imports its documents, and adds the outcome to the
+    /// folder's batch.
+    async fn import_documents(
+        &mut self,
+        mail: &MailSummary,
+        header: &HeaderSummary,
+        arrived: Timestamp,
+        folder: &mut OpenFolder,
+    ) -> Result<(), ReadError> {
+        let Some(company) = &header.company else {
+            return Ok(());
+        };
+        let envelope = SourceMail {
+            sender: company,
+            arrived,
+            digest: header.digest,
+            subject: &header.subject,
+        };
+
+        let outcome = if mail.size_bytes as usize > MAIL_MAX_BYTES {
+            documents::skip_oversized_mail(self.api, &envelope, header.is_about_money).await?
+        } else {
+            let raw_mail = self.connection.fetch_mail(mail.uid, MAIL_MAX_BYTES).await?;
+            documents::import_mail(self.api, raw_mail, &envelope).await?
+        };
+
+        folder.batch.documents += outcome.new_documents;
+        let subject: String = header.subject.chars().take(SUBJECT_SHOWN_CHARS).collect();
+        let description = format!("{}, {}: {subject}", day_text(arrived), company.sender);
+        for reason in outcome.skipped {
+            folder.report_skipped(&description, reason);
+        }
+        Ok(())
+    }
+
+    /// Writes the pending tallies to the register, a page at a time. The register can't be granted
+    /// to anybody, so this discloses nothing.
+    async fn write_senders_to_register(&self) -> Reply<()> {
         let api = self.api;
         let address = &self.mailbox.account.address;
-        let Ledger {
-            has_waiting,
-            mut import,
-            ..
-        } = api.load_row().await?;
-        let mut next = has_waiting.then_some(0);
-        while let Some(first) = next {
-            let (waiting, last) = ledger::waiting(api, first).await?;
-            next = last.checked_add(1);
-            // A company has one tally of its confirmed mail, and one of the rest.
-            let mut senders = BTreeMap::<String, Sender>::new();
-            for sender in waiting {
-                senders
-                    .entry(sender.sender.clone())
-                    .and_modify(|known| known.merge(sender.clone()))
-                    .or_insert(sender);
-            }
+        let stored: Ledger = api.load_row().await?;
+        let mut import = stored.import;
+
+        let mut next_bucket = stored.has_pending_senders.then_some(0);
+        while let Some(first_bucket) = next_bucket {
+            let (tallies, last_bucket) = ledger::load_pending_senders(api, first_bucket).await?;
+            next_bucket = last_bucket.checked_add(1);
 
             let request = ImportSenders {
                 name: address.clone(),
-                senders: senders.into_values().collect(),
+                senders: merge_by_sender(tallies),
                 import: import.clone(),
                 dry_run: false,
             };
             let imported = companies_senders(api.clone(), request).await?;
             mailed::record_import(api, imported.import.clone(), mailed::COMPANIES).await?;
-            ledger::written(api, first, last).await?;
+            ledger::clear_pending_senders(api, first_bucket, last_bucket).await?;
             import = imported.import.or(import);
+
             let address = address.clone();
             let import = import.clone();
-            let has_waiting = next.is_some();
-
+            let has_more = next_bucket.is_some();
             api.change_row(move |ledger: &mut Ledger| {
-                ledger.of(&address).new.companies += imported.new;
+                ledger.progress_mut(&address).new.companies += imported.new;
                 ledger.import = import;
-                ledger.has_waiting = has_waiting;
+                ledger.has_pending_senders = has_more;
             })
             .await?;
         }
@@ -613,7 +743,7 @@ mod tests {
                     role: *role,
                 })
                 .collect();
-            chosen(folders)
+            folders_to_read(folders)
                 .into_iter()
                 .map(|folder| folder.name)
                 .collect::<Vec<_>>()

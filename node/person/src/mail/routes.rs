@@ -1,41 +1,51 @@
 //! The route that reads mailboxes at once.
 
-use allod_api::{Items, MailSyncedJson, SyncMail};
+use allod_api::{Items, MailNewJson, MailSyncedJson, SyncMail};
 use allod_app::server::{Api, Reply, Routes};
 use itertools::Itertools;
 
-use super::{ledger::Ledger, polling, polling::Cause};
+use super::{ledger::Ledger, polling, polling::Trigger};
 use crate::mailboxes;
 
 pub fn routes() -> Routes {
     routes!("records", [mail_sync])
 }
 
+/// Reads one mailbox or all, and reports what has come since the person last asked.
 async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
-    let asked = mailboxes::named_or_all(&api, request.mailbox.as_deref()).await?;
-    let addresses: Vec<String> = asked.into_iter().map(|account| account.address).collect();
+    let accounts = mailboxes::select_accounts(&api, request.mailbox.as_deref()).await?;
+    let addresses: Vec<String> = accounts
+        .into_iter()
+        .map(|account| account.address)
+        .collect();
+
+    // Every mailbox is read, and then the first failure is reported.
     let mut outcomes = Vec::new();
     for address in &addresses {
-        outcomes.push(polling::read(&api, address, Cause::Person).await);
+        outcomes.push(polling::read_exclusively(&api, address, Trigger::Person).await);
     }
+    let unfinished: Vec<_> = outcomes.into_iter().try_collect()?;
 
-    let left: Vec<_> = outcomes.into_iter().try_collect()?;
-    let told = addresses.clone();
-    let forget = move |ledger: &mut Ledger| {
-        for address in &told {
-            let progress = ledger.of(address);
-            (progress.new, progress.skipped) = Default::default();
+    let reported = addresses.clone();
+    let reset_news = move |ledger: &mut Ledger| {
+        for address in &reported {
+            let progress = ledger.progress_mut(address);
+            progress.new = MailNewJson::default();
+            progress.skipped.clear();
         }
     };
-    let mut ledger = api.change_row(forget).await?;
+    let mut before_reset = api.change_row(reset_news).await?;
 
-    let synced = addresses.into_iter().zip(left).map(|(mailbox, left)| {
-        let progress = ledger.of(&mailbox);
-        MailSyncedJson {
-            new: progress.new,
-            skipped: [progress.skipped.clone(), left].concat(),
-            mailbox,
-        }
-    });
+    let synced = addresses
+        .into_iter()
+        .zip(unfinished)
+        .map(|(mailbox, unfinished)| {
+            let progress = before_reset.progress_mut(&mailbox);
+            MailSyncedJson {
+                new: progress.new,
+                skipped: [progress.skipped.clone(), unfinished].concat(),
+                mailbox,
+            }
+        });
     Ok(synced.collect())
 }

@@ -8,21 +8,21 @@ use allod_mail::{
     provider::{AUTOCONFIG_MAX_BYTES, Provider},
 };
 
-/// For each of the three places.
-const WITHIN: Duration = Duration::from_secs(6);
+/// How long each of the three autoconfig URLs may take to answer.
+const FETCH_TIMEOUT: Duration = Duration::from_secs(6);
 
-/// Asks the web only about a domain that the table lacks, and a third party only if the domain has
-/// no file itself.
-pub async fn discover(address: &str) -> Option<Provider> {
+/// Finds the provider of an address. It asks the web only about a domain that the built-in table
+/// lacks, and a third party only if the domain has no autoconfig file itself.
+pub async fn discover_provider(address: &str) -> Option<Provider> {
     if let Some(listed) = provider::look_up(address) {
         return Some(listed);
     }
 
-    for url in provider::autoconfig_urls(address.split_once('@')?.1) {
-        let file = web::get(&url, AUTOCONFIG_MAX_BYTES, WITHIN, Reach::PublicOnly).await;
-        if let Some(found) = file
-            .ok()
-            .and_then(|file| provider::from_autoconfig(&file, address))
+    let (_, domain) = address.split_once('@')?;
+    for url in provider::autoconfig_urls(domain) {
+        let response = web::get(&url, AUTOCONFIG_MAX_BYTES, FETCH_TIMEOUT, Reach::PublicOnly).await;
+        if let Ok(file) = response
+            && let Some(found) = provider::from_autoconfig(&file, address)
         {
             return Some(found);
         }

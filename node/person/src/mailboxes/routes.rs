@@ -12,63 +12,55 @@ use allod_api::{
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_mail::{
-    Account, Error, Imap, Password, Server, Service, Smtp, provider,
+    Account, Imap, Password, Server, Service, Smtp, provider,
     provider::{Provider, Settings},
 };
 
-use super::{Mailbox, Mailboxes, discovery::discover, failure};
+use super::{Mailbox, Mailboxes, discovery::discover_provider, server_failure};
 
 /// With [`MAILBOX_CA_MAX_BYTES`], this many fit in one row.
 const MAILBOXES_MAX: usize = 10;
-const EVERY_DEFAULT: Duration = Duration::from_secs(15 * 60);
-const EVERY_MAX_S: u64 = 30 * 86_400;
+const DEFAULT_INTERVAL: Duration = Duration::from_secs(15 * 60);
+const INTERVAL_MAX_SECONDS: u64 = 30 * 86_400;
 
 pub fn routes() -> Routes {
     routes!("records", [mail_list, mail_servers, mail_add, mail_remove])
 }
 
 impl From<Mailbox> for MailboxJson {
-    fn from(
-        Mailbox {
-            account,
-            state,
-            last,
-            mails,
-            ..
-        }: Mailbox,
-    ) -> Self {
-        let imap = account.imap.url(Service::Imap);
-        let smtp = account.smtp.map(|smtp| smtp.url(Service::Smtp));
+    fn from(mailbox: Mailbox) -> Self {
+        let account = mailbox.account;
         Self {
             mailbox: account.address,
-            imap,
-            smtp,
-            state,
-            last: last.map(Time),
-            mails,
+            imap: account.imap.url(Service::Imap),
+            smtp: account.smtp.map(|smtp| smtp.url(Service::Smtp)),
+            state: mailbox.state,
+            last: mailbox.last_read_at.map(Time),
+            mails: mailbox.mail_count,
         }
     }
 }
 
-fn bad(what: &str) -> Failure {
+/// The refusal of the setting with this name.
+fn invalid_setting(name: &str) -> Failure {
     NodeRefusal::BadMailbox {
-        what: what.to_owned(),
+        what: name.to_owned(),
     }
     .into()
 }
 
-/// Reads a setting, if it was given.
-fn setting<G, T>(
-    what: &str,
+/// Parses a setting if it was given, and refuses it by its name if `parse` returns `None`.
+fn parse_optional<G, T>(
+    name: &str,
     given: Option<G>,
-    read: impl FnOnce(G) -> Option<T>,
+    parse: impl FnOnce(G) -> Option<T>,
 ) -> Reply<Option<T>> {
     given
-        .map(|given| read(given).ok_or_else(|| bad(what)))
+        .map(|given| parse(given).ok_or_else(|| invalid_setting(name)))
         .transpose()
 }
 
-/// The settings that both requests have, validated.
+/// The validated settings that [`FindMailServers`] and [`AddMailbox`] have in common.
 struct GivenSettings {
     address: String,
     imap: Option<Server>,
@@ -77,24 +69,24 @@ struct GivenSettings {
 }
 
 impl GivenSettings {
-    fn read(
-        FindMailServers {
-            mailbox,
-            imap,
-            smtp,
-            user,
-        }: FindMailServers,
-    ) -> Reply<Self> {
-        let address = Some(mailbox.trim().to_ascii_lowercase())
-            .filter(|address| allod_mail::is_address(address));
-        let address = address.ok_or_else(|| bad("address"))?;
-        let imap = setting("imap", imap, |url| Server::parse(&url, Service::Imap))?;
+    /// Validates the settings. It also refuses an IMAP server that accepts no passwords.
+    fn parse(request: FindMailServers) -> Reply<Self> {
+        let address = request.mailbox.trim().to_ascii_lowercase();
+        if !allod_mail::is_address(&address) {
+            return Err(invalid_setting("address"));
+        }
+
+        let imap = parse_optional("imap", request.imap, |url| {
+            Server::parse(&url, Service::Imap)
+        })?;
         if imap.as_ref().is_some_and(provider::needs_oauth) {
             return Err(NodeRefusal::MailNeedsOauth { mailbox: address }.into());
         }
 
-        let smtp = setting("smtp", smtp, |url| Server::parse(&url, Service::Smtp))?;
-        let user = setting("user", user, |user| {
+        let smtp = parse_optional("smtp", request.smtp, |url| {
+            Server::parse(&url, Service::Smtp)
+        })?;
+        let user = parse_optional("user", request.user, |user| {
             allod_mail::is_user_name(&user).then_some(user)
         })?;
         Ok(Self {
@@ -104,139 +96,116 @@ impl GivenSettings {
             user,
         })
     }
+
+    /// Builds the account to connect. Without an IMAP server, the settings that are not given are
+    /// those of the `existing` account.
+    fn into_account(
+        self,
+        password: Password,
+        ca: Option<String>,
+        existing: Option<Account>,
+    ) -> Reply<Account> {
+        match (self.imap, existing) {
+            (Some(imap), _) => Ok(Account {
+                user: self.user.unwrap_or_else(|| self.address.clone()),
+                address: self.address,
+                password,
+                imap,
+                smtp: self.smtp,
+                ca,
+            }),
+            (None, Some(existing)) => Ok(Account {
+                user: self.user.unwrap_or(existing.user),
+                address: self.address,
+                password,
+                imap: existing.imap,
+                smtp: self.smtp.or(existing.smtp),
+                ca: ca.or(existing.ca),
+            }),
+            (None, None) => Err(invalid_setting("imap")),
+        }
+    }
 }
 
 async fn mail_list(api: Api, _: ListMailboxes) -> Reply<Items<MailboxJson>> {
-    Ok(Items::single_page(super::all(&api).await?))
+    Ok(Items::single_page(super::load_all(&api).await?))
 }
 
+/// Finds the servers of an address: those that are given, or else those of the connected mailbox,
+/// or else those of its provider.
 async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJson> {
-    let GivenSettings {
-        address: mailbox,
-        imap,
-        smtp,
-        user,
-    } = GivenSettings::read(request)?;
-    let known = super::find(&api, &mailbox).await?;
-    let connected = imap.is_none() && known.is_some();
-    let found = match (imap, known.map(|known| known.account)) {
+    let given = GivenSettings::parse(request)?;
+    let existing = super::find(&api, &given.address).await?;
+    let is_connected = given.imap.is_none() && existing.is_some();
+
+    let found = match (given.imap, existing) {
         (Some(imap), _) => Settings {
             imap,
             smtp: None,
-            user: mailbox.clone(),
+            user: given.address.clone(),
             wants_app_password: false,
         },
-        (
-            None,
-            Some(Account {
-                imap, smtp, user, ..
-            }),
-        ) => Settings {
-            wants_app_password: provider::wants_app_password(&imap),
-            imap,
-            smtp,
-            user,
+        (None, Some(Mailbox { account, .. })) => Settings {
+            wants_app_password: provider::wants_app_password(&account.imap),
+            imap: account.imap,
+            smtp: account.smtp,
+            user: account.user,
         },
-        (None, None) => match discover(&mailbox).await {
-            Some(Provider::Known(settings)) => settings,
-            Some(Provider::NeedsOauth) => {
-                return Err(NodeRefusal::MailNeedsOauth { mailbox }.into());
-            }
-            None => return Err(NodeRefusal::MailServersUnknown { mailbox }.into()),
-        },
+        (None, None) => discover_settings(&given.address).await?,
     };
 
     Ok(MailServersJson {
-        mailbox,
+        mailbox: given.address,
         imap: found.imap.url(Service::Imap),
-        smtp: smtp.or(found.smtp).map(|smtp| smtp.url(Service::Smtp)),
-        user: user.unwrap_or(found.user),
+        smtp: given
+            .smtp
+            .or(found.smtp)
+            .map(|smtp| smtp.url(Service::Smtp)),
+        user: given.user.unwrap_or(found.user),
         app_password: found.wants_app_password,
-        connected,
+        connected: is_connected,
     })
 }
 
-async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
-    let AddMailbox {
-        mailbox,
-        password,
-        imap,
-        smtp,
-        user,
-        ca,
-        every_s,
-    } = request;
+/// Looks up the settings of an address's provider. It refuses a provider that is unknown or that
+/// accepts no passwords.
+async fn discover_settings(address: &str) -> Reply<Settings> {
+    let mailbox = address.to_owned();
+    match discover_provider(address).await {
+        Some(Provider::Known(settings)) => Ok(settings),
+        Some(Provider::NeedsOauth) => Err(NodeRefusal::MailNeedsOauth { mailbox }.into()),
+        None => Err(NodeRefusal::MailServersUnknown { mailbox }.into()),
+    }
+}
 
-    let GivenSettings {
-        address,
-        imap,
-        smtp,
-        user,
-    } = GivenSettings::read(FindMailServers {
-        mailbox,
-        imap,
-        smtp,
-        user,
+/// Connects a mailbox, or changes one that is connected. Nothing is stored unless the logins work.
+async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
+    let given = GivenSettings::parse(FindMailServers {
+        mailbox: request.mailbox,
+        imap: request.imap,
+        smtp: request.smtp,
+        user: request.user,
     })?;
-    let password = Password::new(&password.into_zeroizing()).ok_or_else(|| bad("password"))?;
-    let ca = setting("ca", ca, |pem| {
-        (pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_certificate_bundle(&pem))
-            .then_some(pem)
-    })?;
-    let every = setting("every", every_s, |s| {
-        (1..=EVERY_MAX_S)
-            .contains(&s)
-            .then(|| Duration::from_secs(s))
-    })?;
+    let password = Password::new(&request.password.into_zeroizing())
+        .ok_or_else(|| invalid_setting("password"))?;
+    let ca = parse_optional("ca", request.ca, validate_certificates)?;
+    let interval = parse_optional("every", request.every_s, parse_interval)?;
 
     // A locked home is refused here, before the password leaves.
-    let (account, every) = match (imap, super::find(&api, &address).await?) {
-        (Some(imap), _) => {
-            let user = user.unwrap_or_else(|| address.clone());
-            (
-                Account {
-                    address,
-                    user,
-                    password,
-                    imap,
-                    smtp,
-                    ca,
-                },
-                every.unwrap_or(EVERY_DEFAULT),
-            )
-        }
-        (
-            None,
-            Some(Mailbox {
-                account: old,
-                every: old_every,
-                ..
-            }),
-        ) => {
-            let user = user.unwrap_or(old.user);
-            let smtp = smtp.or(old.smtp);
-            let ca = ca.or(old.ca);
-            (
-                Account {
-                    address,
-                    user,
-                    password,
-                    imap: old.imap,
-                    smtp,
-                    ca,
-                },
-                every.unwrap_or(old_every),
-            )
-        }
-        (None, None) => return Err(bad("imap")),
+    let existing = super::find(&api, &given.address).await?;
+    let default_interval = match &existing {
+        Some(existing) if given.imap.is_none() => existing.interval,
+        _ => DEFAULT_INTERVAL,
     };
+    let interval = interval.unwrap_or(default_interval);
+    let account = given.into_account(password, ca, existing.map(|existing| existing.account))?;
+    check_logins(&account).await?;
 
-    try_logins(&account)
-        .await
-        .map_err(|(service, error)| failure(&account, service, error))?;
     let address = account.address.clone();
-    api.change_row(move |row| save(row, account, every)).await?;
-    super::wake(&api);
+    api.change_row(move |row| upsert_mailbox(row, account, interval))
+        .await?;
+    super::notify_change(&api);
+
     let saved = super::find(&api, &address)
         .await?
         .ok_or(NodeRefusal::TooManyMailboxes {
@@ -245,41 +214,53 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
     Ok(saved.into())
 }
 
-async fn try_logins(account: &Account) -> Result<(), (Service, Error)> {
-    Imap::connect(account)
+fn validate_certificates(pem: String) -> Option<String> {
+    let is_valid = pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_certificate_bundle(&pem);
+    is_valid.then_some(pem)
+}
+
+fn parse_interval(seconds: u64) -> Option<Duration> {
+    (1..=INTERVAL_MAX_SECONDS)
+        .contains(&seconds)
+        .then(|| Duration::from_secs(seconds))
+}
+
+/// Logs in to the IMAP server and out again, and likewise for the SMTP server if there is one.
+async fn check_logins(account: &Account) -> Reply<()> {
+    let imap = Imap::connect(account)
         .await
-        .map_err(|error| (Service::Imap, error))?
-        .logout()
-        .await;
+        .map_err(|error| server_failure(account, Service::Imap, error))?;
+    imap.logout().await;
+
     if account.smtp.is_some() {
-        Smtp::connect(account)
+        let smtp = Smtp::connect(account)
             .await
-            .map_err(|error| (Service::Smtp, error))?
-            .quit()
-            .await;
+            .map_err(|error| server_failure(account, Service::Smtp, error))?;
+        smtp.quit().await;
     }
     Ok(())
 }
 
-fn save(row: &mut Mailboxes, account: Account, every: Duration) {
+/// Replaces the settings of the mailbox with this address, or else adds one unless the row is full.
+fn upsert_mailbox(row: &mut Mailboxes, account: Account, interval: Duration) {
     row.revision += 1;
     let new = Mailbox {
         account,
-        every,
+        interval,
         state: MailboxState::Reading,
-        last: None,
-        mails: 0,
+        last_read_at: None,
+        mail_count: 0,
         revision: row.revision,
     };
 
-    if let Some(old) = row
+    let existing = row
         .all
         .iter_mut()
-        .find(|old| old.account.address == new.account.address)
-    {
+        .find(|old| old.account.address == new.account.address);
+    if let Some(old) = existing {
         *old = Mailbox {
-            last: old.last,
-            mails: old.mails,
+            last_read_at: old.last_read_at,
+            mail_count: old.mail_count,
             ..new
         };
     } else if row.all.len() < MAILBOXES_MAX {
@@ -288,9 +269,14 @@ fn save(row: &mut Mailboxes, account: Account, every: Duration) {
 }
 
 async fn mail_remove(api: Api, request: RemoveMailbox) -> Reply<Items<MailboxJson>> {
-    let address = super::get(&api, &request.mailbox).await?.account.address;
-    api.change_row(move |row: &mut Mailboxes| row.all.retain(|one| one.account.address != address))
-        .await?;
-    super::wake(&api);
+    let address = super::require(&api, &request.mailbox)
+        .await?
+        .account
+        .address;
+    let remove =
+        move |row: &mut Mailboxes| row.all.retain(|mailbox| mailbox.account.address != address);
+    api.change_row(remove).await?;
+
+    super::notify_change(&api);
     mail_list(api, ListMailboxes::new()).await
 }

@@ -84,6 +84,9 @@ fn confine_and_serve(job: &Job) -> io::Result<()> {
 }
 
 /// A job's connection to the node.
+///
+/// # Errors
+/// Reading and sending fail if the connection to the node does. The job should return that error.
 pub struct Parent {
     socket: RefCell<BufWriter<File>>,
     /// The JSON of the file's size and the job's parameters.
@@ -93,6 +96,9 @@ pub struct Parent {
 
 impl Parent {
     /// The parameters that the node sent with this file.
+    ///
+    /// # Errors
+    /// If they are not the JSON of a `T`.
     pub fn parameters<T: DeserializeOwned>(&self) -> io::Result<T> {
         let (IgnoredAny, parameters) = serde_json::from_slice(&self.header)?;
         Ok(parameters)

@@ -114,6 +114,10 @@ impl<F: Read + Seek> Stream<F> {
 
     /// Reads the next frame, or `None` at the end. A frame over `max_bytes` fails before anything
     /// is allocated.
+    ///
+    /// # Errors
+    /// [`Stopped::Output`] for a frame over `max_bytes` or beyond the job's budget. Otherwise the
+    /// reason why the child ended early.
     pub fn next_frame(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
         loop {
             match read_head(&mut self.channel).map_err(|_| self.channel.diagnose_failure())? {
@@ -129,12 +133,18 @@ impl<F: Read + Seek> Stream<F> {
     }
 
     /// Reads the next frame, and fails if the result has ended.
+    ///
+    /// # Errors
+    /// As [`Stream::next_frame`], and [`Stopped::Crashed`] if the result has ended.
     pub fn require_frame(&mut self, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
         self.next_frame(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// The next frame as JSON, or `None` at the end. In memory it may take thirty times
     /// `max_bytes`.
+    ///
+    /// # Errors
+    /// As [`Stream::next_frame`], and [`Stopped::Crashed`] if the frame is not the JSON of a `T`.
     pub fn next_json<T: DeserializeOwned>(
         &mut self,
         max_bytes: usize,
@@ -148,11 +158,17 @@ impl<F: Read + Seek> Stream<F> {
     }
 
     /// Reads the next frame as JSON, and fails if the result has ended.
+    ///
+    /// # Errors
+    /// As [`Stream::next_json`], and [`Stopped::Crashed`] if the result has ended.
     pub fn require_json<T: DeserializeOwned>(&mut self, max_bytes: usize) -> Result<T, Stopped> {
         self.next_json(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// Fails unless the result ends here.
+    ///
+    /// # Errors
+    /// A [`Stopped`] if another frame follows, or the child ends early.
     pub fn require_end(&mut self) -> Result<(), Stopped> {
         match self.next_frame(0)? {
             None => Ok(()),

@@ -28,6 +28,9 @@ const LOOKED_UP_PER_STEP: usize = 250;
 impl Index {
     /// Returns this index, or a new one, with all that was committed so far. After a failure there
     /// is no index.
+    ///
+    /// # Errors
+    /// If the engine can't read the records, for example because the node is locked.
     pub async fn refresh(
         index: Option<Self>,
         system: &dyn System,

@@ -51,6 +51,10 @@ pub struct Warnings(Arc<AtomicBool>);
 
 impl Warnings {
     /// Fails if a warning came since the last call.
+    ///
+    /// # Errors
+    /// [`Fault::Unreplicated`], since the warning means that a commit may be missing on the
+    /// replica.
     pub fn require_none(&self) -> Result<(), Fault> {
         if self.0.swap(false, Ordering::SeqCst) {
             Err(Fault::Unreplicated)
@@ -62,6 +66,10 @@ impl Warnings {
 
 impl Connection {
     /// Connects to the first host that lets us in. The current runtime drives the connection.
+    ///
+    /// # Errors
+    /// If no host can be reached, verified and logged in to in time. [`Fault::Encoding`] if the
+    /// database does not use UTF-8.
     pub async fn open(target: &DatabaseTarget) -> Result<Self, Fault> {
         let tls = MakeRustlsConnect::new(target.tls_config()?);
         let connect_timeout = target.connect_timeout();

@@ -139,6 +139,11 @@ pub struct Replicas {
 }
 
 /// A database with a store, and the secret that opens it. Each call tries once.
+///
+/// # Errors
+/// Each call fails with [`DatabaseError::Fault`] if the database is not reached or refuses, and a
+/// change may then have been made or not. One that reads a sealed column fails with
+/// [`DatabaseError::Damaged`] if that does not open.
 pub struct Database {
     pub(super) target: DatabaseTarget,
     pub(super) secret: Secret,
@@ -158,6 +163,10 @@ impl Database {
 
     /// Like [`Database::open`], but creates the tables if there are none. An empty schema may have
     /// been created before.
+    ///
+    /// # Errors
+    /// [`DatabaseError::Version`] or [`DatabaseError::WrongSecret`] if it has a store of another
+    /// version or secret.
     pub fn create(target: DatabaseTarget, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
         let database = Self::new(target, secret);
         database.create_tables_if_missing()?;
@@ -263,12 +272,18 @@ impl Database {
     }
 
     /// The settings that a shard was added with.
+    ///
+    /// # Errors
+    /// [`DatabaseError::NoShard`] if there is no such shard.
     pub fn load_settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
         let row = self.query_one(schema::SETTINGS, &[&i32::from(shard)])?;
         self.open_column("settings", shard, &row)
     }
 
     /// A shard's vault, as it is now.
+    ///
+    /// # Errors
+    /// [`DatabaseError::NoShard`] if there is no such shard.
     pub fn load_vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
         let row = self.query_one(schema::VAULT, &[&i32::from(shard)])?;
         self.open_column("vault", shard, &row)

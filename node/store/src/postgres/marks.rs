@@ -21,6 +21,9 @@ const WRITER_OFFSET: usize = 256 * 8;
 const FILE_BYTES: usize = WRITER_OFFSET + 36;
 
 /// The marks of a home, by the shard's number. It changes nothing, and needs no lock.
+///
+/// # Errors
+/// If the file of marks exists and can't be read. Without a file, all marks are 0.
 pub fn read_marks(home: &Path) -> io::Result<Vec<i64>> {
     let mut bytes = Vec::new();
     if let Some(file) = home::if_found(home::open_file(&home.join(MARKS_FILE)))? {

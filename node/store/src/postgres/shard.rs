@@ -132,6 +132,9 @@ impl Status {
 impl Shard {
     /// Prepares to watch a shard. The caller holds the lock of `home`, where [`super::MARKS_FILE`]
     /// is kept. It does not wait for the database.
+    ///
+    /// # Errors
+    /// If the file of marks can't be opened, or a thread can't be started.
     pub fn new(
         database: Arc<Database>,
         number: u8,
@@ -188,6 +191,10 @@ impl Shard {
     ///
     /// A writer that stopped in order, or that was an earlier process of this home, is not waited
     /// for.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node must never write the shard, for example because the database
+    /// went back in time. A poll that fails is not an error, but [`WatchOutcome::Unknown`].
     pub fn try_take_over(&self) -> Result<WatchOutcome, ShardEnd> {
         let previous_position = self
             .status()
@@ -238,6 +245,9 @@ impl Shard {
     }
 
     /// Reads all shards, and stops each one that is behind what this home has seen of it.
+    ///
+    /// # Errors
+    /// If the database fails, or a shard's row is damaged.
     pub fn poll_shards(&self) -> Result<(), DatabaseError> {
         self.poll_own_shard().map(drop)
     }

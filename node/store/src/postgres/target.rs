@@ -122,6 +122,9 @@ impl SplitUrl {
 impl DatabaseTarget {
     /// Parses a URL. A refusal quotes nothing of it, since a password with a stray `@` can end up
     /// in any part.
+    ///
+    /// # Errors
+    /// A [`BadUrl`] that names the part that is wrong.
     pub fn parse(url: &DatabaseUrl) -> Result<Self, BadUrl> {
         let url = url.0.trim();
         let has_scheme = url.starts_with("postgresql://") || url.starts_with("postgres://");

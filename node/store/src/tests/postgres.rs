@@ -3,12 +3,12 @@
 //! Most nodes here have no heartbeat, so a test decides when a position moves.
 
 mod caching;
-mod crashing;
-mod doubt;
+mod crashes;
 mod proxy;
 mod sealing;
 mod server;
 mod takeover;
+mod uncertain_commits;
 
 use std::{
     path::{Path, PathBuf},

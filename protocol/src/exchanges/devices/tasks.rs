@@ -273,7 +273,8 @@ impl Task for RequestRevocation {
                 .iter()
                 .flat_map(|(state, _)| &state.loans)
                 .map(|loan| loan.grant);
-            let grant = listed.find(|grant| grant.to_string() == self.0 || grant.long() == self.0);
+            let grant = listed
+                .find(|grant| grant.to_string() == self.0 || grant.to_full_string() == self.0);
             if let Some(grant) = grant
                 && row.link_state(tx, &peer)? == LinkState::Linked
             {

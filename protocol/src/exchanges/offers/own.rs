@@ -308,12 +308,14 @@ impl OwnOffer {
             .iter()
             .map(|(key, _)| OfferId::from(key.last_id()))
             .collect();
-        ids.retain(|id| id.long().starts_with(id_prefix));
+        ids.retain(|id| id.to_full_string().starts_with(id_prefix));
 
         match ids.as_slice() {
             [] => Err(missing().into()),
             [id] => Ok(Self::find(tx, *id)?.ok_or_else(missing)?),
-            ids => Err(Refusal::ambiguous(id_prefix, ids.iter().map(OfferId::long)).into()),
+            ids => {
+                Err(Refusal::ambiguous(id_prefix, ids.iter().map(OfferId::to_full_string)).into())
+            }
         }
     }
 

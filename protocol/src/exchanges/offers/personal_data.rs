@@ -83,10 +83,10 @@ impl PersonalItem {
     /// Its kind and id as a record of an answer.
     pub(crate) fn kind_and_id(&self) -> (&'static str, String) {
         match self {
-            Self::Wish(wish) => ("quote_request", wish.shown_id.long()),
-            Self::Quote(quote) => ("quote", quote.0.id.long()),
+            Self::Wish(wish) => ("quote_request", wish.shown_id.to_full_string()),
+            Self::Quote(quote) => ("quote", quote.0.id.to_full_string()),
             Self::Following(_) => ("followed_offers", "all".to_owned()),
-            Self::Choice { offer, .. } => ("chosen_offer", offer.long()),
+            Self::Choice { offer, .. } => ("chosen_offer", offer.to_full_string()),
             Self::Message(stored) => (threads::KIND, stored.id.clone()),
         }
     }
@@ -128,7 +128,7 @@ impl PersonalItem {
             }
             Self::Choice { offer, at, .. } => {
                 vec![
-                    ("offer", Value::text(offer.long())),
+                    ("offer", Value::text(offer.to_full_string())),
                     ("chosen_at", Value::from(*at)),
                 ]
             }

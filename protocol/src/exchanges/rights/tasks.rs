@@ -392,7 +392,8 @@ impl Task for ListRequests {
 }
 
 fn list_page(tx: &Tx<'_>, page: &Page, requests: Vec<Request>) -> StepResult<Listing<RequestView>> {
-    let Listing { items, next } = page.select(requests, |request| request.shown_id.long());
+    let Listing { items, next } =
+        page.select(requests, |request| request.shown_id.to_full_string());
     let views = items.into_iter().map(|request| to_view(tx, request));
     Ok(Listing {
         items: views.collect::<Result<_, _>>()?,

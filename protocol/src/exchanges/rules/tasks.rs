@@ -51,7 +51,7 @@ fn lendable_selectors(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreRes
 fn to_view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<RuleView> {
     let peer = match &rule.peer {
         Some(long_id) => match Relationship::resolve(tx, long_id) {
-            Ok(peer) => (peer.id.long() == *long_id).then_some(peer),
+            Ok(peer) => (peer.id.to_full_string() == *long_id).then_some(peer),
             Err(StepError::Refused(_)) => None,
             Err(error) => return Err(error),
         },
@@ -118,7 +118,7 @@ impl Task for AddRule {
             if rule.lends && lendable_selectors(tx, &peer, &rule)?.is_empty() {
                 return Err(Refusal::NothingToLendAgain { peer: name }.into());
             }
-            rule.peer = Some(peer.id.long());
+            rule.peer = Some(peer.id.to_full_string());
             company = peer.petname;
         }
 

@@ -39,7 +39,7 @@ impl StoredMessage {
     fn new(peer: &Relationship, message: Message) -> Self {
         // A number can come twice after a restore, and each relationship has the same numbers.
         let unique_id = format!("{}.{}", message.number, message.at.as_millis());
-        let id = peer.pseudonym(&record_path(&unique_id)).long();
+        let id = peer.pseudonym(&record_path(&unique_id)).to_full_string();
         Self {
             peer: peer.id,
             message,
@@ -176,7 +176,7 @@ pub(crate) fn export(
         for (key, message) in rows {
             if listing.items.len() >= limit {
                 let position = last
-                    .map(|(peer, number)| format!("{}:{number}", peer.long()))
+                    .map(|(peer, number)| format!("{}:{number}", peer.to_full_string()))
                     .unwrap_or_default();
                 return Ok(Listing {
                     next: Some(format!("{CURSOR}{position}")),

@@ -287,6 +287,8 @@ impl Task for ListThreads {
                 });
             }
         }
-        Ok(self.page.collect(views.into_iter(), |view| view.id.long()))
+        Ok(self
+            .page
+            .collect(views.into_iter(), |view| view.id.to_full_string()))
     }
 }

@@ -456,8 +456,8 @@ impl Task for RemoveOffer {
         let id = |key: &Key| OfferId::from_bytes(key.last_id());
         let mut matches = Vec::new();
         for key in tx.scan_keys(&Key::table(Table::WishOffers))? {
-            let has_prefix =
-                OfferId::parse_prefix(&self.0).is_some() && id(&key).long().starts_with(&self.0);
+            let has_prefix = OfferId::parse_prefix(&self.0).is_some()
+                && id(&key).to_full_string().starts_with(&self.0);
             if has_prefix
                 && tx
                     .get::<HeldOffer>(&key)?
@@ -473,7 +473,11 @@ impl Task for RemoveOffer {
                 tx.delete(key);
                 Ok((key.first_id().into(), id(key)))
             }
-            _ => Err(Refusal::ambiguous(&self.0, matches.iter().map(|key| id(key).long())).into()),
+            _ => Err(Refusal::ambiguous(
+                &self.0,
+                matches.iter().map(|key| id(key).to_full_string()),
+            )
+            .into()),
         }
     }
 }

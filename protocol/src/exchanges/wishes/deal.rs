@@ -339,7 +339,7 @@ impl Deal {
     ) -> StepResult<Option<Proposal>> {
         let choose = ChooseTerms {
             grant: PlannedGrant::Unasked {
-                peer: peer.id.long(),
+                peer: peer.id.to_full_string(),
                 purpose: self.offer.offer.purpose.clone(),
             },
             named: Some(self.terms.clone()),
@@ -358,7 +358,7 @@ impl Deal {
             }
             TermsStatus::Proposed(_) | TermsStatus::Unsent { .. } => {
                 let propose = Propose {
-                    peer: peer.id.long(),
+                    peer: peer.id.to_full_string(),
                     terms: choice.preferred.name,
                     until: None,
                 };

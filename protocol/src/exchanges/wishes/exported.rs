@@ -48,7 +48,7 @@ pub(crate) fn add_to_export(
 }
 
 fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
-    let record: RecordPath = format!("{KIND}/{}", wish.id.long())
+    let record: RecordPath = format!("{KIND}/{}", wish.id.to_full_string())
         .parse()
         .expect("an id is a plain name");
     let mut sent_to = Vec::new();

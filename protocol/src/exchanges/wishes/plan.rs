@@ -59,7 +59,7 @@ pub(super) fn plan_choice(
         terms,
         avoided_markets: shunned,
     } = choice;
-    let wish = WishRow::find_open(tx, &wish.long())?;
+    let wish = WishRow::find_open(tx, &wish.to_full_string())?;
     let held = find_picked_offer(tx, &wish, offer)?;
     let id = held.id.to_string();
     let offer = &held.offer;
@@ -106,7 +106,7 @@ pub(super) fn plan_choice(
         // As for any grant, what the two have signed comes before the built-in terms.
         let choose = ChooseTerms {
             grant: PlannedGrant::Unasked {
-                peer: peer.id.long(),
+                peer: peer.id.to_full_string(),
                 purpose: offer.purpose.clone(),
             },
             named: None,

@@ -228,11 +228,11 @@ impl WishRow {
         let prefix =
             Key::table(Table::Wishes).join(&WishId::parse_prefix(id_prefix).ok_or_else(missing)?);
         let mut matches = tx.scan_all::<Self>(&prefix)?;
-        matches.retain(|(_, wish)| wish.id.long().starts_with(id_prefix));
+        matches.retain(|(_, wish)| wish.id.to_full_string().starts_with(id_prefix));
         if matches.len() > 1 {
             return Err(Refusal::ambiguous(
                 id_prefix,
-                matches.iter().map(|(_, wish)| wish.id.long()),
+                matches.iter().map(|(_, wish)| wish.id.to_full_string()),
             )
             .into());
         }

@@ -177,7 +177,7 @@ fn load_copies(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<HeldRecord>> {
             let (record, pseudonym) = match selector {
                 Selector::Field(path) => (path.record.clone(), None),
                 Selector::Column { kind, .. } => (
-                    synthetic_path(kind.as_str(), &pseudonym.long()),
+                    synthetic_path(kind.as_str(), &pseudonym.to_full_string()),
                     Some(pseudonym),
                 ),
             };
@@ -208,7 +208,11 @@ pub(super) fn to_disclosed_copy(
     let purpose = Value::text(grant.purpose.as_str());
     fields.push((FieldName::from_literal("lent_for"), purpose));
 
-    let id = format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long());
+    let id = format!(
+        "{}.{}",
+        grant.id.to_full_string(),
+        peer.pseudonym(&record).to_full_string()
+    );
     HeldRecord {
         record: synthetic_path(LENT_COPY, &id),
         fields,
@@ -223,7 +227,7 @@ pub(super) fn to_disclosed_system_record(
     HeldRecord { record, mut fields }: HeldRecord,
 ) -> HeldRecord {
     fields.push((FieldName::id(), Value::text(record.id.as_str())));
-    let id = format!("{system}.{}", peer.pseudonym(&record).long());
+    let id = format!("{system}.{}", peer.pseudonym(&record).to_full_string());
     HeldRecord {
         record: synthetic_path(record.kind.as_str(), &id),
         fields,
@@ -245,7 +249,11 @@ pub(super) fn load_former_values(
         let superseded = history.into_iter().skip(1);
 
         for old in superseded.filter(|old| old.version > last_foreign_version) {
-            let id = format!("{}.{}", peer.pseudonym(&path.record).long(), old.version);
+            let id = format!(
+                "{}.{}",
+                peer.pseudonym(&path.record).to_full_string(),
+                old.version
+            );
             let fields = vec![
                 (FieldName::from_literal("of"), Value::text(old.path)),
                 (FieldName::from_literal("value"), old.value),
@@ -288,7 +296,7 @@ pub(super) fn load_log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<HeldR
     }];
 
     let query = view::ListEntries {
-        peer: Some(peer.id.long()),
+        peer: Some(peer.id.to_full_string()),
         since: None,
         page: Page::ALL,
     };

@@ -26,10 +26,9 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
+    peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship, subject},
     sharing::{
         audit,
-        feed::FeedHead,
         systems::{self, System},
     },
     step::{
@@ -225,14 +224,15 @@ impl Task for ListOpenRequests {
     type Output = Listing<OpenRequest>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        FeedHead::load_for_company(tx)?;
+        subject::require_company(tx)?;
         let Self(page) = self;
         let systems = System::load_all(tx)?;
 
         // The cursor is the position in the order, so that it stays valid when its own request
         // ends.
-        let position =
-            |request: &Request| request_cursor(request.answer_due(), &request.shown_id.long());
+        let position = |request: &Request| {
+            request_cursor(request.answer_due(), &request.shown_id.to_full_string())
+        };
         let mut requests = Request::load_all_open(tx)?;
         requests.retain(|request| !request.is_ours);
         if let Some(after) = &page.after {
@@ -309,7 +309,7 @@ impl PutPart {
         let is_theirs = |request: &Request| {
             self.person
                 .as_ref()
-                .is_none_or(|person| *person == request.relationship.long())
+                .is_none_or(|person| *person == request.relationship.to_full_string())
         };
         let request = Request::find_by_prefix_where(tx, &self.request, |request| {
             !request.is_ours && is_theirs(request)

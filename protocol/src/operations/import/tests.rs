@@ -670,11 +670,11 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
     assert_eq!(held(&undone.held_back)[0].0, "contact/bo/phone");
     assert_eq!(value(&mut ours, "contact/ana/phone"), "typed");
     assert_eq!(value(&mut ours, "contact/ana/phone_2"), "777");
-    let undone = undoes(&mut ours, &import.long(), Consent::Given).unwrap();
+    let undone = undoes(&mut ours, &import.to_full_string(), Consent::Given).unwrap();
     assert_eq!((undone.removed, undone.next), (1, None));
     assert_eq!(records(&mut ours), ["contact/ana", "contact/cleo"]);
     assert!(matches!(
-        undoes(&mut ours, &import.long(), Consent::Given),
+        undoes(&mut ours, &import.to_full_string(), Consent::Given),
         Err(Refusal::ImportIsUndone { .. })
     ));
     // The older file is still known, and the undone one can be imported again.
@@ -728,7 +728,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     );
 
     for (id, left) in ids.iter().rev().zip(["112", "111", ""]) {
-        undoes(&mut ours, &id.long(), Consent::Missing).unwrap();
+        undoes(&mut ours, &id.to_full_string(), Consent::Missing).unwrap();
         assert_eq!(value(&mut ours, "contact/ana/phone"), left);
     }
 }
@@ -874,7 +874,7 @@ fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
         .progress
         .import
         .unwrap()
-        .long();
+        .to_full_string();
     let mut undone = changed(
         &mut ours,
         command::UndoImport {

@@ -176,14 +176,14 @@ impl Task for ListImports {
         if let Some(after) = &self.page.after {
             let index = items
                 .iter()
-                .position(|import| import.import.long() == *after)
+                .position(|import| import.import.to_full_string() == *after)
                 .ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?;
             items.drain(..=index);
         }
 
         Ok(self
             .page
-            .collect(items.into_iter(), |import| import.import.long()))
+            .collect(items.into_iter(), |import| import.import.to_full_string()))
     }
 }
 
@@ -197,13 +197,13 @@ fn find_by_prefix(tx: &Tx<'_>, prefix: &str) -> StepResult<(ImportId, ImportRow)
     let mut matches = Vec::new();
     for (key, row) in tx.scan_all::<ImportRow>(&Key::imports(&bytes))? {
         let id = key.import_id();
-        if id.long().starts_with(prefix) {
+        if id.to_full_string().starts_with(prefix) {
             matches.push((id, row));
         }
     }
 
     if matches.len() > 1 {
-        let ids = matches.iter().map(|(id, _)| id.long());
+        let ids = matches.iter().map(|(id, _)| id.to_full_string());
         return Err(Refusal::ambiguous(prefix, ids).into());
     }
     Ok(matches.pop().ok_or_else(unknown)?)
@@ -233,7 +233,11 @@ pub fn undo(
 ) -> StepResult<Undone> {
     let (id, mut import) = find_by_prefix(tx, id_prefix)?;
     if let Some(at) = import.undone_at {
-        return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
+        return Err(Refusal::ImportIsUndone {
+            id: id.to_full_string(),
+            at,
+        }
+        .into());
     }
 
     let all_pages = Key::import_pages_of(id);

@@ -210,7 +210,7 @@ impl Stepwise for Grants {
         for (grant, item) in grants.iter().zip(views) {
             items.push(Dated {
                 at: grant.not_before,
-                cursor: grant.shown_id.long(),
+                cursor: grant.shown_id.to_full_string(),
                 item,
             });
         }
@@ -273,7 +273,7 @@ impl Stepwise for Asks {
         asks.sort_by_key(|ask| (ask.at, ask.id));
         let dated = |ask: Ask| Dated {
             at: ask.at,
-            cursor: ask.shown_id.long(),
+            cursor: ask.shown_id.to_full_string(),
             item: ask.effective_in(peer.state).view(&peer.petname),
         };
         Ok(asks.into_iter().map(dated).collect())

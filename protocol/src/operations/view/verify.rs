@@ -138,7 +138,8 @@ fn verify_log(
         view.gaps
             .push(("verify-head", entry_location(peer, log.id, last)));
     }
-    view.heads.push((log.id.long(), last, hex(&log.last_hash)));
+    view.heads
+        .push((log.id.to_full_string(), last, hex(&log.last_hash)));
     Ok(())
 }
 

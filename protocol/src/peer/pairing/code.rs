@@ -56,7 +56,7 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     ids: |tx| {
         Ok(CodeRow::load_all(tx)?
             .iter()
-            .map(|row| row.id.long())
+            .map(|row| row.id.to_full_string())
             .collect())
     },
     read: |tx, id| {
@@ -147,7 +147,7 @@ impl CodeRow {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::code(self.id), self);
-        SHARED.note_changed(tx, &self.id.long());
+        SHARED.note_changed(tx, &self.id.to_full_string());
     }
 
     fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
@@ -194,10 +194,11 @@ impl Task for RemoveCode {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
         let mut candidates = CodeRow::load_active(tx)?;
         candidates.retain(|row| {
-            self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code)
+            self.code.len() > CodeId::PREFIX.len()
+                && row.id.to_full_string().starts_with(&self.code)
         });
         if candidates.len() > 1 {
-            let ids = candidates.iter().map(|row| row.id.long());
+            let ids = candidates.iter().map(|row| row.id.to_full_string());
             return Err(Refusal::ambiguous(&self.code, ids).into());
         }
 

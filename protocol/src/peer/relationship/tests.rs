@@ -49,7 +49,7 @@ fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     let named = |ours: &mut Ours, name: &str| {
         ours.sees(|tx| Relationship::resolve(tx, name).map(|found| found.id))
     };
-    let long = peers[1].ours.long();
+    let long = peers[1].ours.to_full_string();
     ours.does(command::Rename {
         old: "shop".to_owned(),
         new: "grocer".to_owned(),
@@ -198,7 +198,7 @@ fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
         .unwrap_err();
     assert_eq!(refusal.id(), "about-not-chosen");
     ours.does(command::Rename {
-        old: peers[0].ours.long(),
+        old: peers[0].ours.to_full_string(),
         new: "10043".to_owned(),
     })
     .unwrap();

@@ -88,7 +88,7 @@ pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> StepResult<BTreeSet<Relati
 
     let mut peers = BTreeSet::new();
     for id in grants {
-        match Grant::find_by_prefix(tx, &id.long()) {
+        match Grant::find_by_prefix(tx, &id.to_full_string()) {
             Ok(grant) => peers.extend([grant.relationship]),
             Err(StepError::Refused(_)) => {}
             Err(error) => return Err(error),

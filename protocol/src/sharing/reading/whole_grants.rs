@@ -120,7 +120,7 @@ pub(crate) fn readable_grants(
 
         let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
         let view = HeldGrantView {
-            grant: grant.shown_id.long(),
+            grant: grant.shown_id.to_full_string(),
             purpose: grant.purpose.clone(),
             mode: grant.mode,
             as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
@@ -162,7 +162,7 @@ pub(crate) fn views_without_values(
             && !outdated.contains(&grant.id)
     });
     let views = grants.iter().map(|grant| HeldGrantView {
-        grant: grant.shown_id.long(),
+        grant: grant.shown_id.to_full_string(),
         purpose: grant.purpose.clone(),
         mode: grant.mode,
         as_of: None,
@@ -293,7 +293,8 @@ fn record_of(selector: &Selector, cell: &Key) -> (RecordPath, Option<Pseudonym>)
         Selector::Field(path) => (path.record.clone(), None),
         Selector::Column { kind, .. } => {
             let pseudonym = cell.cell_pseudonym();
-            let id = RecordId::parse(&pseudonym.long()).expect("a pseudonym is a plain id");
+            let id =
+                RecordId::parse(&pseudonym.to_full_string()).expect("a pseudonym is a plain id");
             (
                 RecordPath {
                     kind: kind.clone(),

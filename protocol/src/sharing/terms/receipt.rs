@@ -51,7 +51,7 @@ pub struct LoanSigned {
 pub fn statement(grant: &Granted, named: &[Recipient]) -> String {
     let mut lines = vec![
         format!("agreement {}", hex(&grant.agreement)),
-        format!("grant {}", grant.grant.long()),
+        format!("grant {}", grant.grant.to_full_string()),
         format!("purpose {}", grant.purpose),
         format!("mode {}", grant.mode.as_str()),
         format!("from {}", grant.not_before.as_millis()),

@@ -58,7 +58,7 @@ impl Proposal {
         let long_id = |proposal: &Self| {
             proposal
                 .agreement
-                .map(|hash| AgreementId::from_hash(&hash).long())
+                .map(|hash| AgreementId::from_hash(&hash).to_full_string())
         };
         proposals.retain(|proposal| long_id(proposal).is_some_and(|id| id.starts_with(id_prefix)));
         if proposals.len() > 1 {
@@ -223,7 +223,7 @@ impl Task for ListProposals {
         proposals.sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown_id));
         let Listing { items, next } = self
             .page
-            .select(proposals, |proposal| proposal.shown_id.long());
+            .select(proposals, |proposal| proposal.shown_id.to_full_string());
         let sets = if items.is_empty() {
             Vec::new()
         } else {

@@ -59,7 +59,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .command(
                     shop,
                     RemoveCode {
-                        code: code.id.long()
+                        code: code.id.to_full_string()
                     }
                 )
                 .answer,

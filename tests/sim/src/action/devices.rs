@@ -21,8 +21,13 @@ pub fn act(actors: &mut Actors<'_>) {
     };
 
     for id in ended {
-        let done = actors.command(node, command::Forget { peer: id.long() });
-        actors.model.look_at_grants(actors.world, node, done.span);
+        let done = actors.command(
+            node,
+            command::Forget {
+                peer: id.to_full_string(),
+            },
+        );
+        actors.model.observe_grants(actors.world, node, done.span);
     }
     let Some(Ok((devices, _))) = actors.command(node, ListDevices).answer else {
         return;
@@ -38,7 +43,7 @@ pub fn act(actors: &mut Actors<'_>) {
     );
     if let Some(grant) = actors.rng.pick(&loans).copied() {
         actors.say(|world| format!("{} asks its device to take back {grant}", world.name(node)));
-        actors.command(node, RequestRevocation(grant.long()));
+        actors.command(node, RequestRevocation(grant.to_full_string()));
     }
 
     let others = actors
@@ -50,8 +55,8 @@ pub fn act(actors: &mut Actors<'_>) {
     let are_strangers = |other: &NodeId| {
         actors
             .world
-            .known(node, *other)
-            .or(actors.world.known(*other, node))
+            .known_peer(node, *other)
+            .or(actors.world.known_peer(*other, node))
             .is_none()
     };
     let others = Vec::from_iter(others.filter(are_strangers));

@@ -18,7 +18,7 @@ use allod_protocol::{
 use super::{Actors, Done, purpose};
 use crate::{
     network::NodeId,
-    story::{all, set, text_of},
+    scenario::{full_page, set, text_of},
 };
 
 impl Actors<'_> {
@@ -107,7 +107,7 @@ impl Actors<'_> {
             readings: Vec::new(),
         };
         write("count", number.to_string(), Some(Type::Integer), written);
-        let wall = self.world.wall(node);
+        let wall = self.world.wall_clock(node);
         self.say(|world| format!("{} writes several fields", world.name(node)));
         let done = self.command(
             node,
@@ -133,7 +133,7 @@ impl Actors<'_> {
         }
 
         for (path, text) in wrote {
-            self.model.wrote(
+            self.model.record_write(
                 self.world,
                 node,
                 &path,
@@ -151,11 +151,11 @@ impl Actors<'_> {
         let path = "contact/me/street";
         let long = usize::try_from(self.rng.between(66_000, 250_000)).expect("a value has an end");
         let text = format!("text {number} {}", "x".repeat(long));
-        let wall = self.world.wall(node);
+        let wall = self.world.wall_clock(node);
         self.say(|world| format!("{} writes much to {path}", world.name(node)));
         let done = self.command(node, set(path, &text));
         let path = path.parse().expect("a field path");
-        self.model.wrote(
+        self.model.record_write(
             self.world,
             node,
             &path,
@@ -170,7 +170,7 @@ impl Actors<'_> {
     fn import_twice(&mut self, node: NodeId) {
         let texts = [self.text(), self.text(), self.text()];
         let first = self.rng.below(30);
-        let wall = self.world.wall(node);
+        let wall = self.world.wall_clock(node);
         let wrote: Vec<(FieldPath, String)> = (first..)
             .zip(texts)
             .map(|(record, text)| {
@@ -209,7 +209,7 @@ impl Actors<'_> {
         let done = self.command(node, import(false));
 
         for (path, text) in &wrote {
-            self.model.wrote(
+            self.model.record_write(
                 self.world,
                 node,
                 path,
@@ -316,7 +316,7 @@ impl Actors<'_> {
             .expect("three modes");
         let until = self
             .world
-            .wall(vendor)
+            .wall_clock(vendor)
             .after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
         self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
 
@@ -348,7 +348,7 @@ impl Actors<'_> {
             view::ListAsks {
                 direction: Some(AskDirection::Out),
                 only_open: false,
-                page: all(),
+                page: full_page(),
             },
         );
 

@@ -11,7 +11,7 @@ use allod_protocol::{
 };
 
 use super::Actors;
-use crate::{inspect::intact, model::Acknowledged, whose::Whom};
+use crate::{inspect::intact, model::Acknowledged, subjects::ExpectedSubject};
 
 const RIGHTS: [Right; 6] = [
     Right::Access,
@@ -63,7 +63,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 ..Explanation::default()
             };
             let reply = Reply {
-                request: one.shown_id.long(),
+                request: one.shown_id.to_full_string(),
                 step,
                 explanation,
             };
@@ -102,19 +102,19 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let erasing = open
         .iter()
         .filter(|one| !one.is_ours && one.body.right == Right::Erase);
-    let askers: Vec<Whom> = actors.world.inspect(node, |tx| {
+    let askers: Vec<ExpectedSubject> = actors.world.inspect(node, |tx| {
         erasing
-            .map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag))
+            .map(|one| ExpectedSubject::Peer(intact(Relationship::load(tx, one.key().0)).tag))
             .collect()
     });
-    erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
+    erasable.retain(|path| askers.contains(&actors.world.subject_of(node, &path.record)));
     actors.commands(node, [task]);
 
     // Any other record that is gone now breaks I5.
     for path in erasable {
         actors
             .model
-            .removed(actors.world, node, &path, Acknowledged::Perhaps);
+            .record_removal(actors.world, node, &path, Acknowledged::Perhaps);
     }
 }
 
@@ -130,7 +130,7 @@ fn part(system: &str, request: &Request, keeps: bool) -> PutPart {
     PutPart {
         system: system.to_owned(),
         person: None,
-        request: request.shown_id.long(),
+        request: request.shown_id.to_full_string(),
         page: 1,
         more: false,
         records: Vec::new(),

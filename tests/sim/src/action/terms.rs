@@ -36,7 +36,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .expect("there are responses")
                 .clone();
             Reply {
-                id: one.shown_id.long(),
+                id: one.shown_id.to_full_string(),
                 response,
             }
             .into_any()

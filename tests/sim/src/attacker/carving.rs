@@ -19,7 +19,9 @@ use allod_protocol::{
     wire::{body::CellContent, header::Header},
 };
 
-use super::{Loot, OpenRow, Search, Spoils, cell_keys, open_rows, padding, plunder, row_keys};
+use super::{
+    Decrypted, OpenRow, Search, StolenData, cell_keys, decrypt_all, open_rows, padding, row_keys,
+};
 
 /// `version:1 ‖ suite:2 ‖ nonce:24 ‖ com:32`
 const HEADER_BYTES: usize = 59;
@@ -104,7 +106,7 @@ fn find(file: &[u8]) -> impl Iterator<Item = Found<'_>> {
 /// Looks through all bytes of all files, and plunders what the loot and they hold together. `names`
 /// are paths of fields that the attacker guesses.
 #[must_use]
-pub fn carve(loot: &mut Loot, files: &[Vec<u8>], names: &[String]) -> (Carved, Spoils) {
+pub fn carve(loot: &mut StolenData, files: &[Vec<u8>], names: &[String]) -> (Carved, Decrypted) {
     let mut carved = Carved::default();
     let mut seen = BTreeSet::new();
     let found: Vec<Found<'_>> = files
@@ -148,7 +150,7 @@ pub fn carve(loot: &mut Loot, files: &[Vec<u8>], names: &[String]) -> (Carved, S
             .extend(candidates.map(|bytes| (key.clone(), bytes.to_vec())));
     }
 
-    let mut spoils = plunder(loot, Search::Keys);
+    let mut spoils = decrypt_all(loot, Search::Keys);
     let known: BTreeSet<Vec<u8>> = spoils
         .cells
         .iter()
@@ -203,7 +205,7 @@ struct RowPlace {
 }
 
 /// All entries with a payload, as their kept headers tell.
-fn payload_headers(loot: &Loot) -> Vec<(Vec<u8>, Header)> {
+fn payload_headers(loot: &StolenData) -> Vec<(Vec<u8>, Header)> {
     let headers = loot
         .rows
         .iter()
@@ -221,7 +223,7 @@ fn payload_headers(loot: &Loot) -> Vec<(Vec<u8>, Header)> {
 }
 
 /// The keys of the live rows, and of rows that may have existed.
-fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
+fn row_places(loot: &StolenData, names: &[String]) -> Vec<RowPlace> {
     let mut keys: BTreeSet<Vec<u8>> = loot.rows.iter().map(|(key, _)| key.clone()).collect();
     let open = open_rows(loot);
     for vault in &loot.vaults {
@@ -273,7 +275,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
 }
 
 /// The rows of one field: `tag = HMAC(index key, what ‖ 0 ‖ part ‖ …)`.
-fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
+fn keys_of_name(loot: &StolenData, vault: &Vault, name: &str) -> Vec<Key> {
     let parts: Vec<&str> = name.split('/').collect();
     let [kind, id, field] = parts[..] else {
         return Vec::new();

@@ -23,7 +23,7 @@ use allod_protocol::{
     },
 };
 
-use super::{GrantPlace, Loot, OpenRow, SealedCell, Spoils, windows};
+use super::{Decrypted, GrantPlace, OpenRow, SealedCell, StolenData, windows};
 
 /// One entry, with all copies of its parts.
 #[derive(Default)]
@@ -47,7 +47,7 @@ pub(super) struct Entries {
 }
 
 impl Entries {
-    pub(super) fn of_rows(loot: &Loot, relationships: &[Relationship]) -> Self {
+    pub(super) fn of_rows(loot: &StolenData, relationships: &[Relationship]) -> Self {
         let mut entries = Self::default();
         for relationship in relationships {
             for log in [relationship.my_first_log, relationship.their_first_log] {
@@ -113,7 +113,7 @@ impl Entries {
     }
 
     /// Opens all that any chain value leads to.
-    pub(super) fn open(&mut self, rows: &[OpenRow], spoils: &mut Spoils) {
+    pub(super) fn open(&mut self, rows: &[OpenRow], spoils: &mut Decrypted) {
         let mut starts: BTreeSet<(LogId, u64, [u8; 32])> = BTreeSet::new();
         for row in rows {
             let place = match row.table {
@@ -167,7 +167,7 @@ impl Entries {
         sequence: u64,
         body_key: &SecretKey,
         payload_key: &SecretKey,
-        spoils: &mut Spoils,
+        spoils: &mut Decrypted,
     ) -> bool {
         let Some(tag) = self.tags.get(&log).copied() else {
             return false;

@@ -20,7 +20,7 @@ use allod_protocol::{
 };
 use rand_core::{TryCryptoRng, TryRng, utils};
 
-use super::{Loot, Spoils, entries::Entries};
+use super::{Decrypted, StolenData, entries::Entries};
 
 /// A random source that gives one draw again.
 struct Again([u8; 32]);
@@ -80,10 +80,10 @@ struct Hello {
 
 /// Opens what was sent to this side in sessions, and notes the entries.
 pub(super) fn listen(
-    loot: &Loot,
+    loot: &StolenData,
     relationships: &[Relationship],
     entries: &mut Entries,
-    spoils: &mut Spoils,
+    spoils: &mut Decrypted,
 ) {
     if loot.draws.is_empty() {
         return;

@@ -9,7 +9,7 @@ use allod_protocol::{
     },
 };
 
-use super::Loot;
+use super::StolenData;
 use crate::{network::NodeId, world::World};
 
 /// What an attacker can take from the nodes of a simulated world.
@@ -20,7 +20,7 @@ pub trait Exposed {
     /// Everything that a node had since it was exposed, and all that was on any line. `older` are
     /// vaults that it had before.
     #[must_use]
-    fn loot(&self, node: NodeId, older: Vec<Vault>) -> Loot;
+    fn loot(&self, node: NodeId, older: Vec<Vault>) -> StolenData;
 
     /// The ids of all grants whose rows a node's disk holds, as they are.
     #[must_use]
@@ -29,29 +29,29 @@ pub trait Exposed {
     /// What a thief finds who takes the disk as it is now: no old rows, nothing that was only in
     /// memory.
     #[must_use]
-    fn stolen_disk(&self, node: NodeId) -> Loot;
+    fn stolen_disk(&self, node: NodeId) -> StolenData;
 
     /// The same with every row that ever stood on the disk, and what was on the lines.
     #[must_use]
-    fn stolen_disk_with_old_bytes(&self, node: NodeId) -> Loot;
+    fn stolen_disk_with_old_bytes(&self, node: NodeId) -> StolenData;
 }
 
 impl Exposed for World {
     fn expose(&mut self, node: NodeId) {
         self.wiretap.get_or_insert_with(Vec::new);
-        self.nodes[node.0].disk.keep_wreckage();
+        self.nodes[node.0].disk.record_all_writes();
         self.nodes[node.0].rng.keep_draws();
     }
 
-    fn loot(&self, node: NodeId, older: Vec<Vault>) -> Loot {
+    fn loot(&self, node: NodeId, older: Vec<Vault>) -> StolenData {
         let node = &self.nodes[node.0];
         let frames = self
             .wiretap
             .iter()
             .flatten()
             .filter(|frame| frame.channel == Channel::Session);
-        let rows = node.disk.wreckage().iter().cloned();
-        Loot {
+        let rows = node.disk.all_writes().iter().cloned();
+        StolenData {
             rows: rows
                 .chain(
                     node.disk
@@ -82,7 +82,7 @@ impl Exposed for World {
             .collect()
     }
 
-    fn stolen_disk(&self, node: NodeId) -> Loot {
+    fn stolen_disk(&self, node: NodeId) -> StolenData {
         let node = &self.nodes[node.0];
         let rows = node
             .disk
@@ -90,15 +90,15 @@ impl Exposed for World {
             .iter()
             .map(|(key, value)| (key.clone(), value.clone()))
             .collect();
-        Loot {
+        StolenData {
             rows,
             vaults: vec![node.vault()],
-            ..Loot::default()
+            ..StolenData::default()
         }
     }
 
-    fn stolen_disk_with_old_bytes(&self, node: NodeId) -> Loot {
-        Loot {
+    fn stolen_disk_with_old_bytes(&self, node: NodeId) -> StolenData {
+        StolenData {
             draws: Vec::new(),
             ..self.loot(node, Vec::new())
         }

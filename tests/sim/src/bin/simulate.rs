@@ -12,12 +12,12 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_sim::life::{Life, Report, temper_of};
+use allod_sim::life::{Life, Report, market_faults_for_seed};
 use allod_sim::theft::Theft;
 
 const USAGE: &str = "usage: simulate --seeds N [--from M] [--markets] | --seed N [--trace]";
 
-enum Wanted {
+enum Arguments {
     One {
         seed: u64,
         trace: bool,
@@ -30,13 +30,13 @@ enum Wanted {
 }
 
 fn main() -> ExitCode {
-    match wanted() {
-        Some(Wanted::One { seed, trace }) => one(seed, trace),
-        Some(Wanted::Many {
+    match parse_arguments() {
+        Some(Arguments::One { seed, trace }) => run_one(seed, trace),
+        Some(Arguments::Many {
             from,
             count,
             has_markets,
-        }) => many(from, count, has_markets),
+        }) => run_many(from, count, has_markets),
         None => {
             eprintln!("{USAGE}");
             ExitCode::from(2)
@@ -44,7 +44,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn wanted() -> Option<Wanted> {
+fn parse_arguments() -> Option<Arguments> {
     let mut arguments = std::env::args().skip(1);
     let mut seed = None;
     let mut seeds = None;
@@ -63,8 +63,8 @@ fn wanted() -> Option<Wanted> {
     }
 
     match (seed, seeds) {
-        (Some(seed), None) => Some(Wanted::One { seed, trace }),
-        (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many {
+        (Some(seed), None) => Some(Arguments::One { seed, trace }),
+        (None, Some(count)) if count > 0 && !trace => Some(Arguments::Many {
             from,
             count,
             has_markets,
@@ -73,13 +73,13 @@ fn wanted() -> Option<Wanted> {
     }
 }
 
-fn one(seed: u64, trace: bool) -> ExitCode {
-    let mut life = Life::of(seed);
+fn run_one(seed: u64, trace: bool) -> ExitCode {
+    let mut life = Life::from_seed(seed);
     if trace {
         life.world.trace.show_lines();
     }
     let began = Instant::now();
-    let report = life.live();
+    let report = life.run();
     println!("{} nodes", life.world.nodes.len());
     summary(1, &report, began.elapsed());
 
@@ -93,18 +93,18 @@ fn one(seed: u64, trace: bool) -> ExitCode {
     );
 
     let began = Instant::now();
-    let mut theft = Theft::of(seed);
+    let mut theft = Theft::from_seed(seed);
     theft.world.trace = std::mem::take(&mut life.world.trace);
-    summary(1, &theft.live(), began.elapsed());
+    summary(1, &theft.run(), began.elapsed());
     ExitCode::SUCCESS
 }
 
-fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
+fn run_many(from: u64, count: u64, has_markets: bool) -> ExitCode {
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
     let seeds = (0..)
         .map(|number| from.wrapping_add(number))
-        .filter(|seed| !has_markets || temper_of(*seed).is_some());
+        .filter(|seed| !has_markets || market_faults_for_seed(*seed).is_some());
     let seeds = Mutex::new(seeds.zip(0..count));
     let whole = Mutex::new(Report::default());
     let failed = Mutex::new(BTreeMap::new());
@@ -122,9 +122,11 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
                         return;
                     };
 
-                    let mut life = Life::of(seed);
+                    let mut life = Life::from_seed(seed);
                     life.world.trace.drop_digest();
-                    match catch_unwind(AssertUnwindSafe(|| [life.live(), Theft::of(seed).live()])) {
+                    match catch_unwind(AssertUnwindSafe(|| {
+                        [life.run(), Theft::from_seed(seed).run()]
+                    })) {
                         Ok(reports) => {
                             let mut whole = whole.lock().expect("nobody panics while adding");
                             reports

@@ -13,7 +13,7 @@ use super::Life;
 use crate::{
     model::GrantFacts,
     network::NodeId,
-    story::{all, text_of},
+    scenario::{full_page, text_of},
     world::World,
 };
 
@@ -22,7 +22,7 @@ impl World {
     #[must_use]
     pub fn gifts(&self, node: NodeId) -> BTreeMap<FieldPath, FieldView> {
         let records = self.inspect(node, |tx| {
-            record::export(tx, None, &all()).expect("a home that nobody touched reads")
+            record::export(tx, None, &full_page()).expect("a home that nobody touched reads")
         });
         let given = records
             .items

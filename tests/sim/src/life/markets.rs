@@ -15,7 +15,7 @@ use allod_protocol::{
 use super::Life;
 use crate::{
     inspect::intact,
-    market::{Temper, url},
+    market::{MarketFaults, url},
     network::NodeId,
     node::Reach,
     rng::TestRng,
@@ -27,10 +27,10 @@ const REPEATED_WITHIN: Duration = Duration::from_secs(15 * 3_600);
 
 /// How the markets of a seed behave; none if its life has no markets.
 #[must_use]
-pub fn temper_of(seed: u64) -> Option<Temper> {
+pub fn market_faults_for_seed(seed: u64) -> Option<MarketFaults> {
     match seed % 7 {
-        2 => Some(Temper::FLAKY),
-        6 => Some(Temper::LYING),
+        2 => Some(MarketFaults::FLAKY),
+        6 => Some(MarketFaults::LYING),
         _ => None,
     }
 }
@@ -80,7 +80,7 @@ impl Life {
         if self.world.seed / 7 % 2 != 1 {
             return;
         }
-        if self.world.known(vendor, NodeId(0)).is_none() {
+        if self.world.known_peer(vendor, NodeId(0)).is_none() {
             self.actors().pair(vendor, NodeId(0));
             self.world.settle();
         }
@@ -116,7 +116,7 @@ impl Life {
     /// The markets work again. The two that were apart both run, and still never meet unless a
     /// restore needs it.
     pub(super) fn calm_markets(&mut self) {
-        self.world.markets.temper = Temper::default();
+        self.world.markets.temper = MarketFaults::default();
         NAMES
             .iter()
             .for_each(|name| self.world.set_market_down(name, false));

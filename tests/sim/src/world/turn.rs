@@ -15,7 +15,7 @@ use allod_protocol::{
 };
 
 use super::{Coming, World, micros};
-use crate::{invariant::Seen, network::NodeId};
+use crate::{invariant::ObservedChange, network::NodeId};
 
 /// As in the daemon: what waits is handled together up to this many events.
 const BATCH_EVENTS_MAX: usize = 256;
@@ -70,7 +70,7 @@ impl Together {
 impl World {
     /// Puts an event in a node's inbox, and schedules its turn.
     pub(super) fn receive(&mut self, id: NodeId, event: Event) {
-        if !self.runs(id) {
+        if !self.is_running(id) {
             return;
         }
         self.nodes[id.0].inbox.push_back(event);
@@ -168,7 +168,7 @@ impl World {
         let now_us = self.now_us;
         if self.trace.is_read() {
             let words = format!("{} takes in {}", self.nodes[id.0].name, in_words(&event));
-            self.trace.say(now_us, || words);
+            self.trace.log(now_us, || words);
         }
 
         let node = &mut self.nodes[id.0];
@@ -245,9 +245,9 @@ impl World {
         let vault = engine.vault_mut();
         let found = writes
             .writes()
-            .filter_map(|(key, stored)| Seen::read(vault, writes, key, stored?));
+            .filter_map(|(key, stored)| ObservedChange::read(vault, writes, key, stored?));
         for mut what in found.collect::<Vec<_>>() {
-            if let Seen::Cell {
+            if let ObservedChange::Cell {
                 grant,
                 place,
                 record,
@@ -285,14 +285,14 @@ impl World {
         let process = self.nodes[id.0].process();
         if self.trace.is_read() && !matches!(effect, Effect::Reply { .. }) {
             let words = format!("{} {}", self.nodes[id.0].name, effect_in_words(&effect));
-            self.trace.say(now_us, || words);
+            self.trace.log(now_us, || words);
         }
 
         match effect {
             Effect::Reply { ticket, outcome } => {
                 if self.trace.is_read() {
                     let words = format!("{} answers {outcome:?}", self.nodes[id.0].name);
-                    self.trace.say(now_us, || words);
+                    self.trace.log(now_us, || words);
                 }
                 self.answers.insert(ticket.0, outcome);
             }

@@ -13,8 +13,8 @@ use allod_protocol::{
     step::{command::Mode, tx::Tx},
     wire::body::Read,
 };
-use allod_sim::attacker::{Search, plunder, simulated::Exposed, try_all};
-use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
+use allod_sim::attacker::{Search, decrypt_all, simulated::Exposed, try_all};
+use allod_sim::{World, network::NodeId, rng::TestRng, scenario::GrantOptions};
 
 const FIELDS: [&str; 9] = [
     "contact/me/city",
@@ -59,7 +59,7 @@ impl Life {
         let alice = world.person("alice");
         let vendors: Vec<NodeId> = ["shop", "bank", "gym"]
             .iter()
-            .map(|name| world.vendor(name))
+            .map(|name| world.company(name))
             .collect();
         for vendor in &vendors {
             world.expose(*vendor);
@@ -126,12 +126,12 @@ impl Life {
             return;
         }
 
-        let terms = Terms {
+        let terms = GrantOptions {
             mode,
-            ..Terms::default()
+            ..GrantOptions::default()
         };
         self.world
-            .granted(self.alice, self.vendors[vendor], &selectors, terms);
+            .grant_with_view(self.alice, self.vendors[vendor], &selectors, terms);
         self.world.settle();
         let lent = FIELDS
             .iter()
@@ -186,10 +186,10 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
     let spoils: Vec<_> = life
         .vendors
         .iter()
-        .map(|vendor| plunder(&life.world.loot(*vendor, Vec::new()), search))
+        .map(|vendor| decrypt_all(&life.world.loot(*vendor, Vec::new()), search))
         .collect();
     for (vendor, spoils) in spoils.iter().enumerate() {
-        let known = spoils.known_of(life.values.iter().map(|(_, text)| text.as_str()));
+        let known = spoils.known_among(life.values.iter().map(|(_, text)| text.as_str()));
         let allowed: BTreeSet<&str> = life.allowed[vendor].iter().map(String::as_str).collect();
         let beyond: Vec<_> = known.difference(&allowed).collect();
         let missed: Vec<_> = allowed.difference(&known).collect();
@@ -262,16 +262,16 @@ fn not_even_with_each_32_bytes_that_it_ever_had_as_a_key() {
 fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let mut world = World::seeded(3_000);
     let alice = world.person("alice");
-    let [shop, bank] = ["shop", "bank"].map(|name| world.vendor(name));
+    let [shop, bank] = ["shop", "bank"].map(|name| world.company(name));
     for vendor in [shop, bank] {
         world.expose(vendor);
         world.pair(alice, vendor);
     }
 
     world.set(alice, "contact/me/city", "CANARY-city!");
-    let live = Terms {
+    let live = GrantOptions {
         mode: Mode::Reference,
-        ..Terms::default()
+        ..GrantOptions::default()
     };
     world.grant_on(alice, bank, ["contact/me/city"], live);
     world.settle();
@@ -304,7 +304,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
         "the shop's words have to arrive for this to say something"
     );
 
-    let spoils = plunder(&world.loot(shop, Vec::new()), Search::Everything);
+    let spoils = decrypt_all(&world.loot(shop, Vec::new()), Search::Everything);
     assert!(spoils.sessions > 0 && !spoils.knows("CANARY-city!"));
-    assert!(plunder(&world.loot(bank, Vec::new()), Search::Keys).knows("CANARY-city!"));
+    assert!(decrypt_all(&world.loot(bank, Vec::new()), Search::Keys).knows("CANARY-city!"));
 }

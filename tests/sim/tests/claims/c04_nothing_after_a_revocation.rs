@@ -11,8 +11,8 @@ use allod_protocol::step::{
     command::{Mode, PurgeState},
     table::Table,
 };
-use allod_sim::attacker::{Loot, Search, plunder, simulated::Exposed};
-use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
+use allod_sim::attacker::{Search, StolenData, decrypt_all, simulated::Exposed};
+use allod_sim::{World, network::NodeId, rng::TestRng, scenario::GrantOptions};
 
 const LENT: [&str; 3] = [
     "contact/me/city",
@@ -41,8 +41,8 @@ impl Values {
     }
 }
 
-fn pooled(world: &World, loots: Vec<Loot>, vendors: &[NodeId]) -> Loot {
-    let mut pool = Loot::default();
+fn pooled(world: &World, loots: Vec<StolenData>, vendors: &[NodeId]) -> StolenData {
+    let mut pool = StolenData::default();
     for loot in loots
         .into_iter()
         .chain(vendors.iter().map(|vendor| world.loot(*vendor, Vec::new())))
@@ -82,7 +82,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
             written: Vec::new(),
         };
         let alice = world.person("alice");
-        let [shop, bank, gym] = ["shop", "bank", "gym"].map(|name| world.vendor(name));
+        let [shop, bank, gym] = ["shop", "bank", "gym"].map(|name| world.company(name));
         for vendor in [shop, bank] {
             world.expose(vendor);
         }
@@ -94,7 +94,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         write_all(&mut world, &mut values, alice, "before");
         let grants = [shop, bank, gym].map(|vendor| world.grant(alice, vendor, LENT));
         world.settle();
-        let before: Vec<Loot> = [shop, bank]
+        let before: Vec<StolenData> = [shop, bank]
             .iter()
             .map(|vendor| world.loot(*vendor, Vec::new()))
             .collect();
@@ -107,7 +107,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         write_all(&mut world, &mut values, alice, "after");
         // A node that never heard of the revocation asks again.
         world.stop(shop);
-        let heard: Vec<Loot> = before
+        let heard: Vec<StolenData> = before
             .into_iter()
             .chain([world.loot(shop, Vec::new())])
             .collect();
@@ -115,8 +115,8 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         world.start(shop);
         world.run_for(Duration::from_secs(400));
         write_all(&mut world, &mut values, alice, "later");
-        let spoils = plunder(&pooled(&world, heard, &[shop, bank]), Search::Keys);
-        let known = |when: &str| spoils.known_of(values.of(when)).len();
+        let spoils = decrypt_all(&pooled(&world, heard, &[shop, bank]), Search::Keys);
+        let known = |when: &str| spoils.known_among(values.of(when)).len();
         assert_eq!(
             known("before"),
             values.of("before").len(),
@@ -137,16 +137,16 @@ fn what_was_lent_and_not_yet_delivered_when_it_was_taken_back_never_arrives() {
     for mode in [Mode::Follow, Mode::Once] {
         let mut world = World::seeded(4_100);
         let alice = world.person("alice");
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         world.expose(shop);
         world.pair(alice, shop);
         world.set(alice, "contact/me/city", "CANARY-undelivered!");
         world.set(alice, "contact/me/street", "CANARY-still-lent!");
         world.stop(shop);
         world.settle();
-        let terms = Terms {
+        let terms = GrantOptions {
             mode,
-            ..Terms::default()
+            ..GrantOptions::default()
         };
         world.grant_on(alice, shop, ["contact/me/city", "contact/me/street"], terms);
         world.revoke_fields(alice, shop, &["contact/me/city"]);
@@ -161,7 +161,7 @@ fn what_was_lent_and_not_yet_delivered_when_it_was_taken_back_never_arrives() {
 
         world.start(shop);
         world.run_for(Duration::from_secs(400));
-        let spoils = plunder(&world.loot(shop, Vec::new()), Search::Everything);
+        let spoils = decrypt_all(&world.loot(shop, Vec::new()), Search::Everything);
         assert!(
             spoils.knows("CANARY-still-lent!"),
             "{mode:?}: the attacker is too weak"
@@ -225,7 +225,7 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
         written: Vec::new(),
     };
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.expose(shop);
     world.pair(alice, shop);
     write_all(&mut world, &mut values, alice, "before");
@@ -234,9 +234,9 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
     world.grant(alice, shop, ["contact/me/email"]);
     world.settle();
     let texts = values.of("before");
-    let here = plunder(&world.stolen_disk(shop), Search::Everything);
+    let here = decrypt_all(&world.stolen_disk(shop), Search::Everything);
     assert_eq!(
-        here.known_of(texts.iter().copied()).len(),
+        here.known_among(texts.iter().copied()).len(),
         texts.len(),
         "the attacker is too weak"
     );
@@ -246,15 +246,15 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
-    let live = plunder(&world.stolen_disk(shop), Search::Everything);
+    let live = decrypt_all(&world.stolen_disk(shop), Search::Everything);
     assert!(
         live.knows("CANARY-kept-contact/me/email!"),
         "the other grant goes on"
     );
     assert!(
-        live.known_of(texts.iter().copied()).is_empty(),
+        live.known_among(texts.iter().copied()).is_empty(),
         "the live store opens {:?}",
-        live.known_of(texts)
+        live.known_among(texts)
     );
     assert_eq!(
         (live.key_rows, live.sealed_values()),
@@ -262,8 +262,8 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
         "one key and one cell, of the other grant"
     );
 
-    let old = plunder(&world.stolen_disk_with_old_bytes(shop), Search::Everything);
-    let still = old.known_of(values.of("before"));
+    let old = decrypt_all(&world.stolen_disk_with_old_bytes(shop), Search::Everything);
+    let still = old.known_among(values.of("before"));
     let cells = old.sealed_values() - live.sealed_values();
     println!(
         "after Purged: old bytes hold {cells} sealed values of the grant, and {} of them open",
@@ -277,9 +277,9 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
     // The control: with the vault as it was before, the same bytes open.
     let mut thief = world.stolen_disk_with_old_bytes(shop);
     thief.vaults.push(held);
-    let control = plunder(&thief, Search::Keys);
+    let control = decrypt_all(&thief, Search::Keys);
     assert_eq!(
-        control.known_of(values.of("before")).len(),
+        control.known_among(values.of("before")).len(),
         values.of("before").len()
     );
 }
@@ -290,14 +290,14 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
     let next_keys = |by_rekey: bool, other_rng: bool| {
         let mut world = World::seeded(4_400);
         let alice = world.person("alice");
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         world.expose(shop);
         world.pair(alice, shop);
         world.set(alice, "contact/me/name", "Alice");
         world.set(alice, "contact/me/city", "Paris");
         world.grant(alice, shop, ["contact/me/city"]);
         world.settle();
-        let before = plunder(&world.stolen_disk(shop), Search::Keys).keys;
+        let before = decrypt_all(&world.stolen_disk(shop), Search::Keys).keys;
         if !by_rekey {
             world.remove(alice, "contact/me/city");
             world.settle();
@@ -313,7 +313,7 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
 
-        let after = plunder(&world.stolen_disk(shop), Search::Keys).keys;
+        let after = decrypt_all(&world.stolen_disk(shop), Search::Keys).keys;
         let fresh: BTreeSet<[u8; 32]> = after.difference(&before).copied().collect();
         assert!(!fresh.is_empty(), "no fresh key, rekey {by_rekey}");
         fresh

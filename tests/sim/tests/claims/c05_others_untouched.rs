@@ -55,9 +55,9 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
     for others in [1, 5, 20] {
         let mut world = World::seeded(5_000);
         let alice = world.person("alice");
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         let all: Vec<NodeId> = (0..others)
-            .map(|number| world.vendor(&format!("vendor{number}")))
+            .map(|number| world.company(&format!("vendor{number}")))
             .collect();
         for vendor in all.iter().chain([&shop]) {
             world.pair(alice, *vendor);
@@ -79,7 +79,7 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
             .map(|vendor| world.nodes[vendor.0].disk.rows().clone())
             .collect();
 
-        world.done(
+        world.run_ok(
             alice,
             command::RevokeGrant {
                 grant: grant.clone(),

@@ -15,9 +15,9 @@ use allod_protocol::{
 };
 use allod_sim::{
     World,
-    disk::Refused,
+    disk::WriteFailure,
     network::NodeId,
-    world::{Came, Stopped},
+    world::{CommandResult, Stopped},
 };
 
 fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
@@ -43,7 +43,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
             grant: grant.clone(),
         },
     );
-    let acknowledged = matches!(came, Came::Answer(Ok(_)));
+    let acknowledged = matches!(came, CommandResult::Answer(Ok(_)));
     assert!(
         acknowledged || victim_is_owner,
         "boundary {boundary}: {came:?}"
@@ -138,9 +138,9 @@ fn whenever_the_vendor_crashes_it_ends_up_without_keys_and_cells() {
 #[test]
 fn a_disk_that_refuses_the_revocation_leaves_it_unanswered() {
     for refused in [
-        Refused::Full,
-        Refused::FailedAndLost,
-        Refused::FailedAndKept,
+        WriteFailure::Full,
+        WriteFailure::FailedAndLost,
+        WriteFailure::FailedAndKept,
     ] {
         let (mut world, alice, shop, grant) = lent(6_100);
         world.nodes[alice.0].disk.refuse_next(refused);
@@ -150,12 +150,15 @@ fn a_disk_that_refuses_the_revocation_leaves_it_unanswered() {
                 grant: grant.clone(),
             },
         );
-        assert!(matches!(came, Came::NodeStopped), "{refused:?}: {came:?}");
+        assert!(
+            matches!(came, CommandResult::NodeStopped),
+            "{refused:?}: {came:?}"
+        );
 
         world.start(alice);
         world.run_for(Duration::from_secs(400));
         let revoked = world.grant_of(alice, &grant).state == GrantState::Revoked;
-        assert_eq!(revoked, refused == Refused::FailedAndKept);
+        assert_eq!(revoked, refused == WriteFailure::FailedAndKept);
 
         if !revoked {
             world.revoke(alice, &grant);

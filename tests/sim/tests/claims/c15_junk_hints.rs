@@ -12,7 +12,7 @@ use allod_protocol::{
 use allod_sim::{World, network::NodeId, rng::TestRng};
 use rand_core::Rng;
 
-use super::measured::memory_of;
+use super::counting_allocator::memory_of;
 
 const JUNK: usize = 100_000;
 /// What may be left after all of it: the tables of hints are capped at a few thousand small

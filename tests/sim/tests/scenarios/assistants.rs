@@ -14,7 +14,7 @@ use allod_protocol::{
         value::{Scalar, Value},
     },
     operations::{restore, view},
-    record::answers::FixAnswers,
+    record::answers::PinAnswers,
     sharing::agent::{AgentId, PERSON},
     step::{
         command::{
@@ -289,7 +289,7 @@ fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
             month,
             ends: Timestamp::NEVER,
         };
-        FixAnswers(MonthlyAnswers {
+        PinAnswers(MonthlyAnswers {
             month,
             values: vec![(answer, Scalar::Integer(band))],
         })

@@ -24,17 +24,16 @@ use allod_protocol::{
 };
 use allod_sim::{
     World,
-    evil::{Evil, Met},
+    malicious_peer::{MaliciousPeer, Reaction},
     network::NodeId,
-    story::Terms,
+    scenario::GrantOptions,
 };
 use serde::{Deserialize, Serialize};
 
 use super::{
-    answering,
-    overstepping::{grants, keys},
-    restoring,
-    visits::edit,
+    restore, rights_answers,
+    session_limits::edit,
+    unauthorized_entries::{grants, keys},
 };
 
 const CITY: &str = "contact/me/city";
@@ -64,7 +63,7 @@ fn spend_all(world: &mut World, node: NodeId, peer: &str) {
 }
 
 fn reached(world: &mut World, node: NodeId) -> Vec<(Limit, String)> {
-    let views = world.done(node, command::LimitsReached {});
+    let views = world.run_ok(node, command::LimitsReached {});
     views
         .into_iter()
         .map(|view| (view.limit, view.peer.unwrap_or_default()))
@@ -76,7 +75,7 @@ fn large_grant(world: &World, node: NodeId, number: u8) -> Granted {
     let selector = |place| format!("thing/*/f{place:060}").parse::<Selector>().unwrap();
     Granted {
         selectors: (0..SELECTORS_MAX).map(selector).collect(),
-        ..grants(number, world.wall(node))
+        ..grants(number, world.wall_clock(node))
     }
 }
 
@@ -85,10 +84,10 @@ fn a_flood_of_grants_is_stored_up_to_its_budget_and_keeps_out_no_revocation() {
     let (mut world, alice, shop, grant) = lent(48_001);
     let mallory = world.person("mallory");
     world.pair(shop, mallory);
-    let mut evil = Evil::takes_over(&mut world, mallory, shop);
+    let mut evil = MaliciousPeer::take_over(&mut world, mallory, shop);
     for number in 1..=110 {
         let body = Body::Granted(large_grant(&world, mallory, number));
-        evil.tells(&mut world, &body, Some(&keys(SELECTORS_MAX)));
+        evil.append_and_send(&mut world, &body, Some(&keys(SELECTORS_MAX)));
     }
 
     let held = world.stored_grants(shop, Direction::Held).len();
@@ -106,9 +105,9 @@ fn a_lender_is_refused_the_grant_that_its_peer_would_ignore_and_can_still_revoke
     let (mut world, alice, shop, grant) = lent(48_002);
     spend_all(&mut world, alice, "shop");
     spend_all(&mut world, shop, "alice");
-    let again = world.grant_command(alice, shop, &[CITY], &Terms::default());
+    let again = world.grant_command(alice, shop, &[CITY], &GrantOptions::default());
     assert_eq!(
-        world.outcome(alice, again).unwrap_err(),
+        world.try_run(alice, again).unwrap_err(),
         Refusal::TooManyGrants {
             peer: "shop".to_owned()
         }
@@ -131,7 +130,10 @@ fn asks_and_use_reports_beyond_their_budgets_are_not_stored() {
     world.text(shop, alice, CITY);
     world.run_for(Duration::from_secs(400));
     assert_eq!(
-        (world.asks(alice).len(), world.used(alice, shop).len()),
+        (
+            world.asks(alice).len(),
+            world.reported_uses(alice, shop).len()
+        ),
         (0, 0)
     );
     assert_eq!(
@@ -144,13 +146,13 @@ fn asks_and_use_reports_beyond_their_budgets_are_not_stored() {
 fn requests_and_spare_keys_beyond_their_budgets_are_not_stored() {
     let (mut world, alice, shop, _) = lent(48_004);
     spend_all(&mut world, shop, "alice");
-    answering::ask(&mut world, alice, "shop", Right::Access, &[]);
+    rights_answers::ask(&mut world, alice, "shop", Right::Access, &[]);
     assert_eq!(world.rows(shop, Table::Rights), 0);
 
     let grant = world.stored_grants(shop, Direction::Held)[0].id;
-    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    let mut evil = MaliciousPeer::take_over(&mut world, alice, shop);
     for epoch in 1..10 {
-        evil.tells(
+        evil.append_and_send(
             &mut world,
             &Body::Keys(KeysChanged {
                 grant,
@@ -189,13 +191,13 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         world.stop(alice);
         world.nodes[alice.0].platform = platform;
         world.start(alice);
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         world.add_market(shop, "one");
         world.pair(shop, alice);
         world.set_about(shop, "order/1/item", "tea", "alice");
         world.grant(shop, alice, ["order/1/item"]);
         world.settle();
-        let backup = restoring::backup(&world, shop);
+        let backup = restore::backup(&world, shop);
         let their_log = |tx: &Tx<'_>| {
             let peer = Relationship::resolve(tx, "shop").unwrap();
             (peer.id, log::load_peer(tx, &peer).unwrap())
@@ -215,7 +217,7 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         );
 
         let former = world.inspect(alice, their_log).1.log;
-        world.put_back(shop, backup);
+        world.stop_and_restore(shop, backup);
         world.run_for(Duration::from_secs(4_000));
         let (_, theirs) = world.inspect(alice, their_log);
         assert!(theirs.log != former && theirs.next_sequence > 1);
@@ -226,20 +228,20 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
 #[test]
 fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
     let (mut world, alice, shop, _) = lent(48_006);
-    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    let mut evil = MaliciousPeer::take_over(&mut world, alice, shop);
     let body = Body::Granted(large_grant(&world, alice, 9));
-    evil.tells(&mut world, &body, Some(&keys(SELECTORS_MAX)));
+    evil.append_and_send(&mut world, &body, Some(&keys(SELECTORS_MAX)));
     let first = evil.written(&world) + 1;
     for place in 0..200 {
         let revoked = Revoked {
             grant: GrantId::from_bytes([9; 16]),
             selectors: vec![place],
         };
-        evil.writes(&mut world, &Body::Revoked(revoked), None);
+        evil.append_entry(&mut world, &Body::Revoked(revoked), None);
     }
 
     let message = evil.message(&world, evil.entries(&world, first..=first + 199));
-    let Met::Answer(answer) = evil.says(&mut world, &message) else {
+    let Reaction::Answer(answer) = evil.send_sync(&mut world, &message) else {
         panic!("it is answered")
     };
 

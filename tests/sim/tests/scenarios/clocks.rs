@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     wire::{body::Expired, kind::EntryKind},
 };
-use allod_sim::{World, network::NodeId, story::Terms};
+use allod_sim::{World, network::NodeId, scenario::GrantOptions};
 
 const CITY: &str = "contact/me/city";
 const DAY_MS: i64 = 86_400_000;
@@ -24,9 +24,9 @@ fn lent_for(seed: u64, span: Duration) -> (World, NodeId, NodeId, String) {
         alice,
         shop,
         [CITY],
-        Terms {
+        GrantOptions {
             until: Some(span),
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     world.settle();
@@ -73,7 +73,7 @@ fn a_loan_that_a_leap_of_the_lenders_clock_ended_ends_at_its_holder() {
         (GrantState::Expired, true, PurgeState::Confirmed)
     );
     assert!(
-        world.grant_of(shop, &grant).ended_at <= Some(world.wall(shop)),
+        world.grant_of(shop, &grant).ended_at <= Some(world.wall_clock(shop)),
         "the holder shows no end that lies ahead"
     );
 }
@@ -179,7 +179,12 @@ fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_i
         .map(|untold| untold.readable_until);
     for until in [answered, shown, world.grant_of(alice, &grant).lease_until] {
         assert!(
-            until > Some(world.wall(alice).after(Duration::from_secs(6 * 86_400))),
+            until
+                > Some(
+                    world
+                        .wall_clock(alice)
+                        .after(Duration::from_secs(6 * 86_400))
+                ),
             "{until:?}"
         );
     }

@@ -17,7 +17,9 @@ use allod_protocol::{
     peer::platform::Platform,
     step::command::{self, Direction, Mode, NodeKind, PairingStage, Via, WordsComparison},
 };
-use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
+use allod_sim::{
+    World, malicious_peer::MaliciousPeer, network::NodeId, node::Reach, scenario::GrantOptions,
+};
 
 const CITY: &str = "contact/me/city";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -34,13 +36,13 @@ fn phone(world: &mut World) -> NodeId {
 /// Pairs two nodes. Those in `marking` do it under Devices.
 fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId]) {
     let (invited, text) = world.invitation(inviter);
-    let scanned = world.accepted(scanner, &text).id;
+    let scanned = world.accept_invitation(scanner, &text).id;
     world.pairing(inviter, invited, PairingStage::Open);
     for (node, id, other) in [(inviter, invited, scanner), (scanner, scanned, inviter)] {
         if marking.contains(&node) {
-            world.done(node, MarkDevice(world.name(other).to_owned()));
+            world.run_ok(node, MarkDevice(world.name(other).to_owned()));
         }
-        world.done(
+        world.run_ok(
             node,
             command::Confirm {
                 id,
@@ -55,15 +57,20 @@ fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId])
 fn tend(world: &mut World, nodes: &[NodeId]) {
     for node in nodes.repeat(2) {
         world.run_for(MINUTE);
-        for ended in world.done(node, SyncDevices) {
-            world.done(node, command::Forget { peer: ended.long() });
+        for ended in world.run_ok(node, SyncDevices) {
+            world.run_ok(
+                node,
+                command::Forget {
+                    peer: ended.to_full_string(),
+                },
+            );
         }
     }
     world.run_for(MINUTE);
 }
 
 fn device(world: &mut World, node: NodeId) -> DeviceView {
-    world.done(node, ListDevices).remove(0)
+    world.run_ok(node, ListDevices).remove(0)
 }
 
 struct Homes {
@@ -79,7 +86,7 @@ fn homes(seed: u64, marking: fn([NodeId; 2]) -> Vec<NodeId>) -> Homes {
     let mut world = World::seeded(seed);
     let laptop = world.person_at_home("laptop", &["one"]);
     let phone = phone(&mut world);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(shop, laptop);
     world.set(laptop, CITY, "Lyon");
     world.set(laptop, "identity/me/passport", "12AB34567");
@@ -117,13 +124,13 @@ fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_ope
         phone,
         shop,
         &[CITY],
-        &Terms {
+        &GrantOptions {
             mode: Mode::Reference,
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     assert_eq!(
-        world.outcome(phone, live).unwrap_err(),
+        world.try_run(phone, live).unwrap_err(),
         Refusal::ReferenceOnPhone {}
     );
 
@@ -157,7 +164,7 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
     );
 
     world.stop(laptop);
-    world.done(phone, RequestRevocation(loan.long()));
+    world.run_ok(phone, RequestRevocation(loan.to_full_string()));
     world.run_for(10 * MINUTE);
     assert!(device(&mut world, phone).grants[0].is_requested);
 
@@ -180,18 +187,21 @@ fn a_device_can_neither_borrow_nor_ask_nor_lend() {
         phone,
         ..
     } = linked(3);
-    let lend = world.grant_command(laptop, phone, &[CITY], &Terms::default());
+    let lend = world.grant_command(laptop, phone, &[CITY], &GrantOptions::default());
     assert!(matches!(
-        world.outcome(laptop, lend),
+        world.try_run(laptop, lend),
         Err(Refusal::LendingToDevice { .. })
     ));
 
-    let mut evil = Evil::takes_over(&mut world, phone, laptop);
+    let mut evil = MaliciousPeer::take_over(&mut world, phone, laptop);
     for body in [
-        super::overstepping::asks_for(1, &[CITY]),
-        Body::Granted(super::overstepping::grants(1, world.wall(phone))),
+        super::unauthorized_entries::asks_for(1, &[CITY]),
+        Body::Granted(super::unauthorized_entries::grants(
+            1,
+            world.wall_clock(phone),
+        )),
     ] {
-        evil.tells(&mut world, &body, None);
+        evil.append_and_send(&mut world, &body, None);
     }
     assert!(world.asks(laptop).is_empty() && world.grants(laptop, Direction::Held).is_empty());
 }
@@ -210,14 +220,18 @@ fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothi
             loan,
         } = homes(4, marking);
         let mut seen = world
-            .done(laptop, ListDevices)
+            .run_ok(laptop, ListDevices)
             .into_iter()
-            .chain(world.done(phone, ListDevices));
+            .chain(world.run_ok(phone, ListDevices));
         assert!(seen.all(|one| one.state == LinkState::Waiting
             && one.grants.is_empty()
             && one.newer.is_empty()));
 
-        Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &take_back(loan), None);
+        MaliciousPeer::take_over(&mut world, phone, laptop).append_and_send(
+            &mut world,
+            &take_back(loan),
+            None,
+        );
         world.run_for(MINUTE);
         assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     }
@@ -232,20 +246,20 @@ fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
         shop,
         loan,
     } = homes(5, |_| Vec::new());
-    let mut evil = Evil::takes_over(&mut world, phone, laptop);
+    let mut evil = MaliciousPeer::take_over(&mut world, phone, laptop);
     for body in [Body::Device(DeviceEntry::Marked), take_back(loan)] {
-        evil.tells(&mut world, &body, None);
+        evil.append_and_send(&mut world, &body, None);
     }
 
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     for name in ["phone", "shop"] {
         assert_eq!(
-            world.outcome(laptop, MarkDevice(name.to_owned())),
+            world.try_run(laptop, MarkDevice(name.to_owned())),
             Err(Refusal::NotADevice {})
         );
     }
-    assert!(world.done(laptop, ListDevices).is_empty());
+    assert!(world.run_ok(laptop, ListDevices).is_empty());
 }
 
 fn take_back(grant: GrantId) -> Body {
@@ -273,7 +287,7 @@ fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
     world.stop(laptop);
     world.set_market_down("one", true);
     world.start(phone);
-    world.done(phone, RequestRevocation(loan.long()));
+    world.run_ok(phone, RequestRevocation(loan.to_full_string()));
     world.set_market_down("one", false);
     world.start(laptop);
     world.run_for(DAY);
@@ -295,10 +309,10 @@ fn a_restore_ends_the_link() {
         loan,
     } = linked(7);
     let backup = world.nodes[phone.0].disk.clone();
-    world.put_back(phone, backup);
+    world.stop_and_restore(phone, backup);
     assert!(
         world
-            .outcome(phone, RequestRevocation(loan.long()))
+            .try_run(phone, RequestRevocation(loan.to_full_string()))
             .is_err()
     );
 
@@ -323,14 +337,14 @@ fn a_device_can_offer_only_the_listed_details() {
         let detail = Detail {
             field: field.to_owned(),
             value: "x".to_owned(),
-            at: world.wall(phone),
+            at: world.wall_clock(phone),
         };
         let state = DeviceState {
             details: vec![detail],
             ..DeviceState::default()
         }
         .encode();
-        Evil::takes_over(&mut world, phone, laptop).tells(
+        MaliciousPeer::take_over(&mut world, phone, laptop).append_and_send(
             &mut world,
             &Body::Device(DeviceEntry::State),
             Some(&state),

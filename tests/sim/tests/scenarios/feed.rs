@@ -15,9 +15,9 @@ use allod_protocol::{
         table::Table,
     },
 };
-use allod_sim::{World, connector::Connector, network::NodeId, story::Terms};
+use allod_sim::{World, connector::Connector, network::NodeId, scenario::GrantOptions};
 
-use super::restoring::backup;
+use super::restore::backup;
 
 const CITY: &str = "contact/me/city";
 const EMAIL: &str = "contact/me/email";
@@ -77,19 +77,19 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
     );
     let behind = Vec::from_iter(
         world
-            .done(shop, ListSystems)
+            .run_ok(shop, ListSystems)
             .iter()
             .map(|system| system.behind),
     );
     assert_eq!(
-        (behind, world.done(shop, ListPendingPurges).len()),
+        (behind, world.run_ok(shop, ListPendingPurges).len()),
         (vec![1, 0], 1)
     );
 
     crm.follow(&mut world);
     assert!(!holds(&crm, "Paris"));
     assert_eq!(purge(&mut world, alice, &grant), PurgeState::Confirmed);
-    assert!(world.done(shop, ListPendingPurges).is_empty());
+    assert!(world.run_ok(shop, ListPendingPurges).is_empty());
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait()
     crm.read(&mut world, 10);
     let except = Vec::from_iter(world.relationship_with(shop, alice));
 
-    world.done(
+    world.run_ok(
         shop,
         ConfirmProgress {
             system: "crm".to_owned(),
@@ -116,7 +116,7 @@ fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait()
     );
     assert_eq!(purge(&mut world, bob, &bobs), PurgeState::Confirmed);
     assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
-    world.done(shop, RemoveSystem("crm".to_owned()));
+    world.run_ok(shop, RemoveSystem("crm".to_owned()));
     assert_eq!(purge(&mut world, alice, &grant), PurgeState::Confirmed);
 }
 
@@ -125,7 +125,7 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
     let (mut world, alice, mut crm, grant) = lent(3_003);
     let confirmations = |world: &mut World| {
         world.run_for(A_WHILE);
-        let (_, entries, _) = world.done(
+        let (_, entries, _) = world.run_ok(
             alice,
             view::GrantDetail {
                 grant: grant.clone(),
@@ -150,7 +150,7 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
     assert_eq!(confirmations(&mut world), 2);
     let deeds = Vec::from_iter(
         world
-            .done(crm.node, RecentActivity)
+            .run_ok(crm.node, RecentActivity)
             .iter()
             .map(|activity| activity.kind),
     );
@@ -197,7 +197,7 @@ fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_anot
         (Some(1), true)
     );
     assert_eq!(
-        world.done(shop, RecentActivity)[0].kind,
+        world.run_ok(shop, RecentActivity)[0].kind,
         ActivityKind::Changed
     );
 }
@@ -210,7 +210,7 @@ fn what_was_taken_back_is_not_told_as_lent_again() {
     world.run_for(A_WHILE);
     world.grant(alice, crm.node, [EMAIL]);
     world.settle();
-    let newest = world.done(crm.node, RecentActivity).remove(0);
+    let newest = world.run_ok(crm.node, RecentActivity).remove(0);
     assert_eq!(
         (newest.kind, newest.selectors),
         (ActivityKind::Lent, vec![EMAIL.parse().unwrap()])
@@ -226,9 +226,9 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
         alice,
         shop,
         [EMAIL],
-        Terms {
+        GrantOptions {
             lease: Some(hour),
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     world.settle();
@@ -241,7 +241,7 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
             crm.copy
                 .values()
                 .flatten()
-                .all(|loan| loan.readable_until > Some(world.wall(shop)))
+                .all(|loan| loan.readable_until > Some(world.wall_clock(shop)))
         );
     }
     assert!((8..=13).contains(&moves), "{moves} moves in four leases");
@@ -263,7 +263,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
     );
 
     let latest = world
-        .done(
+        .run_ok(
             alice,
             view::ListLatestEntries {
                 peer: None,
@@ -284,7 +284,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
             reason: "parcel".to_owned(),
         },
     ] {
-        world.done(
+        world.run_ok(
             shop,
             ReadPeople {
                 people: people.clone(),
@@ -294,7 +294,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
         );
     }
 
-    let none = world.done(
+    let none = world.run_ok(
         shop,
         ReadPeople {
             people,
@@ -307,7 +307,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
     world.run_for(A_WHILE);
     let used = Vec::from_iter(
         world
-            .used(alice, shop)
+            .reported_uses(alice, shop)
             .into_iter()
             .map(|used| (used.kept, used.count)),
     );
@@ -320,12 +320,12 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
     let shop = crm.node;
     let people = Vec::from_iter(crm.copy.keys().copied());
     world.set(alice, EMAIL, "alice@example.org");
-    world.grant_on(alice, shop, [EMAIL], Terms::default());
+    world.grant_on(alice, shop, [EMAIL], GrantOptions::default());
     world.settle();
     world.crash(alice);
     world.run_for(A_WHILE);
     for _ in 0..2 {
-        world.done(
+        world.run_ok(
             shop,
             ReadPeople {
                 people: people.clone(),
@@ -339,7 +339,7 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
     world.start(shop);
     world.start(alice);
     world.run_for(A_WHILE);
-    world.done(
+    world.run_ok(
         shop,
         ReadPeople {
             people,
@@ -349,7 +349,7 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
     );
     world.run_for(A_WHILE);
     let used = world
-        .used(alice, shop)
+        .reported_uses(alice, shop)
         .into_iter()
         .filter(|used| used.path == EMAIL);
     assert_eq!(
@@ -363,7 +363,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     let (mut world, alice, mut crm, grant) = lent(3_007);
     let shop = crm.node;
     let copy = backup(&world, shop);
-    world.put_back(shop, copy);
+    world.stop_and_restore(shop, copy);
     world.revoke(alice, &grant);
     let done = ConfirmProgress {
         system: "crm".to_owned(),
@@ -371,11 +371,11 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
         except: Vec::new(),
     };
     assert!(matches!(
-        world.outcome(shop, done),
+        world.try_run(shop, done),
         Err(Refusal::OldCursor {})
     ));
 
-    let page = world.done(
+    let page = world.run_ok(
         shop,
         ReadFeed {
             after: crm.cursor,
@@ -385,7 +385,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
     assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
 
-    world.believe(alice, shop);
+    world.confirm_restore(alice, shop);
     crm.follow(&mut world);
     assert_eq!(
         (purge(&mut world, alice, &grant), holds(&crm, "Paris")),
@@ -397,7 +397,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
 fn a_person_has_no_feed() {
     let (mut world, alice, ..) = lent(3_008);
     assert!(matches!(
-        world.outcome(
+        world.try_run(
             alice,
             ReadFeed {
                 after: None,
@@ -422,7 +422,7 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
 
     let mut listed = Vec::new();
     while let Some((person, ..)) = world
-        .done(
+        .run_ok(
             crm.node,
             ListPeople {
                 customer: None,
@@ -450,8 +450,11 @@ fn a_record_that_is_linked_to_one_customer_leaves_another_who_was_lent_it() {
     world.settle();
     assert_eq!(world.text(bob, shop, "order/7/note"), "for Alice");
 
-    let customer = world.relationship_with(shop, alice).unwrap().long();
-    world.done(
+    let customer = world
+        .relationship_with(shop, alice)
+        .unwrap()
+        .to_full_string();
+    world.run_ok(
         shop,
         Link {
             record: "order/7".parse().unwrap(),

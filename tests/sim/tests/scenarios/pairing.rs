@@ -18,21 +18,21 @@ use allod_protocol::{
 };
 use allod_sim::{
     World,
-    network::{Lines, NodeId},
-    world::{Came, micros},
+    network::{LinkQuality, NodeId},
+    world::{CommandResult, micros},
 };
 
 #[test]
 fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
     let mut world = World::seeded(70);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let thief = world.person("thief");
     let (id, text) = world.invitation(alice);
-    let first = world.accepted(shop, &text);
+    let first = world.accept_invitation(shop, &text);
     assert_eq!(first.stage, PairingStage::Comparing);
 
-    let second = world.accepted(thief, &text);
+    let second = world.accept_invitation(thief, &text);
     assert_eq!(second.stage, PairingStage::Ended);
     assert_eq!(second.ended, Some(Refusal::InvitationUsed {}));
     assert_eq!(world.pairing(alice, id, PairingStage::Open).others_tried, 1);
@@ -42,11 +42,11 @@ fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
 fn two_who_are_connected_are_told_so_and_not_connected_twice() {
     let mut world = World::seeded(8_190);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(alice, shop);
     world.settle();
     let (id, text) = world.invitation(alice);
-    let again = world.accepted(shop, &text);
+    let again = world.accept_invitation(shop, &text);
     assert_eq!(
         again.ended,
         Some(Refusal::ConnectedAlready {
@@ -66,7 +66,7 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
 
     // Giving a petname says that this is another node at the same address.
     let (_, text) = world.invitation(alice);
-    let named = world.outcome(
+    let named = world.try_run(
         shop,
         command::Accept {
             text,
@@ -80,13 +80,13 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
 fn a_used_invitation_stays_used_over_a_crash() {
     let mut world = World::seeded(71);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let thief = world.person("thief");
     let (_, text) = world.invitation(alice);
-    world.accepted(shop, &text);
+    world.accept_invitation(shop, &text);
     world.crash(alice);
     world.start(alice);
-    let second = world.accepted(thief, &text);
+    let second = world.accept_invitation(thief, &text);
     assert_eq!(second.ended, Some(Refusal::InvitationUsed {}));
 }
 
@@ -94,7 +94,7 @@ fn a_used_invitation_stays_used_over_a_crash() {
 fn an_expired_invitation_is_refused_by_both_sides() {
     let mut world = World::seeded(72);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
     world.run_for(Duration::from_secs(121));
     assert_eq!(
@@ -103,7 +103,7 @@ fn an_expired_invitation_is_refused_by_both_sides() {
     );
 
     let refused = world
-        .outcome(
+        .try_run(
             shop,
             command::Accept {
                 text: text.clone(),
@@ -115,7 +115,7 @@ fn an_expired_invitation_is_refused_by_both_sides() {
 
     // A scanner whose clock is wrong comes as far as the inviter.
     world.set_clock_ahead(shop, -3_600_000);
-    let ended = world.accepted(shop, &text);
+    let ended = world.accept_invitation(shop, &text);
     assert_eq!(ended.ended.unwrap().code(), Code::Expired);
 }
 
@@ -123,16 +123,16 @@ fn an_expired_invitation_is_refused_by_both_sides() {
 fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     let mut world = World::seeded(86);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (_, text) = world.invitation(alice);
     world.stop(alice);
-    let ended = world.accepted(shop, &text);
+    let ended = world.accept_invitation(shop, &text);
     assert_eq!(ended.ended, Some(Refusal::InviterSilent {}));
 
     // One that is reached and never answers.
     world.start(alice);
     let (_, text) = world.invitation(alice);
-    let taken = world.give(
+    let taken = world.submit(
         shop,
         command::Accept {
             text,
@@ -141,7 +141,7 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     );
     world.cut(alice, shop);
     world.run_for(Duration::from_secs(900));
-    let Came::Answer(Ok((ended, _))) = world.came_of(taken) else {
+    let CommandResult::Answer(Ok((ended, _))) = world.result_of(taken) else {
         panic!("it ends")
     };
     assert_eq!(ended.ended, Some(Refusal::InviterSilent {}));
@@ -151,10 +151,10 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
 fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     let mut world = World::seeded(73);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
-    let scanned = world.accepted(shop, &text);
-    world.done(
+    let scanned = world.accept_invitation(shop, &text);
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -166,7 +166,7 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     assert_eq!(there.stage, PairingStage::Ended);
 
     for node in [alice, shop] {
-        let peers = world.done(node, command::Peers {});
+        let peers = world.run_ok(node, command::Peers {});
         assert!(peers.is_empty(), "{peers:?}");
     }
 }
@@ -175,15 +175,15 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
 fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     let mut world = World::seeded(74);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (_, text) = world.invitation(alice);
-    world.accepted(shop, &text);
+    world.accept_invitation(shop, &text);
     assert_eq!(world.peer(alice, shop).state, PeerState::Pending);
 
     world.run_for(Duration::from_secs(620));
     for (node, name) in [(alice, "shop"), (shop, "alice")] {
         let refused = world
-            .outcome(
+            .try_run(
                 node,
                 command::Peer {
                     name: name.to_owned(),
@@ -198,11 +198,11 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
 fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     let mut world = World::seeded(75);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.set(alice, "contact/me/city", "Paris");
     let (id, text) = world.invitation(alice);
-    world.accepted(shop, &text);
-    world.done(
+    world.accept_invitation(shop, &text);
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -211,11 +211,11 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     );
     world.settle();
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
-    assert!(world.outcome(alice, command).is_err());
+    assert!(world.try_run(alice, command).is_err());
 
     world.run_for(Duration::from_secs(620));
     let refused = world
-        .outcome(
+        .try_run(
             alice,
             command::Peer {
                 name: "shop".to_owned(),
@@ -229,10 +229,10 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
 fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     let mut world = World::seeded(76);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
-    let scanned = world.accepted(shop, &text);
-    world.done(
+    let scanned = world.accept_invitation(shop, &text);
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -242,7 +242,7 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     world.crash(alice);
     world.start(alice);
 
-    world.done(
+    world.run_ok(
         shop,
         command::Confirm {
             id: scanned.id,
@@ -261,8 +261,8 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
         let alice = world.person("alice");
         let bob = world.person_behind_nat("bob");
         let (id, text) = world.invitation(alice);
-        let scanned = world.accepted(bob, &text);
-        world.done(
+        let scanned = world.accept_invitation(bob, &text);
+        world.run_ok(
             bob,
             command::Confirm {
                 id: scanned.id,
@@ -276,7 +276,7 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
             world.cut(alice, bob);
         }
 
-        world.done(
+        world.run_ok(
             alice,
             command::Confirm {
                 id,
@@ -323,8 +323,8 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
     let alice = world.person("alice");
     let bob = world.person_behind_nat("bob");
     let (_, text) = world.invitation(alice);
-    let scanned = world.accepted(bob, &text);
-    world.done(
+    let scanned = world.accept_invitation(bob, &text);
+    world.run_ok(
         bob,
         command::Confirm {
             id: scanned.id,
@@ -349,11 +349,11 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
 #[test]
 fn who_confirmed_is_told_when_the_others_time_is_over() {
     let mut world = World::seeded(99);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let alice = world.person_behind_nat("alice");
     let (id, text) = world.invitation(shop);
-    world.accepted(alice, &text);
-    world.done(
+    world.accept_invitation(alice, &text);
+    world.run_ok(
         shop,
         command::Confirm {
             id,
@@ -374,8 +374,8 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
     let alice = world.person("alice");
     let bob = world.person_behind_nat("bob");
     let (id, text) = world.invitation(alice);
-    world.accepted(bob, &text);
-    world.done(
+    world.accept_invitation(bob, &text);
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -393,14 +393,14 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
 fn damaged_cut_and_foreign_invitations_each_say_what_they_are() {
     let mut world = World::seeded(77);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (_, text) = world.invitation(alice);
     let mut damaged = text.clone().into_bytes();
     let middle = damaged.len() / 2;
     damaged[middle] = if damaged[middle] == b'A' { b'B' } else { b'A' };
     let refusal = |world: &mut World, node, text: &str| {
         world
-            .outcome(
+            .try_run(
                 node,
                 command::Accept {
                     text: text.to_owned(),
@@ -424,7 +424,7 @@ fn damaged_cut_and_foreign_invitations_each_say_what_they_are() {
     ));
     assert_eq!(refusal(&mut world, alice, &text), Refusal::InvitationOwn {});
     assert_eq!(
-        world.accepted(shop, &text.to_lowercase()).stage,
+        world.accept_invitation(shop, &text.to_lowercase()).stage,
         PairingStage::Comparing
     );
 }
@@ -440,7 +440,7 @@ fn of_many_who_race_for_one_invitation_one_wins() {
     let tickets: Vec<_> = scanners
         .iter()
         .map(|scanner| {
-            world.give(
+            world.submit(
                 *scanner,
                 command::Accept {
                     text: text.clone(),
@@ -453,7 +453,7 @@ fn of_many_who_race_for_one_invitation_one_wins() {
     let mut comparing = 0;
 
     for ticket in tickets {
-        let allod_sim::world::Came::Answer(Ok((view, _))) = world.came_of(ticket) else {
+        let allod_sim::world::CommandResult::Answer(Ok((view, _))) = world.result_of(ticket) else {
             panic!("a pairing");
         };
         match view.stage {
@@ -472,7 +472,7 @@ fn of_many_who_race_for_one_invitation_one_wins() {
 fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
     let mut world = World::seeded(79);
     let alice = world.person_behind_nat("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
@@ -490,9 +490,9 @@ fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
 fn an_invitation_that_was_taken_back_is_good_for_nobody() {
     let mut world = World::seeded(78);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
-    world.done(
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -504,7 +504,7 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
         Some(Refusal::PairingCancelled {})
     );
 
-    let late = world.accepted(shop, &text);
+    let late = world.accept_invitation(shop, &text);
     assert_eq!(
         late.ended.map(|refusal| refusal.code()),
         Some(Code::Expired)
@@ -518,16 +518,16 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
     for seed in 0..120 {
         let mut world = World::seeded(7_900 + seed);
         let alice = world.person("alice");
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         let (id, text) = world.invitation(alice);
-        let scanned = world.accepted(shop, &text);
+        let scanned = world.accept_invitation(shop, &text);
         let (yes, no) = if seed % 2 == 0 {
             ((alice, id), (shop, scanned.id))
         } else {
             ((shop, scanned.id), (alice, id))
         };
 
-        world.done(
+        world.run_ok(
             yes.0,
             command::Confirm {
                 id: yes.1,
@@ -535,7 +535,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
             },
         );
         world.run_for(Duration::from_millis(2 * seed));
-        world.done(
+        world.run_ok(
             no.0,
             command::Confirm {
                 id: no.1,
@@ -554,8 +554,8 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         );
 
         for node in [alice, shop] {
-            assert!(world.runs(node), "seed {seed}: a node stopped");
-            let peers = world.done(node, command::Peers {});
+            assert!(world.is_running(node), "seed {seed}: a node stopped");
+            let peers = world.run_ok(node, command::Peers {});
             assert!(peers.is_empty(), "seed {seed}: {peers:?}");
         }
     }
@@ -567,17 +567,17 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
     // order.
     for seed in 0..80 {
         let mut world = World::seeded(8_100 + seed);
-        world.network.lines = Lines {
+        world.network.lines = LinkQuality {
             least_us: 20_000,
             most_us: 20_000,
-            ..Lines::CALM
+            ..LinkQuality::CALM
         };
         let alice = world.person("alice");
-        let shop = world.vendor("shop");
+        let shop = world.company("shop");
         let (id, text) = world.invitation(alice);
-        let scanned = world.accepted(shop, &text);
+        let scanned = world.accept_invitation(shop, &text);
 
-        world.done(
+        world.run_ok(
             alice,
             command::Confirm {
                 id,
@@ -585,7 +585,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
             },
         );
         world.settle();
-        world.done(
+        world.run_ok(
             shop,
             command::Confirm {
                 id: scanned.id,
@@ -595,7 +595,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
         world.run_for(Duration::from_millis(2 * seed));
 
         if seed % 2 == 0 {
-            world.done(
+            world.run_ok(
                 alice,
                 command::Confirm {
                     id,
@@ -622,11 +622,11 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
 fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
     let mut world = World::seeded(8_181);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
-    let scanned = world.accepted(shop, &text);
+    let scanned = world.accept_invitation(shop, &text);
     for (node, id) in [(alice, id), (shop, scanned.id)] {
-        world.done(
+        world.run_ok(
             node,
             command::Confirm {
                 id,
@@ -637,7 +637,7 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
 
     world.settle();
     world.wiretap = Some(Vec::new());
-    world.done(
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -664,8 +664,8 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     let alice = world.person("alice");
     let bob = world.person_behind_nat("bob");
     let (id, text) = world.invitation(alice);
-    let scanned = world.accepted(bob, &text);
-    world.done(
+    let scanned = world.accept_invitation(bob, &text);
+    world.run_ok(
         alice,
         command::Confirm {
             id,
@@ -675,7 +675,7 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     world.settle();
     world.cut(alice, bob);
 
-    world.done(
+    world.run_ok(
         bob,
         command::Confirm {
             id: scanned.id,
@@ -701,10 +701,10 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
 fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
     let mut world = World::seeded(79);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (_, text) = world.invitation(alice);
-    let scanned = world.accepted(shop, &text);
-    world.done(
+    let scanned = world.accept_invitation(shop, &text);
+    world.run_ok(
         shop,
         command::Confirm {
             id: scanned.id,
@@ -718,7 +718,7 @@ fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
         world.pairing(shop, scanned.id, PairingStage::Waiting).stage,
         PairingStage::Ended
     );
-    assert!(world.runs(alice) && world.runs(shop));
+    assert!(world.is_running(alice) && world.is_running(shop));
 }
 
 #[test]
@@ -727,7 +727,7 @@ fn a_petname_is_what_a_peer_calls_itself_as_far_as_there_is_room_for_a_number() 
     let alice = world.person("alice");
     let names = [55, 56, 57, 64].map(|length| "s".repeat(length));
     for name in &names {
-        let shop = world.vendor(name);
+        let shop = world.company(name);
         world.pair(alice, shop);
     }
 
@@ -775,7 +775,7 @@ fn invitations(
     command: impl Command<Output = Vec<command::InvitationView>>,
 ) -> BTreeMap<InvitationId, &'static str> {
     world
-        .done(node, command)
+        .run_ok(node, command)
         .into_iter()
         .map(|view| (view.id, view.state))
         .collect()
@@ -785,11 +785,11 @@ fn invitations(
 fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_end() {
     let mut world = World::seeded(82);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (used, text) = world.invitation(alice);
-    world.accepted(shop, &text);
+    world.accept_invitation(shop, &text);
     let (taken_back, _) = world.invitation(alice);
-    world.done(
+    world.run_ok(
         alice,
         command::Confirm {
             id: taken_back,
@@ -818,7 +818,7 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
         expected
     );
 
-    let late = world.accepted(shop, &text);
+    let late = world.accept_invitation(shop, &text);
     assert_eq!(
         late.ended.map(|refusal| refusal.code()),
         Some(Code::Expired)
@@ -839,7 +839,7 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
         world.invitation(alice);
     }
 
-    let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite::new(lifetime));
+    let invite = |world: &mut World, lifetime| world.try_run(alice, command::Invite::new(lifetime));
     let refused = invite(&mut world, Duration::from_secs(120)).unwrap_err();
     assert_eq!(
         refused,
@@ -868,11 +868,11 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
 fn so_many_pairings_wait_for_their_people_at_once() {
     let mut world = World::seeded(84);
     let inviters = [world.person("alice"), world.person("bob")];
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     for number in 0..PENDING_MAX {
         let (_, text) = world.invitation(inviters[number % 2]);
         assert_eq!(
-            world.accepted(shop, &text).stage,
+            world.accept_invitation(shop, &text).stage,
             PairingStage::Comparing,
             "{number}"
         );
@@ -883,7 +883,7 @@ fn so_many_pairings_wait_for_their_people_at_once() {
         text: text.clone(),
         petname: None,
     };
-    let refused = world.outcome(shop, accept()).unwrap_err();
+    let refused = world.try_run(shop, accept()).unwrap_err();
     assert_eq!(
         refused,
         Refusal::TooManyOpen {
@@ -897,9 +897,9 @@ fn who_is_not_at_the_other_end_of_a_pairing_cannot_end_it() {
     let mut world = World::seeded(85);
     world.wiretap = Some(Vec::new());
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(alice);
-    world.accepted(shop, &text);
+    world.accept_invitation(shop, &text);
     let mut answers = world
         .wiretap
         .iter()
@@ -912,8 +912,8 @@ fn who_is_not_at_the_other_end_of_a_pairing_cannot_end_it() {
     let declined = PairRequest::Declined {
         attempt: attempt.expect("an attempt began"),
     };
-    let link = world.stranger(alice);
-    world.requests(alice, link, Channel::Pair, declined.encode());
+    let link = world.link_from_stranger(alice);
+    world.request_from_outside(alice, link, Channel::Pair, declined.encode());
     assert_eq!(
         world.pairing(alice, id, PairingStage::Open).stage,
         PairingStage::Comparing
@@ -924,11 +924,11 @@ fn who_is_not_at_the_other_end_of_a_pairing_cannot_end_it() {
 fn no_two_peers_have_one_name() {
     let mut world = World::seeded(86);
     let (alice, shop) = world.paired("alice", "shop");
-    let bank = world.vendor("bank");
+    let bank = world.company("bank");
     world.pair(alice, bank);
     let mut rename = |old: &str, new: &str| {
         world
-            .outcome(
+            .try_run(
                 alice,
                 command::Rename {
                     old: old.to_owned(),
@@ -953,9 +953,9 @@ fn no_two_peers_have_one_name() {
 fn a_pairing_that_nobody_confirms_is_erased_also_after_a_restart() {
     let mut world = World::seeded(87);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (_, text) = world.invitation(alice);
-    world.accepted(shop, &text);
+    world.accept_invitation(shop, &text);
     for (node, is_early) in [(alice, true), (shop, false)] {
         world.crash(node);
         if is_early {
@@ -976,9 +976,9 @@ fn a_pairing_that_nobody_confirms_is_erased_also_after_a_restart() {
 fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
     let mut world = World::seeded(95);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let (id, text) = world.invitation(shop);
-    match world.outcome(
+    match world.try_run(
         shop,
         command::Confirm {
             id,
@@ -989,7 +989,7 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
         other => panic!("{other:?}"),
     }
 
-    world.accepted(alice, &text);
+    world.accept_invitation(alice, &text);
     assert_eq!(
         world.pairing(shop, id, PairingStage::Open).stage,
         PairingStage::Comparing
@@ -1000,10 +1000,10 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
 fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
     let mut world = World::seeded(48_701);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.wiretap = Some(Vec::new());
     let (id, text) = world.invitation(shop);
-    let scanned = world.accepted(alice, &text);
+    let scanned = world.accept_invitation(alice, &text);
     let mut requests = world
         .wiretap
         .iter()
@@ -1014,7 +1014,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
         _ => None,
     });
 
-    world.done(
+    world.run_ok(
         shop,
         command::Confirm {
             id,
@@ -1033,7 +1033,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
     );
     world.run_for(Duration::from_secs(1));
 
-    world.done(
+    world.run_ok(
         alice,
         command::Confirm {
             id: scanned.id,
@@ -1052,9 +1052,9 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
 fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() {
     let mut world = World::seeded(48_702);
     let alice = world.person("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     let text = world
-        .done(
+        .run_ok(
             shop,
             command::AddCode {
                 ask: None,
@@ -1068,7 +1068,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
     world.wiretap = Some(Vec::new());
     let began_us = world.now_us;
 
-    let ticket = world.give(
+    let ticket = world.submit(
         alice,
         command::Accept {
             text,
@@ -1087,7 +1087,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
     }
 
     world.network.lines.lost = 1_000_000;
-    let Came::Answer(outcome) = world.awaited_within(ticket, ACCEPT_WITHIN) else {
+    let CommandResult::Answer(outcome) = world.wait_for_within(ticket, ACCEPT_WITHIN) else {
         panic!("it is answered")
     };
     assert!(outcome.is_err() || outcome.is_ok_and(|(view, _)| view.stage == PairingStage::Ended));

@@ -7,7 +7,7 @@ use allod_protocol::{
     },
     step::command::{self, Mode, ReadContext},
 };
-use allod_sim::{World, network::NodeId, story::Terms};
+use allod_sim::{World, network::NodeId, scenario::GrantOptions};
 
 const PHONE: &str = "contact/me/phone";
 const DELIVERY: &str = "DeliveryOfGoods";
@@ -23,13 +23,13 @@ fn lend_for_selling(
         alice,
         shop,
         selectors,
-        &Terms {
+        &GrantOptions {
             mode,
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     command.lending.purpose = Purpose::parse(SELLING).unwrap();
-    let view = world.done(alice, command);
+    let view = world.run_ok(alice, command);
     world.settle();
     view.grant
 }
@@ -50,7 +50,7 @@ fn read(
         from: Some("alice".to_owned()),
         why,
     };
-    let fields = world.outcome(shop, get)?;
+    let fields = world.try_run(shop, get)?;
     Ok(fields.into_iter().filter_map(|field| field.grant).collect())
 }
 
@@ -83,7 +83,7 @@ fn a_second_grant_makes_no_holder_sign_a_purpose_that_it_did_not_name() {
         }
 
         world.settle();
-        let used = world.used(alice, shop);
+        let used = world.reported_uses(alice, shop);
         assert!(
             !used.is_empty() && used.iter().all(|line| line.purpose.as_str() == DELIVERY),
             "{used:?}"

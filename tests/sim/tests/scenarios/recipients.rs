@@ -24,10 +24,10 @@ use allod_protocol::{
     },
     step::command::{self, AskState, Mode, PairingAsk, ReadPeople, Recipient, Usage},
 };
-use allod_sim::{World, evil::Evil, network::NodeId, trade};
+use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, offer_fixtures};
 
 use super::{
-    restoring::backup,
+    restore::backup,
     wishes::{choice, found},
 };
 
@@ -67,7 +67,7 @@ impl Wine {
             gets.iter().map(|one| one.parse().unwrap()).collect(),
         );
         self.world
-            .outcome(self.shop, RecipientsTask::Add(delivery(), new))
+            .try_run(self.shop, RecipientsTask::Add(delivery(), new))
             .map(drop)
             .map_err(|refusal| refusal.id())
     }
@@ -94,7 +94,7 @@ impl Wine {
             to: to.into(),
             reason: "parcel 7".into(),
         };
-        let read = match self.world.outcome(
+        let read = match self.world.try_run(
             self.shop,
             ReadPeople {
                 people,
@@ -166,9 +166,9 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
     assert!(wine.passes("DPD").is_empty());
 
     let ask = wine.asks();
-    let until = Some(wine.world.wall(wine.ana).after(10 * MINUTE));
+    let until = Some(wine.world.wall_clock(wine.ana).after(10 * MINUTE));
     let only = vec![STREET.parse().unwrap()];
-    wine.world.done(
+    wine.world.run_ok(
         wine.ana,
         command::AnswerAsk {
             ask,
@@ -190,13 +190,16 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
 fn a_lender_whose_program_skips_the_extra_allows_nobody() {
     let mut wine = Wine::opens(53_603);
     let ask = wine.asks();
-    Evil::takes_over(&mut wine.world, wine.ana, wine.shop).changes(&mut wine.world, |tx, shop| {
-        Ask {
-            recipients: Vec::new(),
-            ..Ask::load_all_with(tx, shop.id).unwrap().remove(0)
-        }
-        .save(tx);
-    });
+    MaliciousPeer::take_over(&mut wine.world, wine.ana, wine.shop).edit_home(
+        &mut wine.world,
+        |tx, shop| {
+            Ask {
+                recipients: Vec::new(),
+                ..Ask::load_all_with(tx, shop.id).unwrap().remove(0)
+            }
+            .save(tx);
+        },
+    );
     wine.world.start(wine.ana);
     wine.world.answer_ask(wine.ana, &ask, &[]);
     wine.world.run_for(5 * MINUTE);
@@ -215,7 +218,7 @@ fn what_left_is_reported_after_a_crash_though_she_was_away() {
     wine.world.start(wine.shop);
     wine.world.start(wine.ana);
     wine.world.run_for(5 * MINUTE);
-    let used = wine.world.used(wine.ana, wine.shop);
+    let used = wine.world.reported_uses(wine.ana, wine.shop);
     let said = Vec::from_iter(
         used.iter()
             .map(|one| (one.path.as_str(), one.passed_to.as_deref())),
@@ -237,7 +240,7 @@ fn a_handover_that_crosses_her_disconnecting_is_shown_to_her() {
     assert_eq!(wine.passes("DPD").len(), 2);
     wine.world.stop(wine.shop);
     wine.world.start(wine.ana);
-    wine.world.done(
+    wine.world.run_ok(
         wine.ana,
         command::Forget {
             peer: "shop".to_owned(),
@@ -251,7 +254,7 @@ fn a_handover_that_crosses_her_disconnecting_is_shown_to_her() {
             .passed_at
             .is_some()
     );
-    assert_eq!(wine.world.used(wine.ana, wine.shop).len(), 2);
+    assert_eq!(wine.world.reported_uses(wine.ana, wine.shop).len(), 2);
     assert!(
         wine.world.network.links.is_empty(),
         "nothing is left to exchange"
@@ -263,7 +266,7 @@ fn a_read_in_the_moment_before_she_disconnects_is_reported() {
     let mut wine = Wine::opens(53_691);
     wine.lends(&[]);
     wine.world.text(wine.shop, wine.ana, EMAIL);
-    wine.world.done(
+    wine.world.run_ok(
         wine.ana,
         command::Forget {
             peer: "shop".to_owned(),
@@ -271,7 +274,7 @@ fn a_read_in_the_moment_before_she_disconnects_is_reported() {
     );
     wine.world.run_for(10 * MINUTE);
 
-    let used = wine.world.used(wine.ana, wine.shop);
+    let used = wine.world.reported_uses(wine.ana, wine.shop);
     assert_eq!(
         Vec::from_iter(used.iter().map(|one| (one.path.as_str(), one.count))),
         [(EMAIL, 1)]
@@ -287,7 +290,7 @@ fn a_restored_shop_gets_the_recipients_with_the_loan_that_it_lost() {
     let mut wine = Wine::opens(53_605);
     let before = backup(&wine.world, wine.shop);
     wine.lends(&[]);
-    wine.world.put_back(wine.shop, before);
+    wine.world.stop_and_restore(wine.shop, before);
     wine.world.run_for(5 * MINUTE);
     let held = wine.world.grants(wine.shop, command::Direction::Held);
     assert_eq!(held[0].recipients[0].name, "DPD");
@@ -297,7 +300,7 @@ fn a_restored_shop_gets_the_recipients_with_the_loan_that_it_lost() {
 fn no_rule_lends_to_a_recipient_that_she_never_accepted() {
     let mut wine = Wine::opens(53_606);
     wine.lends(&[]);
-    wine.world.done(
+    wine.world.run_ok(
         wine.ana,
         AddRule(Rule {
             lends: true,
@@ -340,8 +343,13 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
         terms: "SD-BASE-DP".into(),
         until: None,
     };
-    let id = wine.world.done(wine.ana, terms).proposal.shown_id.long();
-    wine.world.done(
+    let id = wine
+        .world
+        .run_ok(wine.ana, terms)
+        .proposal
+        .shown_id
+        .to_full_string();
+    wine.world.run_ok(
         wine.shop,
         Reply {
             id,
@@ -351,7 +359,7 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
     let grant = wine.lends(&[]);
 
     for node in [wine.ana, wine.shop] {
-        let receipt = wine.world.done(node, IssueReceipt(grant.clone()));
+        let receipt = wine.world.run_ok(node, IssueReceipt(grant.clone()));
         assert!(receipt.signatures.iter().all(Option::is_some));
         assert!(
             statement(&receipt.grant, &receipt.recipients)
@@ -381,29 +389,29 @@ fn everybody_is_asked_again_for_a_new_recipient() {
         tally: Default::default(),
         after: None,
     };
-    assert_eq!(wine.world.done(wine.shop, count.clone()).0.asked, 0);
+    assert_eq!(wine.world.run_ok(wine.shop, count.clone()).0.asked, 0);
     wine.adds("Poste", "poste.example", &[NAME]).unwrap();
-    assert_eq!(wine.world.done(wine.shop, count).0.asked, 1);
+    assert_eq!(wine.world.run_ok(wine.shop, count).0.asked, 1);
 }
 
 #[test]
 fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
     let mut wine = Wine::opens(53_609);
-    let until = wine.world.wall(wine.shop).after(600 * MINUTE);
-    wine.world.done(
+    let until = wine.world.wall_clock(wine.shop).after(600 * MINUTE);
+    wine.world.run_ok(
         wine.shop,
-        offers::PublishOffer(trade::offer("Case", &[NAME, EMAIL], until)),
+        offers::PublishOffer(offer_fixtures::offer("Case", &[NAME, EMAIL], until)),
     );
-    wine.world.done(
+    wine.world.run_ok(
         wine.ana,
         wishes::Follow {
             peer: "shop".to_owned(),
             categories: vec![Category::Energy],
         },
     );
-    let wish = wine.world.done(wine.ana, trade::wish(None)).id;
+    let wish = wine.world.run_ok(wine.ana, offer_fixtures::wish(None)).id;
     let offer = found(&mut wine.world, wine.ana, wish)[0].id;
-    wine.world.done(wine.ana, choice(wish, offer));
+    wine.world.run_ok(wine.ana, choice(wish, offer));
     wine.world.settle();
     assert!(wine.passes("DPD").is_empty());
 

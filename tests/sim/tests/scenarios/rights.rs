@@ -14,9 +14,9 @@ use allod_protocol::{
     step::command::PeerState,
     wire::{body::Acknowledged, header::LogHead},
 };
-use allod_sim::{World, evil::Evil, network::NodeId, story::all};
+use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, scenario::full_page};
 
-use super::restoring::backup;
+use super::restore::backup;
 
 pub const A_WHILE: Duration = Duration::from_secs(900);
 
@@ -24,7 +24,7 @@ pub const A_WHILE: Duration = Duration::from_secs(900);
 pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let alice = world.person_behind_nat("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(alice, shop);
     world.settle();
     (world, alice, shop)
@@ -41,7 +41,7 @@ fn erase(peer: &str) -> SendRequest {
 
 fn ask(world: &mut World, alice: NodeId) -> RequestId {
     let id = world
-        .outcome(alice, erase("shop"))
+        .try_run(alice, erase("shop"))
         .unwrap()
         .request
         .shown_id;
@@ -60,10 +60,10 @@ fn reply(
         ..Explanation::default()
     };
     world
-        .outcome(
+        .try_run(
             node,
             Reply {
-                request: id.long(),
+                request: id.to_full_string(),
                 step,
                 explanation,
             },
@@ -72,7 +72,9 @@ fn reply(
 }
 
 pub fn show(world: &mut World, node: NodeId, id: RequestId) -> RequestView {
-    world.outcome(node, ShowRequest(id.long())).unwrap()
+    world
+        .try_run(node, ShowRequest(id.to_full_string()))
+        .unwrap()
 }
 
 #[track_caller]
@@ -99,7 +101,7 @@ pub fn both_are_off(world: &mut World, nodes: [NodeId; 2], days: u64) {
 }
 
 pub fn restore(world: &mut World, node: NodeId, backup: allod_sim::disk::SimDisk) {
-    world.put_back(node, backup);
+    world.stop_and_restore(node, backup);
     world.run_for(A_WHILE);
 }
 
@@ -147,12 +149,12 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
         "2026-12-30",
     );
     let unexplained = Reply {
-        request: id.long(),
+        request: id.to_full_string(),
         step: RequestStep::Extended,
         explanation: Explanation::default(),
     };
     assert_eq!(
-        world.outcome(shop, unexplained).unwrap_err(),
+        world.try_run(shop, unexplained).unwrap_err(),
         Refusal::NeedsGround {}
     );
 
@@ -301,16 +303,16 @@ fn a_freeze_stops_neither_request_nor_answer() {
     for (liar, victim) in [("alice", "shop"), ("shop", "alice")] {
         let (mut world, alice, shop) = paired(1_805);
         let [liar, victim] = [liar, victim].map(|name| world.named(name).unwrap());
-        let mut evil = Evil::takes_over(&mut world, liar, victim);
+        let mut evil = MaliciousPeer::take_over(&mut world, liar, victim);
         let mut message = evil.message(&world, Vec::new());
-        message.heads = vec![evil.signs(
+        message.heads = vec![evil.sign_head(
             &world,
             LogHead {
                 hash: [9; 32],
                 ..evil.head(&world)
             },
         )];
-        evil.says(&mut world, &message);
+        evil.send_sync(&mut world, &message);
         both_are_off(&mut world, [shop, alice], 0);
         assert_eq!(world.peer(victim, liar).state, PeerState::Frozen);
 
@@ -325,17 +327,17 @@ fn a_freeze_stops_neither_request_nor_answer() {
 fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
     let (mut world, alice, shop) = paired(1_806);
     let id = ask(&mut world, alice);
-    let early = world.wall(alice);
+    let early = world.wall_clock(alice);
     both_are_off(&mut world, [shop, alice], 35);
     world.stop(shop);
     let unreceipted = ask(&mut world, alice);
-    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    let mut evil = MaliciousPeer::take_over(&mut world, shop, alice);
     for lie in [
         step(id, RequestStep::Extended, early),
         step(id, RequestStep::Received, Timestamp::NEVER),
         step(unreceipted, RequestStep::Received, Timestamp::NEVER),
     ] {
-        evil.tells(&mut world, &lie, None);
+        evil.append_and_send(&mut world, &lie, None);
     }
 
     expect(
@@ -352,8 +354,8 @@ fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
         RequestState::Waiting,
         "2027-01-29",
     );
-    evil.tells(&mut world, &step(id, RequestStep::Withdrawn, early), None);
-    evil.tells(&mut world, &step(id, RequestStep::Done, early), None);
+    evil.append_and_send(&mut world, &step(id, RequestStep::Withdrawn, early), None);
+    evil.append_and_send(&mut world, &step(id, RequestStep::Done, early), None);
     assert_eq!(show(&mut world, alice, id).state, RequestState::Refused);
 }
 
@@ -365,19 +367,19 @@ fn a_receipt_that_was_held_back_starts_no_new_month() {
     let hers = world.inspect(alice, |tx| {
         log::load_own(tx, &Relationship::resolve(tx, "shop").unwrap()).unwrap()
     });
-    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    let mut evil = MaliciousPeer::take_over(&mut world, shop, alice);
     let mut message = evil.message(&world, Vec::new());
     message.have = vec![Acknowledged {
         log: hers.log,
         sequence: hers.next_sequence - 1,
         hash: hers.last_hash,
     }];
-    evil.says(&mut world, &message);
+    evil.send_sync(&mut world, &message);
     world.stop(alice);
     world.run_for(Duration::from_secs(40 * 86_400));
     world.start(alice);
-    let receipt = step(id, RequestStep::Received, world.wall(shop));
-    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &receipt, None);
+    let receipt = step(id, RequestStep::Received, world.wall_clock(shop));
+    MaliciousPeer::take_over(&mut world, shop, alice).append_and_send(&mut world, &receipt, None);
     assert!(show(&mut world, alice, id).request.body.received.is_some());
     expect(
         &mut world,
@@ -393,9 +395,9 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
     let (mut world, alice, shop) = paired(1_807);
     let first = ask(&mut world, alice);
     both_are_off(&mut world, [shop, alice], 6);
-    let mut evil = Evil::takes_over(&mut world, alice, shop);
-    evil.tells(&mut world, &backdated(first), None);
-    evil.tells(
+    let mut evil = MaliciousPeer::take_over(&mut world, alice, shop);
+    evil.append_and_send(&mut world, &backdated(first), None);
+    evil.append_and_send(
         &mut world,
         &step(first, RequestStep::Refused, Timestamp::NEVER),
         None,
@@ -409,7 +411,7 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
     );
 
     for number in (0..).take(OPEN_MAX) {
-        evil.tells(
+        evil.append_and_send(
             &mut world,
             &backdated(RequestId::from_bytes([number; 16])),
             None,
@@ -425,11 +427,11 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
     );
     assert_eq!(
         world
-            .outcome(
+            .try_run(
                 shop,
                 ListRequests {
                     ours: None,
-                    page: all()
+                    page: full_page()
                 }
             )
             .unwrap()
@@ -443,22 +445,26 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
 fn only_a_company_is_asked_and_not_without_end() {
     let (mut world, alice, shop) = paired(1_808);
     assert!(matches!(
-        world.outcome(shop, erase("alice")),
+        world.try_run(shop, erase("alice")),
         Err(Refusal::NotACompany { .. })
     ));
 
     let id = RequestId::from_bytes([1; 16]);
-    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
+    MaliciousPeer::take_over(&mut world, shop, alice).append_and_send(
+        &mut world,
+        &backdated(id),
+        None,
+    );
     assert!(matches!(
-        world.outcome(alice, ShowRequest(id.long())),
+        world.try_run(alice, ShowRequest(id.to_full_string())),
         Err(Refusal::NoSuchCase { .. })
     ));
 
     for _ in 0..OPEN_MAX {
-        world.outcome(alice, erase("shop")).unwrap();
+        world.try_run(alice, erase("shop")).unwrap();
     }
     assert!(matches!(
-        world.outcome(alice, erase("shop")),
+        world.try_run(alice, erase("shop")),
         Err(Refusal::TooManyCases { .. })
     ));
 }

@@ -17,9 +17,11 @@ use allod_protocol::{
     step::command::{self, AskState, Direction, Mode, NodeKind},
     wire::notice::Notice,
 };
-use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
+use allod_sim::{
+    World, malicious_peer::MaliciousPeer, network::NodeId, node::Reach, scenario::GrantOptions,
+};
 
-use super::restoring::backup;
+use super::restore::backup;
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
@@ -46,14 +48,14 @@ impl Night {
             alice,
             shop,
             [CITY, IBAN, COLUMN],
-            Terms {
+            GrantOptions {
                 until: Some(HOUR),
-                ..Terms::default()
+                ..GrantOptions::default()
             },
         );
 
         world
-            .outcome(
+            .try_run(
                 alice,
                 AddRule(Rule {
                     lends: true,
@@ -67,9 +69,9 @@ impl Night {
     }
 
     fn asks_on(&mut self, who: NodeId, selectors: &[&str], purpose: &str, mode: Mode) -> AskState {
-        let terms = Terms {
+        let terms = GrantOptions {
             mode,
-            ..Terms::default()
+            ..GrantOptions::default()
         };
         let mut lending = self
             .world
@@ -77,7 +79,7 @@ impl Night {
             .lending;
         lending.purpose = Purpose::parse(purpose).unwrap();
 
-        self.world.done(
+        self.world.run_ok(
             who,
             command::Ask {
                 lending,
@@ -108,18 +110,18 @@ impl Night {
     }
 
     fn proves(&mut self, task: ManageDomain) {
-        self.world.outcome(self.shop, task).unwrap();
+        self.world.try_run(self.shop, task).unwrap();
         self.world.settle();
     }
 
     fn finds(&mut self, found: CheckResult) -> State {
         let check = self
             .world
-            .outcome(self.alice, NextCheck(None))
+            .try_run(self.alice, NextCheck(None))
             .unwrap()
             .unwrap();
         self.world
-            .outcome(self.alice, RecordCheck(check, found, Default::default()))
+            .try_run(self.alice, RecordCheck(check, found, Default::default()))
             .unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
@@ -137,14 +139,14 @@ fn leak(selector: &str) -> NotifyBreach {
 fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
     let mut night = Night::falls(22);
     let terms = "SD-BASE-DP".to_owned();
-    let until = Some(night.world.wall(night.alice).after(HOUR));
+    let until = Some(night.world.wall_clock(night.alice).after(HOUR));
     night
         .world
-        .outcome(night.shop, SetsTask::Accept(vec![terms.clone()]))
+        .try_run(night.shop, SetsTask::Accept(vec![terms.clone()]))
         .unwrap();
     night
         .world
-        .outcome(
+        .try_run(
             night.alice,
             Propose {
                 peer: "shop".to_owned(),
@@ -158,9 +160,9 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
         night.alice,
         night.shop,
         [CITY],
-        Terms {
+        GrantOptions {
             until: Some(HOUR / 4),
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     night.world.run_for(HOUR / 2);
@@ -174,20 +176,20 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     let mut night = Night::falls(1);
     let alice = night.alice;
     let shop = night.shop;
-    let impostor = night.world.vendor("impostor");
+    let impostor = night.world.company("impostor");
     night.world.pair(alice, impostor);
     // It even had the same thing once, so only the rule's binding stands in its way.
     night.world.grant_on(
         alice,
         impostor,
         [CITY],
-        Terms {
+        GrantOptions {
             until: Some(HOUR),
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
     for (old, new) in [("shop", "old shop"), ("impostor", "shop")] {
-        night.world.done(
+        night.world.run_ok(
             alice,
             command::Rename {
                 old: old.to_owned(),
@@ -207,7 +209,7 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
         night.world.read(shop, alice, CITY).is_err(),
         "it is lent for no longer than by hand"
     );
-    let (_, deeds) = night.world.outcome(alice, ListRules).unwrap();
+    let (_, deeds) = night.world.try_run(alice, ListRules).unwrap();
     assert_eq!(
         Vec::from_iter(
             deeds
@@ -264,16 +266,16 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
                 paths: Vec::new(),
                 text: String::new(),
             };
-            night.world.outcome(night.alice, request).unwrap();
+            night.world.try_run(night.alice, request).unwrap();
         },
         |night| drop(night.world.revoke_fields(night.alice, night.shop, &[CITY])),
-        |night| drop(night.world.outcome(night.shop, leak(IBAN))),
+        |night| drop(night.world.try_run(night.shop, leak(IBAN))),
         |night| {
             let copy = backup(&night.world, night.alice);
-            night.world.put_back(night.alice, copy);
+            night.world.stop_and_restore(night.alice, copy);
             night.world.run_for(HOUR / 4);
             night.world.resume(night.alice, night.shop);
-            night.world.believe(night.shop, night.alice);
+            night.world.confirm_restore(night.shop, night.alice);
         },
         |night| {
             for domain in ["shop.example", "thief.example"] {
@@ -297,7 +299,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let mut night = Night::falls(3);
     let prove = |name: &str| ManageDomain::Prove(name.to_owned());
     assert_eq!(
-        night.world.outcome(night.alice, prove("alice.example")),
+        night.world.try_run(night.alice, prove("alice.example")),
         Err(Refusal::OnlyCompaniesProve {})
     );
 
@@ -309,7 +311,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
         "a..example",
     ] {
         assert!(
-            night.world.outcome(night.shop, prove(name)).is_err(),
+            night.world.try_run(night.shop, prove(name)).is_err(),
             "{name}"
         );
     }
@@ -329,7 +331,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let wait = |night: &mut Night| {
         night
             .world
-            .outcome(night.alice, NextCheck(None))
+            .try_run(night.alice, NextCheck(None))
             .unwrap()
             .unwrap()
             .wait
@@ -368,7 +370,7 @@ fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
         ..Rule::default()
     };
     assert_eq!(
-        night.world.outcome(night.alice, AddRule(rule)).unwrap_err(),
+        night.world.try_run(night.alice, AddRule(rule)).unwrap_err(),
         Refusal::DiskFull {}
     );
     assert_eq!(night.finds(CheckResult::Named), State::Proven);
@@ -387,23 +389,23 @@ fn a_refusal_wins_and_no_rule_answers_an_assistant() {
             ..Rule::default()
         })
     };
-    night.world.outcome(alice, refuse("contact/*")).unwrap();
+    night.world.try_run(alice, refuse("contact/*")).unwrap();
     assert_eq!(night.asks(shop, &["contact/zoe/name"]), AskState::Declined);
     assert!(night.lends_again());
 
-    night.world.outcome(alice, refuse("phone")).unwrap();
+    night.world.try_run(alice, refuse("phone")).unwrap();
     assert_eq!(
         night.asks(shop, &["contact/me/phone_2"]),
         AskState::Declined
     );
 
-    night.world.outcome(alice, refuse(CITY)).unwrap();
+    night.world.try_run(alice, refuse(CITY)).unwrap();
     assert_eq!(
         [shop, agent].map(|who| night.asks(who, &[CITY])),
         [AskState::Declined, AskState::Open]
     );
 
-    let named = night.world.outcome(
+    let named = night.world.try_run(
         alice,
         AddRule(Rule {
             peer: Some("agent".to_owned()),
@@ -423,7 +425,7 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
     world.stop(alice);
     for selector in [CITY, PHONE] {
         let ask = world.ask(shop, alice, &[selector], &[]);
-        world.done(shop, command::WithdrawAsk { ask });
+        world.run_ok(shop, command::WithdrawAsk { ask });
     }
 
     let ask = world.ask(shop, alice, &[CITY, PHONE, IBAN], &[]);
@@ -431,7 +433,7 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
     world.run_for(HOUR / 4);
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
 
-    let flags = world.outcome(alice, GetFlags(ask)).unwrap();
+    let flags = world.try_run(alice, GetFlags(ask)).unwrap();
     assert_eq!(
         [flags.beyond_purpose, flags.beyond_before],
         [IBAN, PHONE].map(|one| vec![one.parse().unwrap()])
@@ -446,19 +448,19 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
         shop,
     } = Night::falls(6);
     let ben = world.person("ben");
-    let bank = world.vendor("bank");
+    let bank = world.company("bank");
     world.pair(ben, shop);
     world.pair(alice, bank);
     world.set(ben, CITY, "Brest");
     world.grant(ben, shop, [CITY]);
     world.grant(alice, bank, [PHONE]);
-    let since = Some(world.wall(shop));
+    let since = Some(world.wall_clock(shop));
     world.forget(ben, shop);
     world.settle();
     for _ in 0..2 {
         assert_eq!(
             world
-                .outcome(
+                .try_run(
                     shop,
                     NotifyBreach {
                         since,
@@ -470,13 +472,13 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
             ["ben"]
         );
         assert_eq!(
-            world.outcome(shop, leak("account/*/iban")).unwrap().0,
+            world.try_run(shop, leak("account/*/iban")).unwrap().0,
             ["alice"]
         );
     }
     world.run_for(HOUR / 4);
     let touched = |world: &mut World, node| {
-        let views = world.outcome(node, breach::ListBreaches).unwrap();
+        let views = world.try_run(node, breach::ListBreaches).unwrap();
         Vec::from_iter(
             views
                 .iter()
@@ -490,14 +492,14 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     );
 
     let named = [bank, shop].map(|holder| (world.stored_grants(holder, Direction::Held)[0].id, 0));
-    let mut evil = Evil::takes_over(&mut world, bank, alice);
+    let mut evil = MaliciousPeer::take_over(&mut world, bank, alice);
     for number in 0..=NOTICES_MAX {
         let notice = Notice::Breach {
             touched: named.to_vec(),
             since: None,
             text: number.to_string(),
         };
-        evil.tells(&mut world, &Body::Notice(notice), None);
+        evil.append_and_send(&mut world, &Body::Notice(notice), None);
     }
     assert_eq!(
         touched(&mut world, alice),

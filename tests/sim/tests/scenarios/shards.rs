@@ -10,7 +10,7 @@ use allod_protocol::{
 };
 use allod_sim::{World, network::NodeId};
 
-use super::finding::serves_file;
+use super::address_discovery::serves_file;
 
 const CITY: &str = "contact/me/city";
 
@@ -22,7 +22,8 @@ fn seconds(count: u64) -> Duration {
 /// that runs answers.
 fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     let mut world = World::seeded(seed);
-    let shards: [NodeId; N] = std::array::from_fn(|number| world.vendor(&format!("shard{number}")));
+    let shards: [NodeId; N] =
+        std::array::from_fn(|number| world.company(&format!("shard{number}")));
     let at = CodeAddresses::Shards(
         shards
             .iter()
@@ -31,7 +32,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
             .collect(),
     );
 
-    let code = world.done(
+    let code = world.run_ok(
         shards[0],
         command::AddCode {
             ask: None,
@@ -39,7 +40,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
             app: None,
         },
     );
-    world.done(shards[0], ManageDomain::Prove("shop.example".to_owned()));
+    world.run_ok(shards[0], ManageDomain::Prove("shop.example".to_owned()));
     for &shard in &shards[1..] {
         world.stop(shard);
         world.nodes[shard.0].disk = world.nodes[shards[0].0].disk.clone();
@@ -100,16 +101,16 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
         let (mut world, [down, mute, busy, serving], code) = company(seed);
         world.stop(down);
         world.nodes[mute.0].is_mute = true;
-        world.room(busy, true);
+        world.set_low_on_space(busy, true);
         let alice = world.person_behind_nat("alice");
-        let scanned = world.accepted(alice, &code);
+        let scanned = world.accept_invitation(alice, &code);
         assert_eq!(
             scanned.stage,
             PairingStage::Comparing,
             "{:?}",
             scanned.ended
         );
-        world.done(
+        world.run_ok(
             alice,
             command::Confirm {
                 id: scanned.id,
@@ -128,7 +129,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
         let bob = world.person_behind_nat("bob");
         world.stop(down);
         assert_eq!(
-            world.accepted(bob, &code).ended,
+            world.accept_invitation(bob, &code).ended,
             Some(Refusal::CounterBusy {}),
             "the code is good"
         );
@@ -139,7 +140,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
 fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     let (mut world, [busy, serving], _) = company(33_010);
     let front = vec!["/dns/shop.example/tcp/4001".to_owned()];
-    let code = world.done(
+    let code = world.run_ok(
         serving,
         command::AddCode {
             ask: None,
@@ -151,7 +152,7 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     world.nodes[serving.0].took_over = front;
     let alice = world.person_behind_nat("alice");
 
-    let scan = world.give(
+    let scan = world.submit(
         alice,
         command::Accept {
             text: code.text,
@@ -165,7 +166,7 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     }
 
     world.nodes[busy.0].took_over.clear();
-    world.awaited(scan);
+    world.wait_for(scan);
     assert_eq!(
         world.peer(alice, serving).addresses,
         world.nodes[serving.0].addresses()
@@ -184,7 +185,9 @@ fn she_leaves_the_other_shards_alone_while_hers_is_down_and_her_revocation_follo
     assert_eq!(strays(&mut world, alice, own, 600), 0);
     world.start(own);
 
-    shards.iter().for_each(|shard| world.move_away(*shard));
+    shards
+        .iter()
+        .for_each(|shard| world.change_addresses(*shard));
     world.revoke(alice, &grant);
     world.run_for(seconds(60));
     let listed = file(&world, &shards);
@@ -207,7 +210,7 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
         ));
 
         let old = world.nodes[own.0].addresses();
-        world.move_away(own);
+        world.change_addresses(own);
         world.revoke(alice, &grant);
         world.run_for(seconds(60));
         let mut listed = file(&world, &shards);
@@ -261,12 +264,12 @@ fn of_two_announced_addresses_she_finds_the_one_that_serves_within_seconds() {
 fn a_code_that_names_all_shards_leads_her_to_her_own() {
     let (mut world, [_, _, own], text) = company(33_050);
     let alice = world.person_behind_nat("alice");
-    world.move_away(own);
+    world.change_addresses(own);
     world.pair(own, alice);
-    world.move_away(own);
+    world.change_addresses(own);
     world.nodes[own.0].moved = 0;
     let peer = world.name(own).to_owned();
-    let (_, found) = world.done(alice, command::Moved { text, peer });
+    let (_, found) = world.run_ok(alice, command::Moved { text, peer });
     assert_eq!(found, world.nodes[own.0].addresses()[1..]);
 }
 

@@ -17,12 +17,12 @@ use allod_protocol::{
 use allod_sim::{
     World,
     disk::SimDisk,
-    evil::{Evil, Met},
+    malicious_peer::{MaliciousPeer, Reaction},
     network::NodeId,
-    story::Terms,
+    scenario::GrantOptions,
 };
 
-use super::restoring::{backup, lent};
+use super::restore::{backup, lent};
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
@@ -31,8 +31,8 @@ const A_WHILE: Duration = Duration::from_secs(800);
 const NONE: [&str; 0] = [];
 
 fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
-    let thief = world.vendor("thief");
-    world.put_back(thief, stolen);
+    let thief = world.company("thief");
+    world.stop_and_restore(thief, stolen);
     world.run_for(A_WHILE);
     thief
 }
@@ -54,7 +54,7 @@ fn much_later(world: &mut World, span: Duration, starts: NodeId) {
 }
 
 fn accept_backup(world: &mut World, node: NodeId, peer: &str) {
-    world.done(
+    world.run_ok(
         node,
         command::AcceptBackup {
             peer: peer.to_owned(),
@@ -90,7 +90,7 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
     for was_restored in [false, true] {
         let (mut world, alice, shop, _) = lent(4_401);
         if was_restored {
-            world.put_back(shop, backup(&world, shop));
+            world.stop_and_restore(shop, backup(&world, shop));
             world.run_for(A_WHILE);
         }
 
@@ -99,12 +99,15 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
                 .unwrap()
                 .log
         });
-        let thief = world.vendor("thief");
+        let thief = world.company("thief");
         world.stop(thief);
         world.nodes[thief.0].disk = backup(&world, shop);
-        let mut evil = Evil::comes_back(&mut world, thief, alice).unwrap();
+        let mut evil = MaliciousPeer::take_over_restored(&mut world, thief, alice).unwrap();
         evil.offer = Some((present, [7; 32]));
-        assert_eq!(evil.says(&mut world, &SyncMessage::empty()), Met::Silence);
+        assert_eq!(
+            evil.send_sync(&mut world, &SyncMessage::empty()),
+            Reaction::Silence
+        );
     }
 }
 
@@ -114,7 +117,7 @@ fn the_session_of_a_machine_that_died_only_delays_its_owners_restore() {
     let home = backup(&world, alice);
     world.network.lines.silent = u32::MAX;
     world.crash(alice);
-    world.put_back(alice, home);
+    world.stop_and_restore(alice, home);
     world.run_for(Duration::from_secs(2));
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-connected"]);
     world.run_for(A_WHILE);
@@ -130,17 +133,17 @@ fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
         alice,
         shop,
         [PHONE],
-        Terms {
+        GrantOptions {
             mode: Mode::Reference,
-            ..Terms::default()
+            ..GrantOptions::default()
         },
     );
-    world.put_back(shop, backup(&world, shop));
+    world.stop_and_restore(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     world.set(alice, CITY, "Lyon");
-    let more = world.grant_command(alice, shop, &[PHONE], &Terms::default());
+    let more = world.grant_command(alice, shop, &[PHONE], &GrantOptions::default());
     assert!(matches!(
-        world.outcome(alice, more),
+        world.try_run(alice, more),
         Err(Refusal::PeerPaused { .. })
     ));
 
@@ -168,7 +171,7 @@ fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
 fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     let mut world = World::seeded(4_404);
     let alice = world.person_behind_nat("alice");
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(alice, shop);
     world.set(alice, CITY, "Paris");
     world.grant(alice, shop, [CITY]);
@@ -188,7 +191,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     ));
     assert!(
         world
-            .outcome(
+            .try_run(
                 shop,
                 command::Resume {
                     peer: "alice".to_owned()
@@ -199,7 +202,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
 
     // However often she restores now, nothing is counted or accepted without approval.
     for _ in 0..=RESTORES_AHEAD_MAX {
-        world.put_back(alice, backup(&world, alice));
+        world.stop_and_restore(alice, backup(&world, alice));
         world.settle();
     }
     world.run_for(6 * A_WHILE);
@@ -212,7 +215,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     world.set(thief, CITY, "Nowhere");
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    world.put_back(alice, backup(&world, alice));
+    world.stop_and_restore(alice, backup(&world, alice));
     world.run_for(A_WHILE);
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"]);
     world.verify(shop);
@@ -235,7 +238,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     // Only the thief hears of a revocation now, so his signature confirms nothing.
     assert_eq!(
         world
-            .told(
+            .run_with_delivery(
                 alice,
                 command::RevokeGrant {
                     grant: grant.clone()
@@ -268,7 +271,7 @@ fn two_restored_backups_at_once_are_a_contest() {
     let home = backup(&world, alice);
     world.stop(alice);
     thief_with(&mut world, home.clone());
-    world.put_back(alice, home);
+    world.stop_and_restore(alice, home);
     world.run_for(A_WHILE);
     assert_eq!(
         doubts(&mut world, shop, alice),
@@ -287,16 +290,16 @@ fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
     world.stop(alice);
     let thief = thief_with(&mut world, stolen.clone());
     for _ in 0..RESTORES_AHEAD_MAX {
-        world.put_back(thief, stolen.clone());
+        world.stop_and_restore(thief, stolen.clone());
         world.run_for(A_WHILE);
     }
     assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-need-a-yes"]);
 
     world.stop(thief);
-    world.put_back(alice, newer);
+    world.stop_and_restore(alice, newer);
     world.run_for(A_WHILE);
     world.resume(alice, shop);
-    world.believe(shop, alice);
+    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }
@@ -305,9 +308,9 @@ fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
 fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     let (mut world, alice, shop, _) = lent(4_408);
     let old = backup(&world, shop);
-    let made = world.wall(shop);
+    let made = world.wall_clock(shop);
     much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
-    world.put_back(shop, old.clone());
+    world.stop_and_restore(shop, old.clone());
     world.run_for(A_WHILE);
     let [waits] = world.peer(alice, shop).doubts[..] else {
         panic!("one doubt")
@@ -331,7 +334,7 @@ fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 
-    world.put_back(shop, backup(&world, shop));
+    world.stop_and_restore(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
 }
@@ -341,12 +344,12 @@ fn an_old_backup_does_not_get_younger_by_naming_a_later_entry() {
     let (mut world, alice, shop, _) = lent(4_409);
     much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
     world.grant(alice, shop, [CITY]);
-    Evil::takes_over(&mut world, shop, alice).changes(&mut world, |tx, relationship| {
+    MaliciousPeer::take_over(&mut world, shop, alice).edit_home(&mut world, |tx, relationship| {
         let mut their = log::load_peer(tx, relationship).unwrap();
         their.next_sequence += 1;
         tx.put(&Key::their_log(relationship.id), &their);
     });
-    world.put_back(shop, backup(&world, shop));
+    world.stop_and_restore(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
 }
@@ -360,20 +363,20 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
     world.start(alice);
     world.settle();
     let frames = world.wiretap.take().unwrap();
-    world.put_back(alice, lost.clone());
+    world.stop_and_restore(alice, lost.clone());
     world.run_for(A_WHILE);
-    let link = world.stranger(shop);
+    let link = world.link_from_stranger(shop);
     let requests = frames
         .into_iter()
         .filter(|frame| frame.to == shop && !frame.is_answer);
-    let answers =
-        requests.filter_map(|frame| world.requests(shop, link, frame.channel, frame.bytes));
+    let answers = requests
+        .filter_map(|frame| world.request_from_outside(shop, link, frame.channel, frame.bytes));
     assert!(answers.count() > 0, "the hello is answered");
 
     world.resume(shop, alice);
     much_later(&mut world, FORMER_KEYS_RETENTION, shop);
     world.nodes[alice.0].disk = lost;
-    assert!(Evil::greets(&mut world, alice, shop).is_none());
+    assert!(MaliciousPeer::try_take_over(&mut world, alice, shop).is_none());
     assert_eq!(
         (
             world.peer(shop, alice).state,

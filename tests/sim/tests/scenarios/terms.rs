@@ -21,13 +21,13 @@ use allod_protocol::{
 };
 use allod_sim::{
     World,
-    evil::Evil,
+    malicious_peer::MaliciousPeer,
     network::NodeId,
     node::Reach,
-    story::{Terms, all},
+    scenario::{GrantOptions, full_page},
 };
 
-use super::restoring::backup;
+use super::restore::backup;
 
 const CITY: &str = "contact/me/city";
 const STRICT: &str = "SD-BASE-DP";
@@ -37,7 +37,7 @@ const A_WHILE: Duration = Duration::from_secs(900);
 fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let alice = world.node("alice", NodeKind::Person, Reach::Anyone);
-    let shop = world.vendor("shop");
+    let shop = world.company("shop");
     world.pair(alice, shop);
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -50,36 +50,41 @@ fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
         terms: terms.to_owned(),
         until: None,
     };
-    world.outcome(alice, task).unwrap().proposal.shown_id.long()
+    world
+        .try_run(alice, task)
+        .unwrap()
+        .proposal
+        .shown_id
+        .to_full_string()
 }
 
 fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Result<String, Refusal> {
     world
-        .outcome(
+        .try_run(
             node,
             Reply {
                 id: id.to_owned(),
                 response,
             },
         )
-        .map(|view| view.proposal.shown_id.long())
+        .map(|view| view.proposal.shown_id.to_full_string())
 }
 
 fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
     world
-        .outcome(node, ShowProposal(id.to_owned()))
+        .try_run(node, ShowProposal(id.to_owned()))
         .unwrap()
         .proposal
 }
 
 fn count(world: &mut World, node: NodeId) -> usize {
     world
-        .outcome(
+        .try_run(
             node,
             ListProposals {
                 peer: None,
                 state: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .unwrap()
@@ -93,7 +98,7 @@ fn counter() -> Response {
 
 fn prefer(world: &mut World, alice: NodeId, name: &str, scope: &str) {
     world
-        .outcome(
+        .try_run(
             alice,
             SetsTask::Default {
                 name: name.to_owned(),
@@ -110,13 +115,13 @@ fn lent(
     command: impl Command<Output = command::GrantedView>,
 ) -> Result<String, &'static str> {
     let granted = world
-        .outcome(alice, command)
+        .try_run(alice, command)
         .map_err(|refusal| refusal.id())?;
     Ok(world.grant_of(alice, &granted.grant).agreement)
 }
 
 fn lend(world: &mut World, alice: NodeId, to: NodeId) -> Result<String, &'static str> {
-    let command = world.grant_command(alice, to, &[CITY], &Terms::default());
+    let command = world.grant_command(alice, to, &[CITY], &GrantOptions::default());
     lent(world, alice, command)
 }
 
@@ -158,7 +163,7 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
 fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     let (mut world, alice, shop) = paired(2_202);
     world
-        .outcome(shop, SetsTask::Accept(vec![LAX.to_owned()]))
+        .try_run(shop, SetsTask::Accept(vec![LAX.to_owned()]))
         .unwrap();
     let [lax, strict] = [LAX, STRICT].map(|terms| propose(&mut world, alice, terms));
     assert_eq!(
@@ -184,7 +189,7 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     assert_eq!(lend(&mut world, alice, posing), Err("terms-cannot-sign"));
 
     world
-        .outcome(
+        .try_run(
             alice,
             SetsTask::New {
                 name: "mine".into(),
@@ -202,10 +207,10 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
 fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
     let (mut world, alice, shop) = paired(2_203);
     let mut lending = world
-        .grant_command(shop, alice, &[CITY], &Terms::default())
+        .grant_command(shop, alice, &[CITY], &GrantOptions::default())
         .lending;
     lending.terms = Some(LAX.to_owned());
-    world.done(
+    world.run_ok(
         shop,
         command::Ask {
             lending,
@@ -251,7 +256,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     reply(&mut world, alice, &id, Response::Decline).unwrap();
     let honest = show(&mut world, alice, &id).body;
     let peer = world.inspect(shop, |tx| Relationship::resolve(tx, "alice").unwrap());
-    let now = world.wall(shop);
+    let now = world.wall_clock(shop);
     let then = |verb, change: &dyn Fn(&mut Negotiation)| {
         let mut body = honest.clone();
         change(&mut body);
@@ -267,7 +272,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         key,
         signature: vec![0; 64],
     });
-    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    let mut evil = MaliciousPeer::take_over(&mut world, shop, alice);
 
     for (lie, body) in [
         ("a second counter-offer", then(Verb::Counter, &|_| {})),
@@ -295,7 +300,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         ),
         ("a domain that did not sign", vouched),
     ] {
-        evil.tells(&mut world, &Body::Terms(body), None);
+        evil.append_and_send(&mut world, &Body::Terms(body), None);
         assert!(
             show(&mut world, alice, &id).body == honest && count(&mut world, alice) == 1,
             "{lie}"
@@ -303,7 +308,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     }
 
     for verb in [Verb::Accept, Verb::Decline] {
-        evil.tells(&mut world, &Body::Terms(then(verb, &|_| {})), None);
+        evil.append_and_send(&mut world, &Body::Terms(then(verb, &|_| {})), None);
         assert_eq!(
             show(&mut world, alice, &id).body.state(),
             NegotiationState::Accepted,
@@ -313,10 +318,10 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
 
     let grant = world.grant(alice, shop, [CITY]);
     let loan = world
-        .outcome(alice, IssueReceipt(grant.clone()))
+        .try_run(alice, IssueReceipt(grant.clone()))
         .unwrap()
         .grant;
-    evil.tells(
+    evil.append_and_send(
         &mut world,
         &Body::LoanSigned(LoanSigned {
             grant: loan.grant,
@@ -326,7 +331,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     );
     assert_eq!(
         world
-            .outcome(alice, IssueReceipt(grant))
+            .try_run(alice, IssueReceipt(grant))
             .unwrap()
             .signatures[1],
         None
@@ -340,15 +345,15 @@ fn a_person_cannot_fill_a_companys_store_with_proposals() {
     let mut body = show(&mut world, alice, &id).body;
     body.first.clauses.truncate(1);
     let peer = world.inspect(alice, |tx| Relationship::resolve(tx, "shop").unwrap());
-    let now = world.wall(alice);
-    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    let now = world.wall_clock(alice);
+    let mut evil = MaliciousPeer::take_over(&mut world, alice, shop);
     for number in 0..PROPOSALS_MAX {
         body.first.salt = (number as u128).to_le_bytes();
         body.steps = Vec::new();
         body.sign(&Parties::new(&peer, true), Verb::Proffer, now, |bytes| {
             peer.signing_identity().sign(SIGNED_AS, bytes)
         });
-        evil.tells(&mut world, &Body::Terms(body.clone()), None);
+        evil.append_and_send(&mut world, &Body::Terms(body.clone()), None);
     }
     assert_eq!(count(&mut world, shop), PROPOSALS_MAX);
 }
@@ -361,21 +366,21 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Accept).unwrap();
     let grant = world.grant(alice, shop, [CITY]);
-    let before = world.outcome(alice, IssueReceipt(grant.clone())).unwrap();
+    let before = world.try_run(alice, IssueReceipt(grant.clone())).unwrap();
     assert!(!before.signatures.contains(&None));
 
-    world.put_back(shop, its);
+    world.stop_and_restore(shop, its);
     world.run_for(A_WHILE);
-    world.believe(alice, shop);
+    world.confirm_restore(alice, shop);
     assert_eq!(
-        world.outcome(shop, IssueReceipt(grant)).unwrap().signatures,
+        world.try_run(shop, IssueReceipt(grant)).unwrap().signatures,
         before.signatures
     );
 
-    world.put_back(alice, hers);
+    world.stop_and_restore(alice, hers);
     world.run_for(A_WHILE);
-    world.believe(alice, shop);
-    world.believe(shop, alice);
+    world.confirm_restore(alice, shop);
+    world.confirm_restore(shop, alice);
     for node in [alice, shop] {
         assert_eq!(
             show(&mut world, node, &id).agreement,

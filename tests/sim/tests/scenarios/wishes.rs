@@ -26,15 +26,15 @@ use allod_protocol::{
 };
 use allod_sim::{
     World,
-    attack::{is_in, opened},
-    evil::Evil,
+    disk_attacker::{any_contains, decrypt_all_rows},
+    malicious_peer::MaliciousPeer,
     network::NodeId,
-    story::all,
-    trade::{self, KEEPS, OWN_TEXT},
+    offer_fixtures::{self, KEEPS, OWN_TEXT},
+    scenario::full_page,
 };
 use strum::IntoEnumIterator;
 
-use super::{answering, restoring::backup};
+use super::{restore::backup, rights_answers};
 
 pub const NAME: &str = "contact/me/name";
 pub const DAY: Duration = Duration::from_secs(86_400);
@@ -43,12 +43,12 @@ const SAYS: &str = "green power only";
 const TERMS: &str = "SD-BASE-DP";
 
 pub fn offer(world: &World, shop: NodeId, name: &str) -> Offer {
-    trade::offer(name, &[NAME], world.wall(shop).after(DAY))
+    offer_fixtures::offer(name, &[NAME], world.wall_clock(shop).after(DAY))
 }
 
 pub fn found(world: &mut World, person: NodeId, wish: WishId) -> Vec<OfferView> {
     world.settle();
-    world.done(person, wishes::ListWishOffers(wish.long()))
+    world.run_ok(person, wishes::ListWishOffers(wish.to_full_string()))
 }
 
 pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
@@ -63,7 +63,7 @@ pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
 
 pub fn deal(world: &mut World, person: NodeId, wish: WishId) -> DealState {
     world
-        .done(person, wishes::ShowWish(wish.long()))
+        .run_ok(person, wishes::ShowWish(wish.to_full_string()))
         .deal
         .expect("she chose")
         .state
@@ -71,9 +71,9 @@ pub fn deal(world: &mut World, person: NodeId, wish: WishId) -> DealState {
 
 /// Whether anything that a node's vault opens holds a text, overwritten rows included.
 pub fn has_seen(world: &World, node: NodeId, text: &str) -> bool {
-    is_in(
+    any_contains(
         text,
-        &opened(&world.nodes[node.0].disk, &world.nodes[node.0].vault()),
+        &decrypt_all_rows(&world.nodes[node.0].disk, &world.nodes[node.0].vault()),
     )
 }
 
@@ -82,14 +82,14 @@ fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, WishId) {
     let (ana, volt) = world.paired("ana", "volt");
     world.set(ana, NAME, "Anastasia");
     world.set(ana, PHONE, "06 39 98");
-    let wish = world.done(ana, trade::wish(terms)).id;
+    let wish = world.run_ok(ana, offer_fixtures::wish(terms)).id;
     (world, ana, volt, wish)
 }
 
 fn sending(wish: WishId, peer: &str) -> wishes::SendWish {
     let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
     wishes::SendWish {
-        wish: wish.long(),
+        wish: wish.to_full_string(),
         peer: peer.to_owned(),
         tells,
         says: SAYS.to_owned(),
@@ -98,13 +98,15 @@ fn sending(wish: WishId, peer: &str) -> wishes::SendWish {
 
 fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
     world.settle();
-    world.done(shop, offers::ListPeerWishes(all())).items
+    world
+        .run_ok(shop, offers::ListPeerWishes(full_page()))
+        .items
 }
 
 fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
     let wish = open_at(world, shop)[0].id.short();
     Ok(world
-        .outcome(
+        .try_run(
             shop,
             offers::QuotePeer {
                 wish,
@@ -120,7 +122,7 @@ fn quoted(world: &mut World, shop: NodeId, name: &str) -> OfferId {
 }
 
 fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
-    world.done(
+    world.run_ok(
         person,
         wishes::Follow {
             peer: "volt".to_owned(),
@@ -130,7 +132,7 @@ fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
 }
 
 fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
-    world.done(
+    world.run_ok(
         node,
         SetsTask::New {
             name: name.to_owned(),
@@ -151,7 +153,7 @@ fn names(world: &mut World, person: NodeId, wish: WishId) -> Vec<String> {
 
 fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
     world
-        .done(shop, offers::ShowOffer(offer.long()))
+        .run_ok(shop, offers::ShowOffer(offer.to_full_string()))
         .chosen_by
         .into_iter()
         .map(|one| one.peer)
@@ -161,15 +163,15 @@ fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
 #[test]
 fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_end() {
     let (mut world, ana, volt, wish) = customer(31_000, Some(TERMS));
-    let [watt, ohm] = ["watt", "ohm"].map(|name| world.vendor(name));
+    let [watt, ohm] = ["watt", "ohm"].map(|name| world.company(name));
     [watt, ohm]
         .into_iter()
         .for_each(|shop| world.pair(shop, ana));
     for peer in ["volt", "watt", "watt"] {
-        world.done(ana, sending(wish, peer));
+        world.run_ok(ana, sending(wish, peer));
     }
     assert_eq!(
-        world.done(ana, wishes::ShowWish(wish.short())).state,
+        world.run_ok(ana, wishes::ShowWish(wish.short())).state,
         WishState::Published
     );
     let at_volt = open_at(&mut world, volt).remove(0);
@@ -196,11 +198,11 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     let before = [volt, ohm].map(|shop| world.peer(shop, ana).their_sequence);
     let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
     assert!(
-        !world.done(ana, choice(wish, picked)),
+        !world.run_ok(ana, choice(wish, picked)),
         "the terms are not signed yet"
     );
     let at = world
-        .done(ana, wishes::ShowWish(wish.long()))
+        .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
         .deal
         .unwrap()
         .at;
@@ -210,12 +212,12 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     let grant = world.stored_grants(watt, Direction::Held).remove(0);
     assert_eq!(grant.not_after, Some(at.after(KEEPS)));
     let signed = world
-        .done(
+        .run_ok(
             watt,
             terms::ListProposals {
                 peer: None,
                 state: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .items
@@ -226,7 +228,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     );
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
     assert_eq!(
-        world.done(ana, wishes::ShowWish(wish.short())).state,
+        world.run_ok(ana, wishes::ShowWish(wish.short())).state,
         WishState::Chosen
     );
 
@@ -247,21 +249,23 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
     let (mut world, ana, volt, wish) = customer(31_001, None);
     world.stop(volt);
     assert_eq!(
-        world.done(ana, sending(wish, "volt")).state,
+        world.run_ok(ana, sending(wish, "volt")).state,
         WishState::Queued
     );
     assert_eq!(
-        world.done(ana, wishes::CloseWish(wish.long())).state,
+        world
+            .run_ok(ana, wishes::CloseWish(wish.to_full_string()))
+            .state,
         WishState::Closed
     );
 
     world.start(volt);
-    world.done(ana, command::Sync { peer: None });
+    world.run_ok(ana, command::Sync { peer: None });
     assert!(open_at(&mut world, volt).is_empty());
     assert_eq!(world.peer(ana, volt).queued, 0);
     assert_eq!(
         world
-            .outcome(ana, sending(wish, "volt"))
+            .try_run(ana, sending(wish, "volt"))
             .unwrap_err()
             .code(),
         Code::Conflict
@@ -272,11 +276,11 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
 fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all() {
     let (mut world, ana, volt, wish) = customer(31_002, Some(TERMS));
     follow(&mut world, ana, &[Category::Energy]);
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
     let plain = found(&mut world, ana, wish).remove(0);
     assert!(!plain.takes_terms);
     assert!(matches!(
-        world.outcome(ana, choice(wish, plain.id)),
+        world.try_run(ana, choice(wish, plain.id)),
         Err(Refusal::OfferAgainstTerms { .. })
     ));
 
@@ -286,11 +290,11 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
         terms: vec![TERMS.to_owned()],
         ..offer(&world, volt, "Plain")
     };
-    let own = world.done(volt, offers::PublishOffer(listed)).id;
+    let own = world.run_ok(volt, offers::PublishOffer(listed)).id;
     let seen = found(&mut world, ana, wish).remove(0).id;
     world.cut(ana, volt);
-    world.done(volt, offers::WithdrawOffer(own.long()));
-    world.done(ana, choice(wish, seen));
+    world.run_ok(volt, offers::WithdrawOffer(own.to_full_string()));
+    world.run_ok(ana, choice(wish, seen));
     world.crash(ana);
     world.start(ana);
     world.heal();
@@ -301,19 +305,19 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     ));
     assert_eq!(chosen_by(&mut world, volt, own), ["ana"]);
     let id = world
-        .done(
+        .run_ok(
             volt,
             terms::ListProposals {
                 peer: None,
                 state: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .items[0]
         .proposal
         .shown_id
-        .long();
-    world.done(
+        .to_full_string();
+    world.run_ok(
         volt,
         terms::Reply {
             id,
@@ -330,10 +334,10 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
             && chosen_by(&mut world, volt, own).is_empty()
     );
 
-    world.done(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
+    world.run_ok(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
     let again = found(&mut world, ana, wish).remove(0).id;
-    world.done(ana, choice(wish, again));
+    world.run_ok(ana, choice(wish, again));
     world.settle();
     assert_eq!(world.text(volt, ana, NAME), "Anastasia");
 }
@@ -347,23 +351,25 @@ fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
         DealFailure::CannotLend,
     ] {
         let (mut world, ana, volt, wish) = customer(31_003, Some(TERMS));
-        world.done(ana, sending(wish, "volt"));
-        let short = trade::offer(
+        world.run_ok(ana, sending(wish, "volt"));
+        let short = offer_fixtures::offer(
             "Short",
             &[NAME],
-            world.wall(volt).after(Duration::from_secs(600)),
+            world.wall_clock(volt).after(Duration::from_secs(600)),
         );
         quote(&mut world, volt, short).unwrap();
         let seen = found(&mut world, ana, wish).remove(0).id;
         world.stop(volt);
-        world.done(ana, choice(wish, seen));
+        world.run_ok(ana, choice(wish, seen));
         assert!(matches!(
-            world.outcome(ana, choice(wish, seen)),
+            world.try_run(ana, choice(wish, seen)),
             Err(Refusal::ChoiceWaits { .. })
         ));
 
         match why {
-            DealFailure::Cancelled => drop(world.done(ana, wishes::CloseWish(wish.long()))),
+            DealFailure::Cancelled => {
+                drop(world.run_ok(ana, wishes::CloseWish(wish.to_full_string())))
+            }
             DealFailure::SellerGone => world.forget(ana, volt),
             DealFailure::CannotLend => world.remove(ana, NAME),
             _ => world.run_for(Duration::from_secs(601)),
@@ -382,8 +388,8 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         let (mut world, ana, volt, _) = customer(31_014, None);
         let save = |world: &mut World, clause| save_terms(world, ana, "mine", clause);
         save(&mut world, "no-sharing");
-        let wish = world.done(ana, trade::wish(Some("mine"))).id;
-        world.done(ana, sending(wish, "volt"));
+        let wish = world.run_ok(ana, offer_fixtures::wish(Some("mine"))).id;
+        world.run_ok(ana, sending(wish, "volt"));
         quoted(&mut world, volt, "Quote");
         let seen = found(&mut world, ana, wish).remove(0).id;
 
@@ -392,11 +398,11 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.grant(ana, volt, ["contact/me/nickname"]);
         world.settle();
         let copy = backup(&world, ana);
-        world.put_back(ana, copy);
+        world.stop_and_restore(ana, copy);
         world.run_for(Duration::from_secs(600));
-        world.done(ana, choice(wish, seen));
+        world.run_ok(ana, choice(wish, seen));
         let at = world
-            .done(ana, wishes::ShowWish(wish.long()))
+            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
             .deal
             .unwrap()
             .at;
@@ -412,8 +418,8 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
 
         world.run_for(Duration::from_secs(3_600));
         world.resume(ana, volt);
-        world.believe(volt, ana);
-        world.done(ana, command::Sync { peer: None });
+        world.confirm_restore(volt, ana);
+        world.run_ok(ana, command::Sync { peer: None });
         world.run_for(Duration::from_secs(600));
         let ends = Vec::from_iter(
             world
@@ -439,7 +445,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
 #[test]
 fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_offer() {
     let (mut world, ana, volt, wish) = customer(31_015, None);
-    world.done(
+    world.run_ok(
         ana,
         SetsTask::Default {
             name: TERMS.to_owned(),
@@ -448,7 +454,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     );
     save_terms(&mut world, volt, "weak", "no-sharing");
 
-    let hers = world.done(
+    let hers = world.run_ok(
         ana,
         terms::Propose {
             peer: "volt".into(),
@@ -459,20 +465,20 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     world.settle();
 
     let id = world
-        .done(
+        .run_ok(
             volt,
             terms::ListProposals {
                 peer: None,
                 state: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .items[0]
         .proposal
         .shown_id
-        .long();
+        .to_full_string();
 
-    world.done(
+    world.run_ok(
         volt,
         terms::Reply {
             id,
@@ -480,34 +486,34 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
         },
     );
     world.settle();
-    world.done(
+    world.run_ok(
         ana,
         terms::Reply {
-            id: hers.proposal.shown_id.long(),
+            id: hers.proposal.shown_id.to_full_string(),
             response: Response::Accept,
         },
     );
-    world.done(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(wish, "volt"));
     quoted(&mut world, volt, "Quote");
     let seen = found(&mut world, ana, wish).remove(0).id;
     assert_eq!(
         world
-            .done(ana, wishes::PreviewChoice(choice(wish, seen)))
+            .run_ok(ana, wishes::PreviewChoice(choice(wish, seen)))
             .terms
             .name,
         TERMS
     );
 
-    world.done(ana, choice(wish, seen));
+    world.run_ok(ana, choice(wish, seen));
     world.settle();
     let agreement = Some(world.stored_grants(ana, Direction::Given)[0].agreement);
     let signed = world
-        .done(
+        .run_ok(
             ana,
             terms::ListProposals {
                 peer: None,
                 state: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .items;
@@ -526,18 +532,18 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
 fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
     const INCOME: &str = "answer/income/monthly";
     let (mut world, ana, volt, wish) = customer(31_004, None);
-    world.done(ana, sending(wish, "volt"));
-    let curious = trade::offer(
+    world.run_ok(ana, sending(wish, "volt"));
+    let curious = offer_fixtures::offer(
         "Curious",
         &[NAME, PHONE, INCOME],
-        world.wall(volt).after(DAY),
+        world.wall_clock(volt).after(DAY),
     );
     quote(&mut world, volt, curious).unwrap();
     let seen = found(&mut world, ana, wish).remove(0).id;
     let month = Month {
         year: 2026,
         month: 12,
-        ends: world.wall(ana).after(DAY),
+        ends: world.wall_clock(ana).after(DAY),
     };
 
     let answers = MonthlyAnswers {
@@ -558,14 +564,14 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
         )
     };
     assert!(matches!(
-        world.outcome(ana, only(None)),
+        world.try_run(ana, only(None)),
         Err(Refusal::OfferAsksDelicate { .. })
     ));
     assert!(matches!(
-        world.outcome(ana, only(Some(&["contact/me/city"]))),
+        world.try_run(ana, only(Some(&["contact/me/city"]))),
         Err(Refusal::OfferDoesNotAsk { .. })
     ));
-    assert!(world.done(ana, only(Some(&[INCOME, NAME]))));
+    assert!(world.run_ok(ana, only(Some(&[INCOME, NAME]))));
 
     world.settle();
     assert_eq!(
@@ -590,8 +596,8 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
     world.pair(volt, bob);
     world.settle();
     let before = world.peer(bob, volt).their_sequence;
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
-    world.done(
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
+    world.run_ok(
         volt,
         offers::PublishOffer(Offer {
             category: Category::Phone,
@@ -602,39 +608,39 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
         areas: Area::parse("FR-75").into_iter().collect(),
         ..offer(&world, volt, "Paris")
     };
-    world.done(volt, offers::PublishOffer(paris));
+    world.run_ok(volt, offers::PublishOffer(paris));
     assert!(names(&mut world, ana, wish).is_empty());
     follow(&mut world, ana, &[Category::Energy]);
     let old = found(&mut world, ana, wish).remove(0).id;
-    assert_eq!(world.done(ana, wishes::ListFollowed)[0].offers.len(), 2);
+    assert_eq!(world.run_ok(ana, wishes::ListFollowed)[0].offers.len(), 2);
 
     let night = world
-        .done(volt, offers::PublishOffer(offer(&world, volt, "Night")))
+        .run_ok(volt, offers::PublishOffer(offer(&world, volt, "Night")))
         .id;
-    world.done(
+    world.run_ok(
         volt,
-        offers::PublishOffer(trade::offer(
+        offers::PublishOffer(offer_fixtures::offer(
             "Flat",
             &[NAME, PHONE],
-            world.wall(volt).after(DAY),
+            world.wall_clock(volt).after(DAY),
         )),
     );
     assert_eq!(names(&mut world, ana, wish), ["Flat", "Night"]);
     assert!(matches!(
-        world.outcome(ana, choice(wish, old)),
+        world.try_run(ana, choice(wish, old)),
         Err(Refusal::NoSuchOffer { .. })
     ));
-    world.done(volt, offers::WithdrawOffer(night.short()));
+    world.run_ok(volt, offers::WithdrawOffer(night.short()));
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert_eq!(world.peer(bob, volt).their_sequence, before);
 
-    world.done(volt, ManageDomain::Prove("shop.volt.example".to_owned()));
-    world.done(ana, BlockedDomains::Add("Volt.example".to_owned()));
+    world.run_ok(volt, ManageDomain::Prove("shop.volt.example".to_owned()));
+    world.run_ok(ana, BlockedDomains::Add("Volt.example".to_owned()));
     assert!(names(&mut world, ana, wish).is_empty());
     follow(&mut world, ana, &[]);
     world.settle();
     let before = world.peer(ana, volt).their_sequence;
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Late")));
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Late")));
     world.settle();
     assert_eq!(
         (
@@ -648,7 +654,7 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
 #[test]
 fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_crashes() {
     let mut world = World::seeded(31_006);
-    let volt = world.vendor("volt");
+    let volt = world.company("volt");
     let people: Vec<NodeId> = (0..52)
         .map(|number| world.person(&format!("p{number}")))
         .collect();
@@ -657,7 +663,7 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
         follow(&mut world, *person, &Vec::from_iter(Category::iter()));
     }
 
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
     world.crash(volt);
     world.start(volt);
     world.run_for(Duration::from_secs(60));
@@ -672,32 +678,32 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
 fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_ends() {
     let (mut world, ana, volt, wish) = customer(31_007, None);
     let flat = world
-        .done(volt, offers::PublishOffer(offer(&world, volt, "Flat")))
+        .run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")))
         .id;
     let copy = backup(&world, volt);
     follow(&mut world, ana, &[Category::Energy]);
-    let first = world.done(ana, trade::wish(None)).id;
+    let first = world.run_ok(ana, offer_fixtures::wish(None)).id;
     let seen = found(&mut world, ana, first).remove(0).id;
-    assert!(world.done(ana, choice(first, seen)));
+    assert!(world.run_ok(ana, choice(first, seen)));
 
-    world.done(ana, sending(wish, "volt"));
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Lost")));
+    world.run_ok(ana, sending(wish, "volt"));
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Lost")));
     quoted(&mut world, volt, "Lost too");
     assert_eq!(names(&mut world, ana, wish).len(), 3);
 
-    world.put_back(volt, copy);
+    world.stop_and_restore(volt, copy);
     world.run_for(Duration::from_secs(600));
     assert!(
         names(&mut world, ana, wish).is_empty(),
         "a thief could make offers too"
     );
 
-    world.believe(ana, volt);
+    world.confirm_restore(ana, volt);
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert!(
         open_at(&mut world, volt).is_empty()
             && world
-                .done(ana, wishes::ShowWish(wish.long()))
+                .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
                 .sent
                 .is_empty()
     );
@@ -707,40 +713,42 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
 #[test]
 fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() {
     let (mut world, ana, volt, closed) = customer(31_008, None);
-    world.done(ana, sending(closed, "volt"));
-    let kept = world.done(ana, trade::wish(None)).id;
-    world.done(ana, sending(kept, "volt"));
+    world.run_ok(ana, sending(closed, "volt"));
+    let kept = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    world.run_ok(ana, sending(kept, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
     world.settle();
     let copy = backup(&world, ana);
-    world.done(ana, wishes::CloseWish(closed.long()));
+    world.run_ok(ana, wishes::CloseWish(closed.to_full_string()));
     follow(&mut world, ana, &[]);
     quoted(&mut world, volt, "Quote");
-    let later = world.done(ana, trade::wish(None)).id;
-    world.done(ana, sending(later, "volt"));
-    world.put_back(ana, copy);
+    let later = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    world.run_ok(ana, sending(later, "volt"));
+    world.stop_and_restore(ana, copy);
     world.run_for(Duration::from_secs(600));
     assert_eq!(open_at(&mut world, volt).len(), 1);
     assert_eq!(names(&mut world, ana, kept), ["Quote"]);
     assert_eq!(
-        world.done(ana, wishes::ShowWish(closed.long())).state,
+        world
+            .run_ok(ana, wishes::ShowWish(closed.to_full_string()))
+            .state,
         WishState::Private
     );
-    assert!(world.done(ana, wishes::ListFollowed).is_empty());
+    assert!(world.run_ok(ana, wishes::ListFollowed).is_empty());
 }
 
 #[test]
 fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
     let (mut world, ana, volt, wish) = customer(31_013, Some(TERMS));
-    world.done(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
-    world.done(ana, sending(wish, "volt"));
+    world.run_ok(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
+    world.run_ok(ana, sending(wish, "volt"));
     quoted(&mut world, volt, "Quote");
     let seen = found(&mut world, ana, wish).remove(0).id;
     world.stop(volt);
-    world.done(ana, choice(wish, seen));
+    world.run_ok(ana, choice(wish, seen));
     let copy = backup(&world, ana);
-    world.done(ana, wishes::CloseWish(wish.long()));
-    world.put_back(ana, copy);
+    world.run_ok(ana, wishes::CloseWish(wish.to_full_string()));
+    world.stop_and_restore(ana, copy);
     world.start(volt);
     world.run_for(Duration::from_secs(600));
     assert_eq!(
@@ -754,9 +762,9 @@ fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
 fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
     for is_forgotten in [true, false] {
         let (mut world, ana, volt, wish) = customer(31_009, None);
-        world.done(ana, sending(wish, "volt"));
+        world.run_ok(ana, sending(wish, "volt"));
         follow(&mut world, ana, &[Category::Energy]);
-        world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
+        world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
         quoted(&mut world, volt, "Quote");
         assert_eq!(names(&mut world, ana, wish).len(), 2);
 
@@ -796,15 +804,15 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
 #[test]
 fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
     let (mut world, ana, volt, wish) = customer(31_010, None);
-    world.done(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(wish, "volt"));
     let theirs = open_at(&mut world, volt)[0].id;
-    let mut evil = Evil::takes_over(&mut world, volt, ana);
+    let mut evil = MaliciousPeer::take_over(&mut world, volt, ana);
     let mut offers = |world: &mut World, id: u8, wish: Option<WishId>, asks: &[&str]| {
         let offer = Offer {
-            issued: world.wall(volt),
-            ..trade::offer("Offer", asks, world.wall(volt).after(DAY))
+            issued: world.wall_clock(volt),
+            ..offer_fixtures::offer("Offer", asks, world.wall_clock(volt).after(DAY))
         };
-        evil.tells(
+        evil.append_and_send(
             world,
             &Body::Offered(Offered {
                 id: [id; 16].into(),
@@ -830,13 +838,13 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
         .id;
     offers(&mut world, 9, None, &[NAME, PHONE]);
     assert!(matches!(
-        world.outcome(ana, choice(wish, seen)),
+        world.try_run(ana, choice(wish, seen)),
         Err(Refusal::NoSuchOffer { .. })
     ));
     // Her own entry was never acknowledged, so that session does not last.
-    evil = Evil::takes_over(&mut world, volt, ana);
+    evil = MaliciousPeer::take_over(&mut world, volt, ana);
     let offer = Offer {
-        issued: world.wall(volt),
+        issued: world.wall_clock(volt),
         ..offer(&world, volt, "More")
     };
     let more = |id| Offered {
@@ -846,10 +854,10 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
         offer: offer.clone(),
     };
     let written: Vec<u64> = (10..70)
-        .map(|id| evil.writes(&mut world, &Body::Offered(more(id)), None))
+        .map(|id| evil.append_entry(&mut world, &Body::Offered(more(id)), None))
         .collect();
     let message = evil.message(&world, evil.entries(&world, written[0]..=written[59]));
-    evil.says(&mut world, &message);
+    evil.send_sync(&mut world, &message);
     assert_eq!(world.rows(ana, Table::FollowedOffers), offers::STANDING_MAX);
 }
 
@@ -858,11 +866,11 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     let (mut world, ana, volt, wish) = customer(31_011, None);
     let eve = world.person("eve");
     world.pair(volt, eve);
-    world.done(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(wish, "volt"));
     let hers = quoted(&mut world, volt, "For Ana");
-    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
-    let mut evil = Evil::takes_over(&mut world, eve, volt);
-    evil.tells(
+    world.run_ok(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
+    let mut evil = MaliciousPeer::take_over(&mut world, eve, volt);
+    evil.append_and_send(
         &mut world,
         &Body::Chosen(Chosen {
             offer: hers,
@@ -890,9 +898,9 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
             last_day: u16::MAX,
             terms,
         };
-        evil.tells(&mut world, &Body::Wished(body), None);
+        evil.append_and_send(&mut world, &Body::Wished(body), None);
         let categories = Vec::from_iter((id % 2 == 0).then_some(category));
-        evil.tells(&mut world, &Body::Followed(Followed { categories }), None);
+        evil.append_and_send(&mut world, &Body::Followed(Followed { categories }), None);
     }
     assert_eq!(open_at(&mut world, volt).len(), 1 + 48);
     assert_eq!(
@@ -907,7 +915,7 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     let (mut world, ana, volt, wish) = customer(31_012, None);
     follow(&mut world, ana, &[Category::Phone]);
     world.settle();
-    Evil::takes_over(&mut world, volt, ana).tells(
+    MaliciousPeer::take_over(&mut world, volt, ana).append_and_send(
         &mut world,
         &Body::Speaks(Speaks::default()),
         None,
@@ -915,18 +923,20 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     let too_old = Some(Refusal::PeerTooOld {
         peer: "volt".to_owned(),
     });
-    assert_eq!(world.outcome(ana, sending(wish, "volt")).err(), too_old);
+    assert_eq!(world.try_run(ana, sending(wish, "volt")).err(), too_old);
 
     let following = wishes::Follow {
         peer: "volt".to_owned(),
         categories: vec![Category::Energy],
     };
-    assert_eq!(world.outcome(ana, following).err(), too_old);
+    assert_eq!(world.try_run(ana, following).err(), too_old);
 
     follow(&mut world, ana, &[]);
-    assert!(world.done(ana, wishes::ListFollowed).is_empty());
+    assert!(world.run_ok(ana, wishes::ListFollowed).is_empty());
     assert_eq!(
-        world.done(ana, wishes::ShowWish(wish.long())).state,
+        world
+            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
+            .state,
         WishState::Private
     );
 }
@@ -934,14 +944,14 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
 #[test]
 fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
     let (mut world, ana, volt, wish) = customer(48_501, None);
-    world.done(ana, sending(wish, "volt"));
+    world.run_ok(ana, sending(wish, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
     let exported = world
-        .done(
+        .run_ok(
             ana,
             view::Export {
                 kind: None,
-                page: all(),
+                page: full_page(),
             },
         )
         .items;
@@ -960,16 +970,16 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
     );
 
     quoted(&mut world, volt, "For Ana");
-    let access = answering::ask(&mut world, ana, "volt", Right::Access, &[]);
-    answering::done(&mut world, volt, access);
+    let access = rights_answers::ask(&mut world, ana, "volt", Right::Access, &[]);
+    rights_answers::done(&mut world, volt, access);
     assert!(
         world
             .gifts(ana)
             .values()
             .any(|view| view.value.to_string() == SAYS)
     );
-    let erasure = answering::ask(&mut world, ana, "volt", Right::Erase, &[]);
-    answering::done(&mut world, volt, erasure);
+    let erasure = rights_answers::ask(&mut world, ana, "volt", Right::Erase, &[]);
+    rights_answers::done(&mut world, volt, erasure);
     assert!(open_at(&mut world, volt).is_empty() && world.rows(volt, Table::Offers) == 0);
 }
 
@@ -978,8 +988,8 @@ fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ah
     let mut world = World::seeded(91_230_551);
     let (ana, volt) = world.paired("ana", "volt");
     world.set_clock_ahead(ana, 9 * 86_400_000);
-    let wish = world.done(ana, trade::wish(None)).id;
-    world.done(ana, sending(wish, "volt"));
+    let wish = world.run_ok(ana, offer_fixtures::wish(None)).id;
+    world.run_ok(ana, sending(wish, "volt"));
     world.set_clock_ahead(ana, 0);
     assert_eq!(open_at(&mut world, volt).len(), 1);
 
@@ -988,12 +998,12 @@ fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ah
     // The end of a wish that the company no longer knows does no harm.
     assert!(
         world
-            .done(ana, wishes::ShowWish(wish.long()))
+            .run_ok(ana, wishes::ShowWish(wish.to_full_string()))
             .ended
             .is_none()
     );
 
-    world.done(ana, wishes::CloseWish(wish.long()));
+    world.run_ok(ana, wishes::CloseWish(wish.to_full_string()));
     world.settle();
     assert_eq!(world.peer(ana, volt).queued, 0);
     world.verify(volt);

@@ -16,7 +16,7 @@ use super::crowd::Crowd;
 use crate::{
     bench::{
         machine,
-        pair::{column, grant, item, path},
+        memory_pair::{column, grant, item, path},
     },
     real::{
         api::Api,

@@ -22,10 +22,10 @@ use tokio_postgres::{Client, NoTls, Statement};
 
 use super::company::Company;
 use crate::bench::{
+    fixtures,
     measure::{Seconds, Series, Spread, print, verdict},
+    memory_pair::{Pair, Who, item, path},
     node::Dir,
-    pair::{Pair, Who, item, path},
-    prepared,
 };
 
 const RECORDS: usize = 1_000;
@@ -33,10 +33,10 @@ const CHANGES: usize = 600;
 const WRITER: &str = "00000000-0000-0000-0000-000000000001";
 
 pub(super) fn measure(company: &Company) {
-    let mut original = prepared::with_records(RECORDS, 20);
+    let mut original = fixtures::with_records(RECORDS, 20);
     let dir = Dir::new();
     let (told, commits) = mpsc::channel();
-    prepared::lend_column(&mut original);
+    fixtures::lend_column(&mut original);
     let shard = company.shard();
     for number in [0, 1] {
         shard
@@ -69,7 +69,7 @@ pub(super) fn measure(company: &Company) {
     let mut engine = Vec::new();
     let mut statements = Vec::new();
     for number in 0..CHANGES {
-        let field = path(&format!("{}/amount", prepared::record(number)));
+        let field = path(&format!("{}/amount", fixtures::record(number)));
         let [figure, mut twin] = pairs.each_mut().map(|pair| {
             let set = command::Set {
                 items: vec![item(field.clone(), "changed")],

@@ -105,7 +105,7 @@ impl Company {
             "metrics",
         ];
 
-        let made = Outcome::of(self.command(&node.home).args(add), b"")
+        let made = Outcome::from_command(self.command(&node.home).args(add), b"")
             .json()
             .expect("a key is made");
         made["secret"].as_str().expect("it has a secret").to_owned()
@@ -130,12 +130,12 @@ impl Company {
 
     /// Saves the database's files in a new directory. No node may run.
     pub fn save(&self, to: &Path) {
-        self.copy(&self.postgres.place().join("data"), to);
+        self.copy(&self.postgres.directory().join("data"), to);
     }
 
     /// Replaces the database by one that was saved.
     pub fn load(&self, from: &Path) {
-        self.copy(from, &self.postgres.place().join("data"));
+        self.copy(from, &self.postgres.directory().join("data"));
     }
 
     /// What the database and the nodes with these process ids spend during some work.
@@ -188,7 +188,7 @@ impl Company {
 
     /// The processor time of each of the server's processes.
     fn servers(&self) -> BTreeMap<u32, f64> {
-        let main = fs::read_to_string(self.postgres.place().join("data/postmaster.pid"))
+        let main = fs::read_to_string(self.postgres.directory().join("data/postmaster.pid"))
             .expect("the server runs");
         let main = main.lines().next().unwrap_or_default();
         let children = fs::read_to_string(format!("/proc/{main}/task/{main}/children"))
@@ -202,7 +202,7 @@ impl Company {
         self.postgres.sql("CHECKPOINT");
         self.postgres.stop();
         let _ = fs::remove_dir_all(to);
-        Outcome::of(Command::new("cp").arg("-a").args([from, to]), b"").good();
+        Outcome::from_command(Command::new("cp").arg("-a").args([from, to]), b"").expect_success();
         self.postgres.resume();
     }
 
@@ -227,7 +227,8 @@ impl Company {
             .args(action)
             .arg("--url-file")
             .arg(self.dir.at("url"));
-        Outcome::of(command.arg("--secret-file").arg(self.dir.at("secret")), b"").good();
+        Outcome::from_command(command.arg("--secret-file").arg(self.dir.at("secret")), b"")
+            .expect_success();
     }
 
     /// The program, for this home and with answers in JSON.

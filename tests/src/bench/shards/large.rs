@@ -128,7 +128,7 @@ fn first_screens(api: &Api, began: Instant) -> Result<Seconds, String> {
     let link = api
         .post("/v1/open", &json!({}))
         .map_err(|fault| format!("{fault:?}"))?;
-    let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
+    let mut http = Http::from_login_link(link["url"].as_str().unwrap_or_default());
     let is_shown = ["/", "/customers"]
         .iter()
         .all(|path| http.get(path).status == 200);
@@ -164,7 +164,7 @@ impl Large<'_> {
         let call = format!("GET /v1/people/{}", self.person);
         let answer = self
             .gateway
-            .tries(&self.key, &call, &Value::Null, LONGEST_WORK)
+            .try_call(&self.key, &call, &Value::Null, LONGEST_WORK)
             .ok();
         let fields = answer.map(|answer| answer.json()["lent"][0]["fields"].clone());
         fields.is_some_and(|fields| fields.as_object().is_some_and(|fields| fields.len() == 5))
@@ -300,7 +300,7 @@ impl Large<'_> {
         let cold = self.spent(|large| {
             people[..READS]
                 .iter()
-                .for_each(|person| drop(large.gateway.lent(&large.key, person)));
+                .for_each(|person| drop(large.gateway.lent_values(&large.key, person)));
             Ok(())
         })?;
         say_spent("a read that is not cached", cold, READS);

@@ -247,7 +247,7 @@ fn path(loan: usize) -> String {
 /// The answer to a call, or `None` if none came or the gateway says to try again. Any other refusal
 /// is a finding.
 fn call(gateway: &Gateway, key: &str, call: &str, body: &Value) -> Result<Option<Value>, String> {
-    match gateway.tries(key, call, body, PATIENCE) {
+    match gateway.try_call(key, call, body, PATIENCE) {
         Ok(answer) if answer.status == 200 => Ok(serde_json::from_str(&answer.body).ok()),
         Ok(answer) if answer.status != 503 => Err(format!(
             "{call} was answered with {}: {}",

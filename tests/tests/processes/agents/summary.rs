@@ -10,9 +10,9 @@ use super::{Assistant, NEW, PASSPHRASE, add, ana, proved, typed, with_passphrase
 const REGULAR: &str = "summary/payments/regular";
 
 fn bring(world: &World, node: &Node, name: &str, text: &str) {
-    let file = world.place().join(name);
+    let file = world.directory().join(name);
     fs::write(&file, text).unwrap();
-    typed(node, &format!("import {} --yes --json", file.display())).line_with("unchanged");
+    typed(node, &format!("import {} --yes --json", file.display())).wait_for_line("unchanged");
 }
 
 /// The first day of an earlier month.
@@ -113,7 +113,7 @@ fn an_assistant_reads_the_summary_that_she_saw_whatever_is_imported_or_asked_lat
         "computed"
     );
 
-    ana.does("revoke Max --yes");
+    ana.run("revoke Max --yes");
     max.call("lent", json!({}));
     assert!(!is_stored(&ana));
     let long = shown(&ana, &max.ask(&[REGULAR])).remove(0);

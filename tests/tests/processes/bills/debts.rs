@@ -120,7 +120,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     );
     bring_statement(&world, &ana, &statement);
     server.connect(&ana, ANA);
-    ana.does("mail sync");
+    ana.run("mail sync");
 
     let left = |state: &str| {
         let all = ana
@@ -145,7 +145,10 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
         [&unpaid[..], &["B-1010 -15.00"], &[]]
     );
     assert_eq!((ana.items("documents").len(), left("paid").len()), (22, 15));
-    let table = ana.types("documents --due").good().said();
+    let table = ana
+        .run_text("documents --due")
+        .expect_success()
+        .stdout_text();
     assert!(
         table
             .lines()
@@ -170,26 +173,27 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     let stranger = id(&ana, "A-4");
     assert!(screen("A-4").contains("It may be about a bill you already have: Bill B-1008"));
     assert_eq!(
-        ana.does(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"],
+        ana.run(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"],
         "paid"
     );
-    ana.does(&format!("documents join {stranger}"));
+    ana.run(&format!("documents join {stranger}"));
     assert_eq!(
         (left("due").len(), &find(&ana, "A-4")["maybe_part_of"]),
         (5, &Value::Null)
     );
 
-    let export = world.place().join("export.json");
+    let export = world.directory().join("export.json");
     fs::write(
         &export,
-        ana.types("export --format json")
-            .good()
-            .said()
+        ana.run_text("export --format json")
+            .expect_success()
+            .stdout_text()
             .replace("1265", "9265"),
     )
     .unwrap();
     assert_eq!(
-        ana.refused(&format!("import {}", export.display())).code,
+        ana.expect_refusal(&format!("import {}", export.display()))
+            .code,
         "conflict"
     );
     assert_eq!(find(&ana, "B-1009")["amount"], "1265.00");
@@ -277,7 +281,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
 fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let file = world.place().join("download.csv");
+    let file = world.directory().join("download.csv");
     let import = |kwh: &str, more: &str| {
         let row = |hour| format!("{kwh},2026-02-09T1{hour}:00:00Z,2026-02-09T1{hour}:30:00Z\n");
         fs::write(
@@ -288,15 +292,19 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
             ),
         )
         .unwrap();
-        ana.tries(&format!("import {} {more}", file.display()))
+        ana.try_run(&format!("import {} {more}", file.display()))
     };
 
     let with = |supply: &str| {
-        let map = world.place().join("map.toml");
+        let map = world.directory().join("map.toml");
         fs::write(&map, format!("supply = '{supply}'")).unwrap();
         format!("--map {}", map.display())
     };
-    let used = || ana.types("insights energy").good().said();
+    let used = || {
+        ana.run_text("insights energy")
+            .expect_success()
+            .stdout_text()
+    };
     assert_eq!(
         import("0.25", "").unwrap()["table"]["readings"][0]["assumed"],
         true
@@ -337,7 +345,7 @@ fn a_stranger_who_sends_a_file_first_does_not_take_it_from_its_company() {
         ["none", "pass", "pass"].map(|dmarc| mail("Ondelle", "ondelle.example", dmarc, &file));
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
-    ana.does("mail sync");
+    ana.run("mail sync");
     assert_eq!(
         (
             ana.items("documents").len(),

@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
 };
 
 use super::BUTTON;
@@ -10,17 +10,17 @@ use crate::agents::{Assistant, CITY, NEW, PASSPHRASE, PHONE, ana};
 
 #[test]
 fn an_assistants_screens_in_both_languages() {
-    for habits in [0b00000, 0b01110].map(Habits::of) {
+    for habits in [0b00000, 0b01110].map(BrowserSetup::from_bits) {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), habits);
+        let mut browser = Browser::start(world.directory(), habits);
         browser.audits = true;
         let ana = ana(&world);
         let confirm = |screen: &str| {
-            browser.look(screen);
+            browser.audit_screen(screen);
             browser.fill("#pass", PASSPHRASE);
             browser.follow(BUTTON);
         };
-        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go(ana.run("open")["url"].as_str().unwrap());
         if habits.french {
             browser.go("/settings");
             browser.click("#fr");
@@ -31,7 +31,7 @@ fn an_assistants_screens_in_both_languages() {
         browser.click("#there");
         browser.fill("#whose", "Calame");
         confirm("assistant-new");
-        browser.look("assistant-lines");
+        browser.audit_screen("assistant-lines");
         let mut assistant = Assistant::start(
             &ana,
             if habits.french {
@@ -41,12 +41,12 @@ fn an_assistants_screens_in_both_languages() {
             },
             NEW,
         );
-        browser.until("!document.querySelector('.way .now')");
+        browser.wait_for_value("!document.querySelector('.way .now')");
 
         assistant.ask(&[PHONE]);
-        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go(ana.run("open")["url"].as_str().unwrap());
         confirm("assistant-door");
-        browser.look("assistant-today");
+        browser.audit_screen("assistant-today");
         browser.follow("a[href^='/asks/']");
         browser.follow("button[formaction]");
         browser.go(&format!(
@@ -57,10 +57,10 @@ fn an_assistants_screens_in_both_languages() {
         confirm("assistant-ask");
         confirm("assistant-longer");
         assert_eq!(assistant.read(CITY), "SecretCity");
-        browser.until("document.querySelectorAll('.happened li').length == 2");
-        browser.look("assistant");
+        browser.wait_for_value("document.querySelectorAll('.happened li').length == 2");
+        browser.audit_screen("assistant");
         browser.go("/companies");
-        browser.look("assistant-companies");
+        browser.audit_screen("assistant-companies");
         browser.follow("a[href^='/assistants/']");
         browser.follow(BUTTON);
         assert_eq!(assistant.read(CITY), "revoked");

@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
 };
 
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
 #[test]
 fn a_bill_is_checked_corrected_paid_and_found() {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = world.person("ana");
     bring_statement(
@@ -34,22 +34,25 @@ fn a_bill_is_checked_corrected_paid_and_found() {
             invoice("Belvoir", "B-77", "64.20", [day(-8), day(4)], ACCOUNT).plain_pdf(),
         ),
     ] {
-        std::fs::write(world.place().join(name), bytes).unwrap();
-        ana.does(&format!("import {}", world.place().join(name).display()));
+        std::fs::write(world.directory().join(name), bytes).unwrap();
+        ana.run(&format!(
+            "import {}",
+            world.directory().join(name).display()
+        ));
     }
     let step = |selector: &str, text: &str| {
         browser.follow(selector);
-        browser.awaits("main", text);
+        browser.wait_for_text("main", text);
     };
-    browser.go(ana.does("open --print")["url"].as_str().unwrap());
-    browser.awaits(".needs", "€64.20 (guessed)");
-    browser.look("bills-today");
+    browser.go(ana.run("open --print")["url"].as_str().unwrap());
+    browser.wait_for_text(".needs", "€64.20 (guessed)");
+    browser.audit_screen("bills-today");
     step(
         ".needs .button[href^='/documents/']",
         "Allod has no record of a payment",
     );
-    browser.awaits("#paper b", "64.20");
-    browser.look("bill-guessed");
+    browser.wait_for_text("#paper b", "64.20");
+    browser.audit_screen("bill-guessed");
     browser.fill("#amount", "much");
     step("#correct button", "Enter an amount like 34.95");
     browser.fill("#amount", "46,20 €");
@@ -64,14 +67,14 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     );
     browser.click("#warnings summary");
     step("#warnings button", "You confirmed this bill");
-    browser.look("bill-paid");
+    browser.audit_screen("bill-paid");
 
     browser.go("/data");
     step("nav.places a[href='/documents']", "2 bills and documents");
-    browser.look("bills");
+    browser.audit_screen("bills");
     browser.fill("input[type=search]", "f-204");
     step("form.search button", "One document with");
     browser.go("/companies/Ondelle");
-    browser.awaits("#documents", "Paid on");
-    browser.look("bills-of-company");
+    browser.wait_for_text("#documents", "Paid on");
+    browser.audit_screen("bills-of-company");
 }

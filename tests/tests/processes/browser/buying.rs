@@ -4,8 +4,8 @@ use std::{fmt::Write, fs};
 
 use allod_formats::time_text::{parse_rfc3339, rfc3339};
 use allod_harness::{
-    Engine, Node, Running, World,
-    browser::{Browser, Habits},
+    BackgroundCommand, Engine, Node, World,
+    browser::{Browser, BrowserSetup},
     eventually, pair, require_tools, until,
 };
 use serde_json::{Value, json};
@@ -36,7 +36,7 @@ fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_french() {
 fn story(habits: u8) {
     let world = World::new(Engine::Sled);
     require_tools(&["faketime"]);
-    let mut browser = Browser::start(world.place(), Habits::of(habits));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = true;
     browser.habits.keyboard = false;
     let [ana, lumen, brise] =
@@ -74,7 +74,7 @@ impl Visit {
 
     fn step(&self, selector: &str, name: &str) {
         self.browser.follow(selector);
-        self.browser.look(name);
+        self.browser.audit_screen(name);
     }
 
     /// The prices on the screen, in cents.
@@ -92,7 +92,7 @@ impl Visit {
     }
 
     fn file(&self, offer: &Value) -> String {
-        let file = self.world.place().join("offer.json");
+        let file = self.world.directory().join("offer.json");
         fs::write(&file, offer.to_string()).unwrap();
         file.display().to_string()
     }
@@ -121,13 +121,13 @@ impl Visit {
             writeln!(used, "{kwh}, {}, {}", at(hour), at(hour + 1)).unwrap();
         }
 
-        let file = world.place().join("meter.csv");
+        let file = world.directory().join("meter.csv");
         fs::write(&file, format!("Consumption (kwh), Start, End\n{used}")).unwrap();
-        ana.does(&format!("import {}", file.display()));
-        ana.does("set 'contact/me/name=Ana Martin' contact/me/country=France contact/me/email=ana@example.org");
+        ana.run(&format!("import {}", file.display()));
+        ana.run("set 'contact/me/name=Ana Martin' contact/me/country=France contact/me/email=ana@example.org");
         for shop in [&self.lumen, &self.brise] {
             pair(shop, ana);
-            shop.does("terms accept SD-BASE-DP");
+            shop.run("terms accept SD-BASE-DP");
         }
 
         let price = json!({"currency": "EUR", "monthly": "9", "kwh": "0.15"});
@@ -135,36 +135,36 @@ impl Visit {
             "areas": ["FR"], "price": price, "asks": [NAME],
             "requires": [{"answer": "answer/energy/yearly", "min": 9000}]});
         self.brise
-            .does(&format!("offer publish {}", self.file(&large)));
+            .run(&format!("offer publish {}", self.file(&large)));
         if self.browser.habits.french {
             enter(ana).submit("/settings", "/settings/language", "lang=fr");
         }
-        self.browser.go(ana.does("open")["url"].as_str().unwrap());
+        self.browser.go(ana.run("open")["url"].as_str().unwrap());
     }
 
     fn present_tariff(&self) {
         let browser = &self.browser;
         browser.go("/buy");
-        browser.look("buy-empty");
+        browser.audit_screen("buy-empty");
         browser.go("/contracts");
         browser.find("a[href^='/buy/new']");
         browser.go("/");
-        browser.awaits(".needs", "Ondelle");
-        browser.look("today-dearer");
+        browser.wait_for_text(".needs", "Ondelle");
+        browser.audit_screen("today-dearer");
         browser.follow(".needs a[href^='/buy/new']");
         assert_eq!(
-            browser.run("return [category.value, area.value]"),
+            browser.run_script("return [category.value, area.value]"),
             json!(["energy", "FR"])
         );
         browser.click("main summary");
-        browser.look("wish");
+        browser.audit_screen("wish");
         browser.follow(SUBMIT);
         browser.fill("#monthly", "12,50");
         browser.fill("#kwh", "twenty");
         browser.follow(SUBMIT);
         browser.find("#kwh[aria-invalid]");
         browser.click("main summary");
-        browser.look("tariff-wrong");
+        browser.audit_screen("tariff-wrong");
         browser.fill("#kwh", "0.2");
         browser.follow(SUBMIT);
         browser.follow(".offer a[href*='tariff']");
@@ -195,7 +195,7 @@ impl Visit {
     fn standing_offers(&self) {
         let browser = &self.browser;
         browser.follow("button[name=peer][value=Brise]");
-        browser.awaits(
+        browser.wait_for_text(
             ".offer:last-child",
             self.says("Large homes", "Grande maison"),
         );
@@ -203,7 +203,7 @@ impl Visit {
 
         browser.find(".offer:last-child .late");
         assert_eq!(
-            browser.run("return document.querySelector('a[href*=choose]')"),
+            browser.run_script("return document.querySelector('a[href*=choose]')"),
             Value::Null
         );
     }
@@ -215,19 +215,19 @@ impl Visit {
         browser.fill("#other", "Tilleul");
         self.step(SUBMIT, "wish-letter");
         browser.click("[value=eml]");
-        let letter = self.world.place().join("wish-tilleul.eml");
+        let letter = self.world.directory().join("wish-tilleul.eml");
         until("the letter is saved", 30, || letter.exists());
         browser.follow("main a.back");
 
         browser.follow("a[href$='tell']");
         assert_eq!(
-            browser.run("return document.querySelector('input:checked')"),
+            browser.run_script("return document.querySelector('input:checked')"),
             Value::Null
         );
-        browser.run("who.value = 'Lumen'");
+        browser.run_script("who.value = 'Lumen'");
         browser.click("input[value$='yearly']");
         browser.fill("#say", "Green power");
-        browser.look("wish-ask");
+        browser.audit_screen("wish-ask");
         self.step(SUBMIT, "wish-leaves");
         assert!(lumen.items("intents").is_empty());
         browser.follow("[value=send]");
@@ -247,13 +247,13 @@ impl Visit {
                 "rates": [{"hours": "meter", "kwh": "0.12"}]},
             "requires": [{"answer": "answer/energy/yearly", "min": 2000}],
             "facts": {"binding_months": 12, "exit_fee": "49.5", "renewable_percent": 100}});
-        lumen.does(&format!(
+        lumen.run(&format!(
             "offer make {} --file {}",
             wish["intent"].as_str().unwrap(),
             self.file(&night)
         ));
-        browser.awaits(".needs", "Lumen");
-        browser.look("today-offer");
+        browser.wait_for_text(".needs", "Lumen");
+        browser.audit_screen("today-offer");
         self.step(".needs a[href^='/buy/i-']", "offers-no-hours");
         browser.fill("#hours", "22:00-06:00");
         browser.follow("form[action*=hours] button");
@@ -261,12 +261,12 @@ impl Visit {
             self.prices(),
             [2_000 + 12 * 1_500 + 1_752 * 12 + 1_168 * 27, 93_840, 54_600]
         );
-        browser.awaits(
+        browser.wait_for_text(
             "h1",
             self.says("save you about €212.80", "économiser environ 212,80"),
         );
         browser.click("#months summary");
-        browser.look("offers");
+        browser.audit_screen("offers");
         // October has 31 days of 4.8 and 3.2 kWh.
         assert!(
             browser.texts("#months tbody tr")[1]
@@ -275,18 +275,18 @@ impl Visit {
 
         // The same offer again gets no second card, and a price that leaves her use out wins
         // nothing.
-        lumen.does(&format!(
+        lumen.run(&format!(
             "offer make {} --file {}",
             wish["intent"].as_str().unwrap(),
             self.file(&night)
         ));
         let flat = json!({"name": "Flat", "price": {"currency": "EUR", "monthly": "8"}});
-        lumen.does(&format!(
+        lumen.run(&format!(
             "offer make {} --file {}",
             wish["intent"].as_str().unwrap(),
             self.file(&flat)
         ));
-        browser.awaits(
+        browser.wait_for_text(
             ".offer:nth-child(3)",
             self.says("doesn’t give a price per kWh", "aucun prix du kWh"),
         );
@@ -294,7 +294,7 @@ impl Visit {
         assert!(
             !browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser"))
         );
-        browser.awaits(
+        browser.wait_for_text(
             ".offer:first-child",
             self.says("Lowest price", "Le prix le plus bas"),
         );
@@ -302,7 +302,7 @@ impl Visit {
 
     fn publish(&self) {
         let browser = &self.browser;
-        let home = self.browser.run("return location.pathname");
+        let home = self.browser.run_script("return location.pathname");
         self.step("a[href$='public=yes']", "wish-no-market");
         browser.find("a[href='/settings/markets']");
         let port = allod_harness::free_port();
@@ -313,18 +313,18 @@ impl Visit {
         ];
 
         // A market refuses a wish whose last day is far from its own clock.
-        let mut market = Running::start(
+        let mut market = BackgroundCommand::start(
             self.world
-                .nowhere("market")
+                .uninitialised_node("market")
                 .command(&serve)
                 .envs(clock_at("2031-01-06")),
         );
         market.next_json();
-        self.ana.does(&format!("market add {url} --yes"));
+        self.ana.run(&format!("market add {url} --yes"));
         browser.go(home.as_str().unwrap());
         self.step("a[href$='public=yes']", "wish-publish");
         self.step(SUBMIT, "wish-public");
-        browser.awaits(
+        browser.wait_for_text(
             ".note",
             self.says("The market sees your IP address", "votre adresse IP"),
         );
@@ -333,12 +333,12 @@ impl Visit {
         self.step("[value=send]", "offers-published");
         assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
         browser.go("/buy/sources/block?domain=spam.example&then=/buy/sources");
-        browser.look("offers-block");
+        browser.audit_screen("offers-block");
         self.step(super::BUTTON, "offers-sources");
         browser.follow("[value='spam.example']");
         browser.go("/companies/Brise");
         browser.click("#offers summary");
-        browser.look("company-followed");
+        browser.audit_screen("company-followed");
         browser.go(home.as_str().unwrap());
     }
 
@@ -353,22 +353,22 @@ impl Visit {
             ["Ana Martin", "06 39 98 12 34"]
         );
 
-        browser.awaits(
+        browser.wait_for_text(
             "main",
             self.says(
                 "also get any changes you make",
                 "changements que vous ferez",
             ),
         );
-        assert!(lumen.reads(NAME, "Ana").is_err());
+        assert!(lumen.read_lent(NAME, "Ana").is_err());
 
         browser.follow("form[action*=choose] button");
-        lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
-        browser.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
-        browser.look("offer-chosen");
+        lumen.wait_for_value("contact/me/phone", "Ana", "06 39 98 12 34");
+        browser.wait_for_text("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        browser.audit_screen("offer-chosen");
         assert!(
-            lumen.reads("contact/me/email", "Ana").is_err()
-                && self.brise.reads(NAME, "Ana").is_err()
+            lumen.read_lent("contact/me/email", "Ana").is_err()
+                && self.brise.read_lent(NAME, "Ana").is_err()
         );
     }
 
@@ -376,7 +376,7 @@ impl Visit {
         let browser = &self.browser;
         browser.go("/buy/new");
         browser.fill("#text", "<img src=x> A desk lamp");
-        browser.run("category.value = 'shopping'");
+        browser.run_script("category.value = 'shopping'");
         self.step(SUBMIT, "offers-none");
         self.step("a[href$=close]", "wish-close");
         self.step(super::BUTTON, "buy");
@@ -395,31 +395,31 @@ impl Visit {
             let offer = json!({"name": name, "category": "bank", "areas": ["FR"], "asks": [asks],
                 "terms": [format!("SD-BASE-{terms}")], "price": {"currency": "EUR", "once": once}});
             self.brise
-                .does(&format!("offer publish {}", self.file(&offer)));
+                .run(&format!("offer publish {}", self.file(&offer)));
         }
 
-        self.ana.does("offer follow Brise --category bank");
+        self.ana.run("offer follow Brise --category bank");
         let wish = self
             .ana
-            .does("intent add Bank --category bank --terms SD-BASE-DP")["intent"]
+            .run("intent add Bank --category bank --terms SD-BASE-DP")["intent"]
             .take();
         self.browser.go(&format!("/buy/{}", wish.as_str().unwrap()));
-        self.browser.awaits(".offer:nth-child(3)", "Ads");
+        self.browser.wait_for_text(".offer:nth-child(3)", "Ads");
         self.brise.stop();
         let browser = &self.browser;
         assert_eq!(self.prices(), [200, 300, 100]);
 
-        browser.awaits(
+        browser.wait_for_text(
             ".offer:first-child",
             self.says("Lowest price", "Le prix le plus bas"),
         );
         self.step(".offer:nth-child(2) a[href*=choose]", "offer-delicate");
-        browser.awaits(
+        browser.wait_for_text(
             ".asked",
             self.says("requires your income", "exige vos revenus"),
         );
         assert_eq!(
-            browser.run("return document.forms.choose.checkValidity()"),
+            browser.run_script("return document.forms.choose.checkValidity()"),
             json!(false)
         );
 
@@ -428,7 +428,7 @@ impl Visit {
         assert_eq!(self.prices(), [300, 200, 100]);
 
         browser.follow(".top [data-wait] button");
-        browser.awaits(
+        browser.wait_for_text(
             ".top",
             self.says("You cancelled your choice", "Vous avez annulé votre choix"),
         );

@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
 };
 
 use crate::register::put;
@@ -11,7 +11,7 @@ use crate::register::put;
 fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
@@ -22,7 +22,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         ana.start();
         let bank = "Date;Libellé;Montant;Devise\n2024-01-15;VIR SEPA BRANTOME;-300,00;EUR\n\
                     2024-01-16;PRLV SEPA ZORVAL;-40,00;EUR\n2024-01-17;CB QUINEL;-5,00;EUR\n";
-        ana.does(&format!("import {}", put(&world, "bank.csv", bank)));
+        ana.run(&format!("import {}", put(&world, "bank.csv", bank)));
         let said = |english, french| {
             if browser.habits.french {
                 french
@@ -32,7 +32,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         };
         let step = |selector: &str, text: &str| {
             browser.follow(selector);
-            browser.awaits("#said", text);
+            browser.wait_for_text("#said", text);
         };
         let whats = || {
             Vec::from_iter(
@@ -42,10 +42,10 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
             )
         };
 
-        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.go("/");
         browser.follow("a[href='/correct/unknown']");
-        browser.look("unknown-payees");
+        browser.audit_screen("unknown-payees");
         for (place, answer) in ["own", "leisure", "leave"].into_iter().enumerate() {
             browser.click(&format!("#payee{place} option[value={answer}]"));
         }
@@ -67,7 +67,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
             "button[name=payment]",
             said("One payment (Zorval", "Un paiement (Zorval"),
         );
-        browser.look("payment-corrected");
+        browser.audit_screen("payment-corrected");
         step("#said button", said("undone", "annulée"));
 
         browser.follow("a[href$='#correct']");
@@ -86,17 +86,17 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
             said("removed from your list", "n’est plus sur votre liste"),
         );
         browser.go("/companies/company%2Fzorval");
-        browser.look("correct");
+        browser.audit_screen("correct");
         step(
             "button[name=company]",
             said("is on your list", "est sur votre liste"),
         );
 
         browser.go("/corrections");
-        browser.look("corrections");
+        browser.audit_screen("corrections");
         step(".ledger li:nth-child(2) button", said("undone", "annulée"));
         assert_eq!(whats(), ["no_contract", "leave", "category", "own"]);
         browser.go("/companies/Zorval");
-        browser.look("company-corrected");
+        browser.audit_screen("company-corrected");
     }
 }

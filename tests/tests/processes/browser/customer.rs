@@ -3,7 +3,7 @@
 
 use allod_harness::{
     Engine, Node, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     until,
 };
 
@@ -27,7 +27,7 @@ struct Story {
 fn two_pages_alone_reach_a_loan_an_invoice_and_an_unasked_loan() {
     for habits in [RUNS[0], RUNS[1]] {
         let world = World::new(Engine::Sled);
-        let browser = Browser::start(world.place(), Habits::of(habits));
+        let browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         let story = Story::begin(&world, browser);
         story.ask_and_lend();
         story.look_once();
@@ -45,30 +45,30 @@ impl Story {
         browser.audits = true;
         browser.habits.keyboard = false;
         let ana = world.person("Ana");
-        let shop = world.vendor("Cave");
-        let mut inviting = shop.begins("invite --yes --json");
-        ana.does(&format!(
+        let shop = world.company("Cave");
+        let mut inviting = shop.spawn("invite --yes --json");
+        ana.run(&format!(
             "accept {} --yes",
             inviting.next_json()["invitation"].as_str().unwrap()
         ));
-        assert_eq!(inviting.end().0, 0);
+        assert_eq!(inviting.wait_for_exit().0, 0);
 
-        ana.does("set contact/me/name='Ana Martin' contact/me/email=ana@example.org contact/me/phone=0639981234");
-        ana.does("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
+        ana.run("set contact/me/name='Ana Martin' contact/me/email=ana@example.org contact/me/phone=0639981234");
+        ana.run("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
         let [counter, home] = [&shop, &ana].map(|node| {
             if browser.habits.french {
                 crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
             }
-            browser.go(node.does("open --print")["url"].as_str().unwrap());
+            browser.go(node.run("open --print")["url"].as_str().unwrap());
             browser
-                .run("return location.origin")
+                .run_script("return location.origin")
                 .as_str()
                 .unwrap()
                 .to_owned()
         });
         browser.go(&format!("{counter}/companies/Ana"));
         let customer = browser
-            .run("return location.href")
+            .run_script("return location.href")
             .as_str()
             .unwrap()
             .to_owned();
@@ -85,7 +85,7 @@ impl Story {
     }
 
     fn awaits(&self, selector: &str, english: &str, french: &str) {
-        self.browser.awaits(
+        self.browser.wait_for_text(
             selector,
             if self.browser.habits.french {
                 french
@@ -102,7 +102,7 @@ impl Story {
     fn ask_and_lend(&self) {
         let browser = &self.browser;
         self.awaits(".lead", "nobody has checked this", "rien ne le prouve");
-        browser.look("customer-new");
+        browser.audit_screen("customer-new");
         browser.follow("a[href$='/ask']");
         browser.click("option[value=DeliveryOfGoods]");
         browser.fill("#reason", "To bring you your wine.");
@@ -111,12 +111,12 @@ impl Story {
         for answer in ["#name_needed", "#address_needed", "#phone_optional"] {
             browser.click(answer);
         }
-        browser.look("customer-ask");
+        browser.audit_screen("customer-ask");
         browser.follow(SEND);
         self.awaits("#asked", "No response yet", "Pas encore de réponse");
 
         browser.go(&self.home);
-        browser.awaits(".needs", "Cave");
+        browser.wait_for_text(".needs", "Cave");
         browser.follow(".needs .button");
         assert!(
             self.shows("To bring you your wine."),
@@ -137,16 +137,16 @@ impl Story {
         browser.click("#DeliveryOfGoods");
         browser.fill("#reason", "parcel 7");
         browser.follow("#lent button");
-        browser.awaits("dd mark", "8 rue des Glycines, 69003 Lyon");
-        browser.look("customer-values");
+        browser.wait_for_text("dd mark", "8 rue des Glycines, 69003 Lyon");
+        browser.audit_screen("customer-values");
         until("the use is reported", 60, || {
             self.ana.items("used").len() == 4
         });
         assert!(self.shows("Ana Martin"));
 
-        self.ana.does("set contact/me/name='Ana Besson'");
+        self.ana.run("set contact/me/name='Ana Besson'");
         if browser.habits.scripts {
-            browser.awaits("main", "Ana Besson");
+            browser.wait_for_text("main", "Ana Besson");
             let uses = || {
                 self.ana
                     .items("used")
@@ -165,9 +165,9 @@ impl Story {
         let browser = &self.browser;
         browser.follow("a[href$='/number']");
         browser.fill("#number", "10042");
-        browser.look("customer-link");
+        browser.audit_screen("customer-link");
         browser.follow(SEND);
-        browser.awaits(".lead", "10042");
+        browser.wait_for_text(".lead", "10042");
     }
 
     fn give_an_invoice(&self) {
@@ -194,37 +194,37 @@ impl Story {
             self.awaits("#said", english, french);
         }
 
-        browser.look("customer-invoice");
+        browser.audit_screen("customer-invoice");
         browser.go(&self.home);
         browser.follow(".needs .button[href^='/gifts/']");
         assert!(self.shows("2027/014") && self.shows(total));
 
-        browser.look("invoice-given");
+        browser.audit_screen("invoice-given");
         browser.follow("button[value=yes]");
         assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
 
         browser.go(&format!("{}/documents", self.home));
         browser.follow(".ledger a");
-        browser.awaits("#paper", "Six bottles");
-        browser.look("invoice-as-bill");
+        browser.wait_for_text("#paper", "Six bottles");
+        browser.audit_screen("invoice-as-bill");
     }
 
     fn accept_terms_and_lend_unasked(&self) {
         let browser = &self.browser;
-        self.ana.does("terms default SD-BASE-DP");
+        self.ana.run("terms default SD-BASE-DP");
         let lend = || {
             browser.go(&format!("{}/companies/Cave", self.home));
             browser.follow("a[href$='/lend']");
             browser.click("#DirectMarketing");
-            browser.look("lend-for");
+            browser.audit_screen("lend-for");
             browser.follow(SEND);
             assert_eq!(
-                browser.run("return document.querySelectorAll('.asked :checked').length"),
+                browser.run_script("return document.querySelectorAll('.asked :checked').length"),
                 0
             );
 
             browser.click("input[value$=email]");
-            browser.look("lend");
+            browser.audit_screen("lend");
             browser.follow(SEND);
         };
         lend();
@@ -233,7 +233,7 @@ impl Story {
         browser.click("input[value=SD-BASE-DP]");
         browser.follow(SEND);
         self.awaits("h1", "one set", "un modèle");
-        browser.look("shop-terms");
+        browser.audit_screen("shop-terms");
         browser.follow("#waiting a");
         browser.follow("button[value=accept]");
         until("the terms are signed", 60, || {
@@ -245,7 +245,7 @@ impl Story {
             "You lent your email",
             "Vous avez prêté votre e-mail",
         );
-        browser.look("company-lent");
+        browser.audit_screen("company-lent");
         browser.follow("#requests a[href$=access]");
         browser.follow(SEND);
         browser.go(&self.customer);
@@ -265,16 +265,16 @@ impl Story {
         self.awaits("h1", "no one to ask", "personne à qui");
         count("#birthday_optional");
         self.awaits("h1", "Ask one customer", "à un client");
-        browser.look("ask-all-confirm");
+        browser.audit_screen("ask-all-confirm");
         browser.follow("button[value=send]");
         self.awaits(
             "#round",
             "One customer was asked",
             "a été envoyée à un client",
         );
-        browser.look("ask-all");
+        browser.audit_screen("ask-all");
         browser.go(&self.customer);
-        browser.look("customer");
+        browser.audit_screen("customer");
         browser.follow("#asked button");
 
         until("the ask is withdrawn", 60, || {
@@ -290,10 +290,10 @@ impl Story {
         browser.go(&format!("{}/shop/leak", self.counter));
         browser.click("#everything");
         browser.fill("#text", "Our laptop was stolen.");
-        browser.look("shop-leak");
+        browser.audit_screen("shop-leak");
         browser.follow(SEND);
         self.awaits("h1", "Tell one person", "Prévenir une personne");
-        browser.look("shop-leak-confirm");
+        browser.audit_screen("shop-leak-confirm");
         assert!(self.ana.items("breaches").is_empty());
         browser.follow("button[value=send]");
         until("the report arrives", 60, || {
@@ -302,7 +302,7 @@ impl Story {
 
         browser.go("/settings");
         browser.follow("a[href='/settings/reach']");
-        browser.look("settings-reach");
+        browser.audit_screen("settings-reach");
 
         browser.go("/shop/domain");
         for (site, english, french) in [
@@ -313,12 +313,12 @@ impl Story {
             browser.follow("main .actions button");
             self.awaits("#said", english, french);
         }
-        browser.awaits("main", "https://cave.localhost/.well-known/allod.json");
-        browser.look("shop-domain");
+        browser.wait_for_text("main", "https://cave.localhost/.well-known/allod.json");
+        browser.audit_screen("shop-domain");
         let file = crate::insights::enter(&self.shop)
             .get("/shop/domain/allod.json")
             .body;
-        assert_eq!(file, self.shop.does("domain")["file"]);
+        assert_eq!(file, self.shop.run("domain")["file"]);
     }
 
     fn take_back_and_disconnect(&self) {
@@ -327,11 +327,11 @@ impl Story {
         browser.follow(super::BUTTON);
         browser.go(&self.customer);
         self.awaits("#ended", "has removed the copy", "n’en a plus de copie");
-        browser.look("customer-taken-back");
+        browser.audit_screen("customer-taken-back");
         browser.follow("a[href$='/end']");
-        browser.look("customer-end");
+        browser.audit_screen("customer-end");
         browser.follow(super::BUTTON);
-        assert_eq!(self.shop.does("peers show 10042")["state"], "closed");
+        assert_eq!(self.shop.run("peers show 10042")["state"], "closed");
 
         let counts = Vec::from_iter(
             self.ana

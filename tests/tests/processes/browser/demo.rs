@@ -3,7 +3,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     demo::Demo,
     until,
 };
@@ -22,25 +22,25 @@ struct Tour {
 
 #[test]
 fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english() {
-    tour(Habits::of(0), "en");
+    tour(BrowserSetup::from_bits(0), "en");
 }
 
 #[test]
 fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_french() {
     tour(
-        Habits {
+        BrowserSetup {
             french: true,
-            ..Habits::of(0)
+            ..BrowserSetup::from_bits(0)
         },
         "fr",
     );
 }
 
-fn tour(habits: Habits, lang: &str) {
+fn tour(habits: BrowserSetup, lang: &str) {
     let world = World::new(Engine::Sled);
     let demo = Demo::start(&world, lang);
     let [ana, shop] = [&demo.ana_link, &demo.shop_link].map(|link| {
-        let mut browser = Browser::start(world.place(), habits);
+        let mut browser = Browser::start(world.directory(), habits);
         browser.audits = true;
         browser.go(link);
         browser
@@ -81,7 +81,7 @@ impl Tour {
             ("/companies/Ondelle Energie", "79", "company"),
         ] {
             self.ana.go(path);
-            self.ana.awaits("main", text);
+            self.ana.wait_for_text("main", text);
             look(&self.ana, name);
         }
     }
@@ -94,15 +94,15 @@ impl Tour {
         look(ana, "ask");
         ana.follow("button.counts");
 
-        shop.awaits(
+        shop.wait_for_text(
             ".happened li:first-child",
             self.says("lent you", "vous a prêté"),
         );
         shop.follow(".happened li:first-child a");
-        shop.awaits("h1", ANA);
+        shop.wait_for_text("h1", ANA);
         look(shop, "customer");
         shop.follow("#lent button");
-        shop.awaits("main", "12 rue des Lilas");
+        shop.wait_for_text("main", "12 rue des Lilas");
         look(shop, "lent");
         self.await_uses(1);
 
@@ -117,8 +117,8 @@ impl Tour {
     fn change(&self) {
         self.demo
             .ana
-            .does("set 'contact/me/street=8 rue des Glycines'");
-        self.shop.awaits("main", "8 rue des Glycines");
+            .run("set 'contact/me/street=8 rue des Glycines'");
+        self.shop.wait_for_text("main", "8 rue des Glycines");
         self.await_uses(2);
     }
 
@@ -128,14 +128,14 @@ impl Tour {
         ana.follow("a[href*='take-back'][href*=street]");
         look(ana, "take-back");
         ana.follow(BUTTON);
-        shop.until("!document.querySelector('main').textContent.includes('Glycines')");
-        shop.awaits("main", "Ana Martin");
+        shop.wait_for_value("!document.querySelector('main').textContent.includes('Glycines')");
+        shop.wait_for_text("main", "Ana Martin");
     }
 
     fn see_the_shop(&self) {
         let shop = &self.shop;
         shop.go("/customers?q=lyon&purpose=DeliveryOfGoods");
-        shop.awaits("table", "48 allée des Tilleuls");
+        shop.wait_for_text("table", "48 allée des Tilleuls");
         look(shop, "customers");
 
         // The guide shows the form, since nobody could use the demo's code.
@@ -153,7 +153,7 @@ impl Tour {
         ana.fill("#number", "77-1042");
         ana.fill("#email", "clients@telora.example");
         ana.follow("form.part button");
-        ana.awaits(
+        ana.wait_for_text(
             "h1",
             self.says("Your letter to Telora", "Votre lettre à Telora"),
         );
@@ -169,26 +169,26 @@ impl Tour {
 
         ana.follow("a[href*=choose]");
         ana.follow("form[action*=choose] button");
-        ana.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        ana.wait_for_text("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
         look(ana, "offer-chosen");
     }
 
     fn plan_a_move(&self) {
         let day = jiff::ZonedDateTime::now().date() + 33.days();
-        self.demo.ana.does(&format!(
+        self.demo.ana.run(&format!(
             "rights moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"
         ));
         self.ana.go("/move");
-        self.ana.awaits("#todo", "Mistral Assurances");
+        self.ana.wait_for_text("#todo", "Mistral Assurances");
         look(&self.ana, "move");
     }
 
     /// An open table of values does not outlast the lock.
     fn lock_the_shop(&self) {
         self.shop.go("/customers?purpose=DeliveryOfGoods");
-        self.shop.awaits("table", "48 allée des Tilleuls");
-        self.demo.shop.does("lock");
-        self.shop.until("location.pathname == '/open'");
+        self.shop.wait_for_text("table", "48 allée des Tilleuls");
+        self.demo.shop.run("lock");
+        self.shop.wait_for_value("location.pathname == '/open'");
         look(&self.shop, "locked");
     }
 
@@ -211,5 +211,5 @@ impl Tour {
 #[track_caller]
 fn look(browser: &Browser, name: &str) {
     browser.find("aside.demo");
-    browser.look(&format!("demo-{name}"));
+    browser.audit_screen(&format!("demo-{name}"));
 }

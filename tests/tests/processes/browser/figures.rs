@@ -5,7 +5,7 @@ use std::fs;
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     desktop::Desktop,
     require_tools,
 };
@@ -103,11 +103,11 @@ fn a_statement_is_tried_before_the_words_and_each_figure_opens_in_french() {
 
 fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(habits));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     require_tools(&["faketime"]);
     browser.audits = true;
     let mut desktop = Desktop::new(&world, "ana");
-    let file = world.place().join("bank.csv");
+    let file = world.directory().join("bank.csv");
     desktop.environment.extend(clock_at("2031-01-06"));
     fs::write(&file, statement()).unwrap();
     browser.go(&desktop.launch(&[]));
@@ -119,12 +119,12 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.follow("[value=person]");
     browser.fill("#name", super::ANA);
     browser.follow("[name=try]");
-    browser.look("first-try");
-    browser.choose(&file);
+    browser.audit_screen("first-try");
+    browser.choose_file(&file);
     browser.follow(BUTTON);
-    browser.awaits("h1", monthly);
-    browser.awaits(".ledger p", dearer);
-    browser.look("first-tried");
+    browser.wait_for_text("h1", monthly);
+    browser.wait_for_text(".ledger p", dearer);
+    browser.audit_screen("first-tried");
     assert!(
         !desktop.node.home.join("store").exists(),
         "nothing is kept before the words"
@@ -145,16 +145,16 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
         browser.find(".tables");
         // The French run only looks, since the figures are the same.
         if !browser.habits.french {
-            let opened = browser.run(EACH_FIGURE);
+            let opened = browser.run_script(EACH_FIGURE);
             assert!(
                 opened[0].as_u64() > Some(least) && opened[1] == serde_json::json!([]),
                 "{path}: {opened}"
             );
         }
     }
-    browser.look("insights-year");
+    browser.audit_screen("insights-year");
     browser.follow(".chart a:last-of-type");
-    browser.look("payments");
+    browser.audit_screen("payments");
     assert!(
         browser
             .texts("tbody .number")
@@ -165,24 +165,24 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.click("tbody tr:nth-child(2) option[value=giving]");
     browser.follow("tbody tr:nth-child(2) button");
     browser.find("#said");
-    let is_guess =
-        browser.run("return document.querySelector('tbody tr:nth-child(2) .guess') !== null");
+    let is_guess = browser
+        .run_script("return document.querySelector('tbody tr:nth-child(2) .guess') !== null");
     assert_eq!(is_guess, false, "it is no guess any more");
     browser.follow("tbody th a.hint");
     browser.find(".record");
     browser.go("/companies/Darty");
-    assert_eq!(browser.run(EACH_FIGURE)[1], serde_json::json!([]));
+    assert_eq!(browser.run_script(EACH_FIGURE)[1], serde_json::json!([]));
     browser.go("/data/transaction");
     assert!(browser.texts("tbody th a").contains(&"Ondelle".to_owned()));
-    browser.look("money");
+    browser.audit_screen("money");
     browser.go("/import");
     fs::write(
         &file,
         "Date;Libellé;Montant;Devise\n2031-01-05;PRLV SEPA ONDELLE;-23,99;EUR\n",
     )
     .unwrap();
-    browser.choose(&file);
+    browser.choose_file(&file);
     browser.follow(BUTTON);
-    browser.awaits("h1", monthly);
-    browser.look("import-contracts");
+    browser.wait_for_text("h1", monthly);
+    browser.audit_screen("import-contracts");
 }

@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
 };
 
 use crate::{health::first_export, register::put};
@@ -10,13 +10,13 @@ use crate::{health::first_export, register::put};
 #[test]
 fn a_dropped_export_leads_to_its_charts() {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = world.person("ana");
-    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go(ana.run("open")["url"].as_str().unwrap());
     browser.go("/import/how/health");
     browser.drop_file(put(&world, "export.xml", &first_export()).as_ref());
-    browser.awaits("main", "Allod reads only steps, sleep, weight and pulse");
+    browser.wait_for_text("main", "Allod reads only steps, sleep, weight and pulse");
     browser.follow("a[href='/insights/health']");
 
     for said in [
@@ -26,10 +26,10 @@ fn a_dropped_export_leads_to_its_charts() {
         "You weighed 69.9",
         "pulse averaged 70",
     ] {
-        browser.awaits("main", said);
+        browser.wait_for_text("main", said);
     }
 
-    browser.look("health");
+    browser.audit_screen("health");
     browser.follow("a[href$='by=month']");
-    browser.awaits("main", "pulse averaged 65");
+    browser.wait_for_text("main", "pulse averaged 65");
 }

@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, Node, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     mail::MailServer,
 };
 use jiff::ToSpan;
@@ -18,17 +18,17 @@ use crate::{
 #[test]
 fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = tenant(&world);
-    let answer = world.place().join("rent.csv");
+    let answer = world.directory().join("rent.csv");
     std::fs::write(&answer, RENT).unwrap();
-    let link = ana.does("open")["url"].as_str().unwrap().to_owned();
+    let link = ana.run("open")["url"].as_str().unwrap().to_owned();
     let go = |path: &str| browser.go(&format!("http://{}{path}", link.split('/').nth(2).unwrap()));
     let step = |selector: &str, title: &str, name: &str| {
         browser.follow(selector);
-        browser.awaits("h1", title);
-        browser.look(name);
+        browser.wait_for_text("h1", title);
+        browser.audit_screen(name);
     };
     browser.go(&link);
     go("/requests/new");
@@ -38,16 +38,16 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     step("main button", "Your letter to Škoda", "letter");
     step("form.stack button", "ready for you to send", "letter-sent");
     step("[value=sent]", "must reply by", "request");
-    ana.does("rights sent r- --on 2024-01-31");
+    ana.run("rights sent r- --on 2024-01-31");
     go("/requests");
-    browser.look("requests");
+    browser.audit_screen("requests");
     step(".ledger a", "should have replied", "request-overdue");
     step("a[href$=reminder]", "Remind Škoda?", "request-late");
     browser.follow("form.stack button");
     browser.follow("[value=sent]");
     step("a[href$=complaint]", "Complain about", "complaint");
     browser.follow("a.back");
-    browser.choose(&answer);
+    browser.choose_file(&answer);
     step(
         "[value=answered]",
         "1 of your 5 questions",
@@ -62,8 +62,8 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     ]
     .iter()
     .for_each(|(id, text)| browser.fill(id, text));
-    browser.run("document.querySelector('#on').value = '2024-01-15'");
-    browser.look("move");
+    browser.run_script("document.querySelector('#on').value = '2024-01-15'");
+    browser.audit_screen("move");
     step("main button", "Your address has changed", "move-checklist");
     step("#todo a.button", "about your move", "move-letter");
 }
@@ -82,7 +82,7 @@ fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
 /// this week.
 fn busy_household(world: &World) -> Node {
     let ana = tenant(world);
-    let bill = world.place().join("edf.pdf");
+    let bill = world.directory().join("edf.pdf");
     let yearly = [-717, -352].map(|days| format!("{};PRLV SEPA MACIF;-561,80;EUR\n", day(days)));
     let mut paid = yearly.concat();
     for (days, row) in [
@@ -99,20 +99,23 @@ fn busy_household(world: &World) -> Node {
     }
 
     bring_statement(world, &ana, &paid);
-    ana.does("set 'contact/me/name=Ana Martin'");
+    ana.run("set 'contact/me/name=Ana Martin'");
     std::fs::write(
         &bill,
         invoice("EDF", "33118402771", "211.88", [day(-8), day(6)], "").factur_x(),
     )
     .unwrap();
-    ana.does(&format!("import {}", bill.display()));
-    ana.does(&format!("backup {}/ana.backup", world.place().display()));
+    ana.run(&format!("import {}", bill.display()));
+    ana.run(&format!(
+        "backup {}/ana.backup",
+        world.directory().display()
+    ));
     ana
 }
 
 fn household_story(habits: u8) {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(habits));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
     browser.audits = true;
     browser.habits.keyboard = false;
     let ana = busy_household(&world);
@@ -125,13 +128,13 @@ fn household_story(habits: u8) {
     };
     let see = |path: &str, text: &str, name: &str| {
         browser.go(path);
-        browser.awaits("main", text);
-        browser.look(name);
+        browser.wait_for_text("main", text);
+        browser.audit_screen(name);
     };
     let step = |selector: &str, title: &str, name: &str| {
         browser.follow(selector);
-        browser.awaits("h1", title);
-        browser.look(name);
+        browser.wait_for_text("h1", title);
+        browser.audit_screen(name);
     };
     enter(&ana).submit(
         "/settings",
@@ -139,7 +142,7 @@ fn household_story(habits: u8) {
         says("lang=en", "lang=fr"),
     );
     see(
-        ana.does("open")["url"].as_str().unwrap(),
+        ana.run("open")["url"].as_str().unwrap(),
         "561",
         "household-today",
     );
@@ -188,13 +191,13 @@ fn household_story(habits: u8) {
         "cancel-renews",
     );
 
-    ana.does(&format!(
+    ana.run(&format!(
         "rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
         day(33)
     ));
     browser.go("/move");
-    browser.awaits("#todo h2", says("Your bank", "Votre banque"));
-    browser.look("move-contracts");
+    browser.wait_for_text("#todo h2", says("Your bank", "Votre banque"));
+    browser.audit_screen("move-contracts");
 
     let server = MailServer::start(&[ANA, "clients@telora.example"]);
     let subject = format!("{} {id}", says("Your request", "Votre demande"));
@@ -214,7 +217,7 @@ fn household_story(habits: u8) {
         "request-replied",
     );
     assert_eq!(
-        browser.run("return document.querySelector('#on').checkVisibility()"),
+        browser.run_script("return document.querySelector('#on').checkVisibility()"),
         false,
         "a mail has its own day"
     );
@@ -223,7 +226,9 @@ fn household_story(habits: u8) {
         says("Write your reply", "Écrivez votre réponse"),
         "reply-write",
     );
-    let passport = world.place().join(says("passport.pdf", "passeport.pdf"));
+    let passport = world
+        .directory()
+        .join(says("passport.pdf", "passeport.pdf"));
     std::fs::write(&passport, "%PDF").unwrap();
     browser.fill(
         "#text",
@@ -232,12 +237,12 @@ fn household_story(habits: u8) {
             "Bonjour,\nVoici la copie de mon passeport.",
         ),
     );
-    browser.choose(&passport);
+    browser.choose_file(&passport);
     step(
         "[value=preview]",
         says("Check your reply", "Relisez votre réponse"),
         "reply-check",
     );
     step("form[action*=send] button", "Telora Telecom", "reply-sent");
-    browser.awaits("#said .best", "clients@telora.example");
+    browser.wait_for_text("#said .best", "clients@telora.example");
 }

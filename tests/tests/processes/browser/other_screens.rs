@@ -14,7 +14,7 @@ impl Visit {
     #[track_caller]
     pub fn see(&self, path: &str, name: &str) {
         self.browser.go(path);
-        self.browser.look(name);
+        self.browser.audit_screen(name);
     }
 
     pub fn empty_screens(&self) {
@@ -36,34 +36,34 @@ impl Visit {
 
     fn say_no(&self) {
         let browser = &self.browser;
-        self.shop.does(&format!(
+        self.shop.run(&format!(
             "ask '{ANA}' contact/me/phone address/home/city --purpose DirectMarketing"
         ));
         browser.go("/");
-        browser.awaits(".needs", "");
-        browser.look("today");
+        browser.wait_for_text(".needs", "");
+        browser.audit_screen("today");
         self.see("/companies", "companies");
         browser.follow("a[href^='/asks/']");
 
         // A similar value is only a guess, so it is offered unticked.
         assert_eq!(
-            browser.run("return document.querySelector('.missing input').value"),
+            browser.run_script("return document.querySelector('.missing input').value"),
             "Lyon"
         );
         assert_eq!(
-            browser.run("return document.querySelector('[value$=city]').checked"),
+            browser.run_script("return document.querySelector('[value$=city]').checked"),
             false
         );
 
         browser.click("input[value$=city]");
-        browser.look("ask-missing");
+        browser.audit_screen("ask-missing");
         browser.click("#no summary");
-        browser.look("ask-no");
+        browser.audit_screen("ask-no");
         browser.fill("#why", "No calls.");
         browser.follow("#no button");
         until("the shop has the reason", 60, || {
             self.shop
-                .does("asks --out")
+                .run("asks --out")
                 .to_string()
                 .contains("No calls.")
         });
@@ -73,20 +73,20 @@ impl Visit {
 
     fn bring(&self, name: &str, text: &str) {
         let browser = &self.browser;
-        let file = self.world.place().join(name);
+        let file = self.world.directory().join(name);
         fs::write(&file, text).unwrap();
         browser.go("/import");
         if name.ends_with(".csv") {
-            browser.run("document.querySelector('#kind').value = 'transaction'");
+            browser.run_script("document.querySelector('#kind').value = 'transaction'");
         }
 
         if browser.habits.scripts && !browser.habits.narrow {
             browser.drop_file(&file);
         } else {
-            browser.choose(&file);
+            browser.choose_file(&file);
             browser.follow(BUTTON);
         }
-        browser.until("location.pathname == '/import/done'");
+        browser.wait_for_value("location.pathname == '/import/done'");
     }
 
     fn bring_in_files(&self) {
@@ -98,27 +98,27 @@ impl Visit {
             )
         };
         self.bring("photo.gif", "GIF89a\0\0");
-        browser.look("import-nothing");
+        browser.audit_screen("import-nothing");
         self.bring(
             "contacts.vcf",
             &(card("0639980001") + "BEGIN:VCARD\nVERSION:3.0\nFN:Léo Garnier\nPHOTO;ENCODING=b:AA"),
         );
-        browser.look("import-result");
+        browser.audit_screen("import-result");
         let phone = request(ana, "GET", "/v1/search?q=0639980001", "").json()["items"][0]["path"]
             .as_str()
             .unwrap()
             .to_owned();
-        ana.does(&format!(
+        ana.run(&format!(
             "grant 'Trois Ponts' {phone} --purpose delivery --yes"
         ));
         self.bring("contacts.vcf", &card("0639980002"));
         browser.follow("a[href='/import/held']");
-        browser.look("import-held");
+        browser.audit_screen("import-held");
         assert_eq!(ana.get(&phone), "0639980001");
 
         browser.click("input[value=then]");
         browser.follow(BUTTON);
-        self.shop.awaits(&phone, ANA, "0639980002");
+        self.shop.wait_for_value(&phone, ANA, "0639980002");
         self.bring(
             "bank.csv",
             "Date,Description,Amount,Currency\n2026-01-05,Loyer Lyon,-1250.50,EUR\n2026-01-16,Boulangerie,-4.20,EUR\n",
@@ -128,13 +128,13 @@ impl Visit {
         assert_eq!(browser.texts(".ledger li").len(), 2);
 
         self.see("/data/transaction", "data-kind");
-        browser.awaits("tbody", self.says("1,250.50", "1\u{202f}250,50"));
+        browser.wait_for_text("tbody", self.says("1,250.50", "1\u{202f}250,50"));
         assert_eq!(browser.texts("tbody .yours"), ["Boulangerie", "Loyer Lyon"]);
 
         self.see("/import", "import");
         browser.go("/import/done");
         browser.follow("a[href$=undo]");
-        browser.look("import-undo");
+        browser.audit_screen("import-undo");
         browser.follow(BUTTON);
         browser.go("/data?q=lyon");
         assert_eq!(browser.texts(".ledger li").len(), 1);
@@ -144,18 +144,19 @@ impl Visit {
         let browser = &self.browser;
         browser.go("/data/contact/me");
         browser.click("details:has([value='contact/me/name']) summary");
-        browser.look("record");
+        browser.audit_screen("record");
         browser.fill("details[open] [name=value]", "Ana Morel");
         browser.follow(OPEN_BUTTON);
-        self.shop.awaits("contact/me/name", ANA, "Ana Morel");
+        self.shop
+            .wait_for_value("contact/me/name", ANA, "Ana Morel");
         browser.click(".drawers details:last-child summary");
-        browser.awaits("details[open]", ANA);
-        browser.look("record-saved");
+        browser.wait_for_text("details[open]", ANA);
+        browser.audit_screen("record-saved");
         self.see("/add?kind=document", "add");
         browser.fill("#title", "Lampe");
         browser.fill("#amount", "a lot");
         browser.follow(BUTTON);
-        browser.look("not-kept");
+        browser.audit_screen("not-kept");
         browser.fill(
             "[aria-invalid][value='a lot']:focus",
             self.says("49.95", "49,95"),
@@ -171,17 +172,17 @@ impl Visit {
         );
 
         browser.follow("main > p > a[href^='/remove']");
-        browser.look("remove");
+        browser.audit_screen("remove");
         browser.follow(BUTTON);
-        self.desktop.node.refused("get document/lampe");
+        self.desktop.node.expect_refusal("get document/lampe");
     }
 
     fn other_pairings(&self) {
         let browser = &self.browser;
-        let library = self.world.vendor("Tanneurs");
+        let library = self.world.company("Tanneurs");
         browser.go("/connect?text=ALLOD:ABC");
         browser.follow(BUTTON);
-        browser.look("connect-wrong");
+        browser.audit_screen("connect-wrong");
         for (same, screen) in [
             ("[value=no]", "connect-stopped"),
             ("[value=yes]", "connect-waiting"),
@@ -189,9 +190,9 @@ impl Visit {
             browser.go("/connect");
             // Tests stay on loopback, so the box that opens the node to other computers is left
             // out.
-            browser.run("document.querySelector('#reach').required = false");
+            browser.run_script("document.querySelector('#reach').required = false");
             browser.follow("[action^='/connect/show'] button");
-            browser.look("connect-code");
+            browser.audit_screen("connect-code");
             let accepted = request(
                 &library,
                 "POST",
@@ -199,10 +200,10 @@ impl Visit {
                 &json!({ "text": browser.texts(".code")[0] }).to_string(),
             )
             .json();
-            browser.awaits(".words", accepted["words"][0].as_str().unwrap());
+            browser.wait_for_text(".words", accepted["words"][0].as_str().unwrap());
             browser.fill("#name", "Library");
             browser.follow(same);
-            browser.look(screen);
+            browser.audit_screen(screen);
 
             request(
                 &library,
@@ -212,9 +213,9 @@ impl Visit {
             );
         }
 
-        browser.awaits("#said", "Library");
+        browser.wait_for_text("#said", "Library");
         browser.follow("a[href$='/end']");
-        browser.look("end");
+        browser.audit_screen("end");
         browser.follow(BUTTON);
         assert_eq!(browser.texts(".ledger .name"), ["Trois Ponts"]);
     }
@@ -222,22 +223,22 @@ impl Visit {
     fn company_is_away(&mut self) {
         self.shop.stop();
         let browser = &self.browser;
-        browser.awaits(".ledger", self.says("Unreachable", "Injoignable"));
-        browser.look("companies-away");
+        browser.wait_for_text(".ledger", self.says("Unreachable", "Injoignable"));
+        browser.audit_screen("companies-away");
         browser.follow(".ledger a");
         browser.follow("a[href$=name]");
         browser.follow(BUTTON);
-        browser.awaits(
+        browser.wait_for_text(
             ".ahead",
             self.says(
                 "may be able to read its copy until",
                 "peut lire sa copie jusqu’au",
             ),
         );
-        browser.look("taken-back-late");
+        browser.audit_screen("taken-back-late");
         self.shop.start();
-        self.desktop.node.does("sync");
-        browser.awaits(".way li:last-child:not(.ahead)", "");
+        self.desktop.node.run("sync");
+        browser.wait_for_text(".way li:last-child:not(.ahead)", "");
     }
 
     fn lock_and_open(&self) {
@@ -246,17 +247,17 @@ impl Visit {
         self.see("/settings/markets", "settings-markets");
         self.see("/settings", "settings");
         browser.follow(".lock button");
-        browser.awaits(
+        browser.wait_for_text(
             ".lead",
             self.says("can’t reach you", "ne peuvent pas vous joindre"),
         );
         self.see("/data", "locked");
         browser.fill("#pass", PASSPHRASE.trim());
         browser.follow(BUTTON);
-        browser.look("locked-wrong");
+        browser.audit_screen("locked-wrong");
         browser.fill("#pass[aria-invalid]", PASSPHRASE);
         browser.follow(BUTTON);
-        browser.until("location.pathname == '/data'");
+        browser.wait_for_value("location.pathname == '/data'");
         browser.follow(".lock button");
         browser.click("summary");
         self.words_and_a_new_passphrase();
@@ -284,23 +285,23 @@ impl Visit {
         browser.go("/settings");
         browser.click("[action^='/settings/copy'] button");
         let copy = eventually("the copy is saved", 60, || {
-            let mut files = fs::read_dir(self.world.place())
+            let mut files = fs::read_dir(self.world.directory())
                 .unwrap()
                 .map(|file| file.unwrap().path());
             files.find(|file| file.extension().is_some_and(|ending| ending == "backup"))
         });
         browser.go("/");
-        self.desktop.node.does("stop");
+        self.desktop.node.run("stop");
         if browser.habits.scripts {
             browser.find("#stopped");
-            browser.look("stopped");
+            browser.audit_screen("stopped");
         }
 
         let other = Desktop::new(&self.world, "laptop");
         browser.go(&other.launch(&[]));
         browser.follow(self.says("[form][value=en]", "[form][value=fr]"));
-        browser.look("restore");
-        browser.choose(&copy);
+        browser.audit_screen("restore");
+        browser.choose_file(&copy);
         self.words_and_a_new_passphrase();
         browser.follow(BUTTON);
         assert_eq!(other.node.get("contact/me/city"), "Lyon");

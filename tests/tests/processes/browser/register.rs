@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     pair,
 };
 
@@ -11,24 +11,24 @@ use crate::register::{BANK, inbox, mbox, public_list, put};
 #[test]
 fn dropped_mail_leads_to_a_company_and_its_address() {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = world.person("ana");
-    ana.does(
+    ana.run(
         "set 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 contact/me/city=Paris",
     );
-    ana.does(&format!("import {}", put(&world, "in/bank.csv", BANK)));
-    ana.does(&format!("collect add {}/in", world.place().display()));
-    ana.does(&format!(
+    ana.run(&format!("import {}", put(&world, "in/bank.csv", BANK)));
+    ana.run(&format!("collect add {}/in", world.directory().display()));
+    ana.run(&format!(
         "companies update --from {}",
         put(&world, "list", &public_list())
     ));
-    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go(ana.run("open")["url"].as_str().unwrap());
     browser.go("/companies/find");
-    browser.look("find");
+    browser.audit_screen("find");
     browser.drop_file(put(&world, "inbox", &inbox()).as_ref());
-    browser.awaits("h1", "2 companies have your data");
-    browser.look("found");
+    browser.wait_for_text("h1", "2 companies have your data");
+    browser.audit_screen("found");
 
     for (link, name) in [
         (".name a", "company-found"),
@@ -39,51 +39,51 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
         ("a[href$='has=address']", "who-has"),
     ] {
         browser.follow(link);
-        browser.look(name);
+        browser.audit_screen(name);
     }
-    assert_eq!(ana.does("companies show Ondelle")["guessed"], false);
+    assert_eq!(ana.run("companies show Ondelle")["guessed"], false);
 
     for (path, name) in [
         ("/companies/add", "company-add"),
         ("/import", "import-folders"),
     ] {
         browser.go(path);
-        browser.look(name);
+        browser.audit_screen(name);
     }
 }
 
 #[test]
 fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     let world = World::new(Engine::Sled);
-    let mut browser = Browser::start(world.place(), Habits::of(0));
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(0));
     browser.audits = true;
     let ana = world.person("ana");
     put(
         &world,
         "in/contacts.vcf",
-        &crate::readers::swelling_cards(3),
+        &crate::reader_process::swelling_cards(3),
     );
-    ana.does(&format!("collect add {}/in", world.place().display()));
+    ana.run(&format!("collect add {}/in", world.directory().display()));
     allod_harness::until("it is given up", 300, || {
         ana.items("collect list")[0]["waiting"][0].is_object()
     });
-    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go(ana.run("open")["url"].as_str().unwrap());
     browser.go("/import");
-    browser.awaits("#folders", "because it would have produced too much data");
-    browser.look("import-given-up");
+    browser.wait_for_text("#folders", "because it would have produced too much data");
+    browser.audit_screen("import-given-up");
     browser.follow("button[name=file]");
-    browser.awaits("main", "Allod will try reading");
+    browser.wait_for_text("main", "Allod will try reading");
 }
 
 #[test]
 fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
-        let shop = world.vendor("Ondelle");
+        let shop = world.company("Ondelle");
         if browser.habits.french {
             ana.environment
                 .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
@@ -97,7 +97,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             ],
             1,
         );
-        ana.does(&format!(
+        ana.run(&format!(
             "import {} {}",
             put(&world, "bank.csv", BANK),
             put(&world, "inbox", &mail)
@@ -105,8 +105,8 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         pair(&shop, &ana);
         let step = |selector: &str, text: &str, name: &str| {
             browser.follow(selector);
-            browser.awaits("main", text);
-            browser.look(name);
+            browser.wait_for_text("main", text);
+            browser.audit_screen(name);
         };
 
         let said = |english, french| {
@@ -116,12 +116,12 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
                 english
             }
         };
-        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.go("/requests/new?who=Ondelle");
-        browser.look("company-which");
+        browser.audit_screen("company-which");
         step(".ledger a", "contact@ondelle.test", "request-claims");
         browser.go("/companies");
-        browser.look("companies-namesakes");
+        browser.audit_screen("companies-namesakes");
         step("h3.name a", "contact@ondelle.test", "company-claims");
         browser.click("#guess0");
         step(
@@ -130,7 +130,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             "company-recipient",
         );
         assert_eq!(
-            ana.does("companies show company/ondelle")["email"],
+            ana.run("companies show company/ondelle")["email"],
             "contact@ondelle.example"
         );
 
@@ -141,7 +141,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             "company-merge",
         );
         assert_eq!(
-            ana.refused("companies show Ondelle").exit,
+            ana.expect_refusal("companies show Ondelle").exit,
             2,
             "looking joins nothing"
         );
@@ -151,8 +151,8 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             said("You merged", "Vous avez réuni"),
             "company-merged",
         );
-        assert_eq!(ana.does("companies show Ondelle")["peer"], "Ondelle");
+        assert_eq!(ana.run("companies show Ondelle")["peer"], "Ondelle");
         browser.follow("form[action*=reset] button");
-        assert_eq!(ana.refused("companies show Ondelle").exit, 2);
+        assert_eq!(ana.expect_refusal("companies show Ondelle").exit, 2);
     }
 }

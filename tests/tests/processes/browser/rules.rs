@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     pair, until,
 };
 
@@ -10,11 +10,11 @@ use allod_harness::{
 fn rules_and_breaches_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
-        let shop = world.vendor("Tilleul");
+        let shop = world.company("Tilleul");
         if browser.habits.french {
             ana.environment
                 .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
@@ -22,34 +22,34 @@ fn rules_and_breaches_in_both_languages() {
 
         ana.start();
         pair(&shop, &ana);
-        ana.does("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
-        ana.does(
+        ana.run("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
+        ana.run(
             "grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes",
         );
-        ana.does("rules add refuse --purpose marketing --purpose advertising");
-        browser.go(ana.does("open")["url"].as_str().unwrap());
-        browser.awaits(".sides", "");
+        ana.run("rules add refuse --purpose marketing --purpose advertising");
+        browser.go(ana.run("open")["url"].as_str().unwrap());
+        browser.wait_for_text(".sides", "");
         browser.go("/rules");
-        browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
+        browser.run_script("document.querySelectorAll('details').forEach(one => one.open = true)");
         browser.click("input[name=again]");
-        browser.look("rules-forms");
+        browser.audit_screen("rules-forms");
         browser.follow("fieldset + .actions button");
         for asked in ["birthday", "email"] {
-            shop.does(&format!("ask ana contact/me/{asked} --purpose delivery"));
+            shop.run(&format!("ask ana contact/me/{asked} --purpose delivery"));
         }
 
         until("the rule lends", 60, || ana.items("grants").len() == 2);
-        shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
+        shop.run("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
         until("the notice arrives", 60, || {
             !ana.items("breaches").is_empty()
         });
         for screen in ["rules", "asks", "leaks"] {
             browser.go("/");
             browser.follow(&format!(".needs a[href^='/{screen}']"));
-            browser.look(&format!("rules-{screen}"));
+            browser.audit_screen(&format!("rules-{screen}"));
         }
 
         browser.go("/");
-        browser.look("rules-today");
+        browser.audit_screen("rules-today");
     }
 }

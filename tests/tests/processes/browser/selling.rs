@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     eventually, pair,
 };
 use serde_json::json;
@@ -13,7 +13,7 @@ use super::BUTTON;
 fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
         let said = |english: &'static str, french: &'static str| {
@@ -31,15 +31,15 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         let shop = shop.started();
         let ana = world.person("ana");
         pair(&shop, &ana);
-        ana.does("set contact/me/name=Ana contact/me/birthday=1984-03-17");
-        ana.does("offer follow shop --category energy");
-        browser.go(shop.does("open")["url"].as_str().unwrap());
+        ana.run("set contact/me/name=Ana contact/me/birthday=1984-03-17");
+        ana.run("offer follow shop --category energy");
+        browser.go(shop.run("open")["url"].as_str().unwrap());
         browser.follow("nav.places a[href='/shop/offers']");
-        browser.look("offers-none");
+        browser.audit_screen("offers-none");
 
         browser.follow("a[href='/shop/offers/new']");
         browser.click("#energy");
-        browser.look("offer-category");
+        browser.audit_screen("offer-category");
         browser.follow(BUTTON);
         let monthly = said("15,50", "15.50");
         let kwh = said("0.27", "0,27");
@@ -59,19 +59,19 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
             browser.fill(&format!("#{id}"), text);
         }
         browser.click("#asks-name");
-        browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
+        browser.run_script("document.querySelectorAll('details').forEach(one => one.open = true)");
         browser.fill("#facts-binding_months", "12");
         browser.fill("#energy-yearly-min", "2000");
         browser.follow(BUTTON);
         browser.find("#price-monthly[aria-invalid]");
-        browser.look("offer-form");
+        browser.audit_screen("offer-form");
         browser.fill("#price-monthly", "99");
         browser.follow(BUTTON);
         browser.follow("a[href$='/change']");
         browser.fill("#price-monthly", monthly);
         browser.follow(BUTTON);
-        browser.awaits("main", said("One customer follows", "Un client suit"));
-        browser.look("offer");
+        browser.wait_for_text("main", said("One customer follows", "Un client suit"));
+        browser.audit_screen("offer");
         let file = shop.items("offers").remove(0)["file"].take();
         assert_eq!(
             (&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]),
@@ -85,23 +85,25 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
             (&json!(12), &json!("2000"))
         );
         assert_eq!(file["purpose"], "RequestedServiceProvision");
-        let standing = browser.run("return location.pathname");
+        let standing = browser.run_script("return location.pathname");
 
-        let mine = ana.does("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"].take();
+        let mine =
+            ana.run("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"]
+                .take();
         let mine = mine.as_str().unwrap();
-        ana.does(&format!(
+        ana.run(&format!(
             "intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
         ));
         browser.go("/");
         browser.follow(".needs a[href^='/shop/wishes']");
-        browser.awaits(".ledger", "<b>Green</b>");
-        browser.look("wishes");
+        browser.wait_for_text(".ledger", "<b>Green</b>");
+        browser.audit_screen("wishes");
         browser.follow(".ledger a");
-        browser.awaits(
+        browser.wait_for_text(
             "main",
             said("haven’t been proven", "personne ne les a prouvées"),
         );
-        browser.look("wish");
+        browser.audit_screen("wish");
         browser.click("#reuse [type=radio]");
         browser.follow("#reuse button");
         browser.go("/shop/wishes");
@@ -110,8 +112,8 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#asks-name");
         browser.click("#terms");
         browser.follow("#answer .actions button");
-        browser.awaits("main", said("ana has it", "ana l’a reçue"));
-        browser.awaits(
+        browser.wait_for_text("main", said("ana has it", "ana l’a reçue"));
+        browser.wait_for_text(
             ".record",
             said("Only the person who made", "Seulement la personne"),
         );
@@ -123,30 +125,30 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
             (&offers[0]["price"], &offers[0]["takes_terms"]),
             (&json!("640.00 EUR"), &json!(true))
         );
-        ana.does(&format!(
+        ana.run(&format!(
             "offer accept {} --yes",
             offers[0]["offer"].as_str().unwrap()
         ));
-        shop.awaits("contact/me/name", "ana", "Ana");
+        shop.wait_for_value("contact/me/name", "ana", "Ana");
         browser.go("/");
-        browser.awaits(
+        browser.wait_for_text(
             "main",
             said("chose “Our offer”", "a choisi «\u{a0}Notre offre"),
         );
-        browser.look("today-chosen");
+        browser.audit_screen("today-chosen");
         browser.follow(".needs a[href^='/shop/offers/']");
-        browser.look("offer-chosen-by");
+        browser.audit_screen("offer-chosen-by");
         browser.follow(".happened a[href^='/customers/']");
-        browser.awaits("#chosen", said("Our offer", "Notre offre"));
-        browser.look("customer-chose");
+        browser.wait_for_text("#chosen", said("Our offer", "Notre offre"));
+        browser.audit_screen("customer-chose");
 
         browser.go("/shop/offers");
-        browser.look("offers");
+        browser.audit_screen("offers");
         browser.go(&format!("{}/withdraw", standing.as_str().unwrap()));
-        browser.look("offer-withdraw");
+        browser.audit_screen("offer-withdraw");
         browser.follow(BUTTON);
         browser.go("/shop/all-offers");
-        browser.look("offers-all");
+        browser.audit_screen("offers-all");
         assert_eq!(shop.items("offers")[2]["ended"], "withdrawn");
     }
 }

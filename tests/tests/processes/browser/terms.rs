@@ -2,7 +2,7 @@
 
 use allod_harness::{
     Engine, World,
-    browser::{Browser, Habits},
+    browser::{Browser, BrowserSetup},
     pair, until,
 };
 
@@ -12,43 +12,43 @@ use super::BUTTON;
 fn a_person_chooses_terms_insists_on_them_and_lends() {
     for habits in [super::RUNS[0], super::RUNS[1]] {
         let world = World::new(Engine::Sled);
-        let mut browser = Browser::start(world.place(), Habits::of(habits));
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
         browser.audits = true;
         browser.habits.keyboard = false;
         let ana = world.person("ana");
-        let shop = world.vendor("Comptoir Tilleul");
+        let shop = world.company("Comptoir Tilleul");
         pair(&shop, &ana);
-        ana.does("set contact/me/name=Ana contact/me/city=Lyon");
-        ana.does("companies add Perrin --email dpo@perrin.example");
-        shop.does("terms accept SD-BASE-DP");
-        shop.does("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to Colis Hermine, for delivery only.'");
-        shop.does("ask ana contact/me/name contact/me/city --purpose delivery --terms ours");
+        ana.run("set contact/me/name=Ana contact/me/city=Lyon");
+        ana.run("companies add Perrin --email dpo@perrin.example");
+        shop.run("terms accept SD-BASE-DP");
+        shop.run("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to Colis Hermine, for delivery only.'");
+        shop.run("ask ana contact/me/name contact/me/city --purpose delivery --terms ours");
         until("the ask arrives", 60, || !ana.items("asks").is_empty());
         if browser.habits.french {
             crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
         }
 
-        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.go("/terms/choose");
         browser.click("#SD-BASE-DP");
-        browser.look("terms-choose");
+        browser.audit_screen("terms-choose");
         browser.follow(BUTTON);
         browser.go("/asks");
         browser.follow(".name a");
-        browser.look("terms-answer");
+        browser.audit_screen("terms-answer");
         browser.click("#decline");
         browser.follow(BUTTON);
         until("the shop signs", 60, || !ana.items("agreements").is_empty());
-        browser.look("terms-ask");
+        browser.audit_screen("terms-ask");
         browser.follow(BUTTON);
-        shop.awaits("contact/me/city", "ana", "Lyon");
+        shop.wait_for_value("contact/me/city", "ana", "Lyon");
         browser.go("/terms");
         browser.click("main summary");
-        browser.look("terms");
+        browser.audit_screen("terms");
         browser.follow("a[href^='/terms/t-']");
         browser.find("a[href^='/receipts/']");
-        browser.look("terms-signed");
+        browser.audit_screen("terms-signed");
         browser.go("/terms/letter?who=Perrin&terms=SD-BASE-DP");
-        browser.look("terms-letter");
+        browser.audit_screen("terms-letter");
     }
 }

@@ -44,7 +44,7 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
         "it counts once she accepts it"
     );
     assert!(read(&mut enter(&ana), "/").contains("Cave sent you a bill"));
-    ana.does("gifts accept Cave invoice --yes");
+    ana.run("gifts accept Cave invoice --yes");
     let bill = eventually("the whole bill", 30, || {
         ana.items("documents --due")
             .pop()
@@ -59,8 +59,8 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
         )
     );
     let id = text(&bill["document"]);
-    let saved = world.place().join("saved.pdf");
-    ana.does(&format!("documents save {id} --to {}", saved.display()));
+    let saved = world.directory().join("saved.pdf");
+    ana.run(&format!("documents save {id} --to {}", saved.display()));
     assert!(fs::read(saved).unwrap() == original);
     assert!(read(&mut enter(&ana), &format!("/documents/{}", &id[8..])).contains("6 × Fleurie"));
     assert!(read(&mut enter(&ana), "/companies/Cave").contains("Bill from Cave"));

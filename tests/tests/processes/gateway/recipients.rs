@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::{Shop, refusal, text};
 use crate::{
-    answering::asks,
     insights::{enter, read},
+    rights_answers::asks,
 };
 
 #[track_caller]
@@ -32,16 +32,16 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     );
     assert_eq!(
         shop.node
-            .refused("recipients add X --site x/y --purpose delivery --gets contact/me/name")
+            .expect_refusal("recipients add X --site x/y --purpose delivery --gets contact/me/name")
             .exit,
         2
     );
-    ana.does(
+    ana.run(
         "set contact/me/name=Anastasia contact/me/street=Quai contact/me/email=ana@example.org",
     );
     let ask = shop
         .node
-        .does("ask Ana contact/me/name contact/me/street contact/me/email --purpose delivery");
+        .run("ask Ana contact/me/name contact/me/street contact/me/email --purpose delivery");
     let ask = text(&ask["ask"]);
     until("the request", 30, || !ana.items("asks").is_empty());
     let question = read(&mut enter(&ana), &format!("/asks/{ask}"));
@@ -51,11 +51,13 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     );
     assert!(!question.contains("Don’t pass it on."));
     says(
-        &ana.types(&format!("asks show {ask}")).good().said(),
+        &ana.run_text(&format!("asks show {ask}"))
+            .expect_success()
+            .stdout_text(),
         &["to DPD (dpd.example)"],
     );
-    let grant = text(&ana.does(&format!("answer {ask} --yes"))["grant"]);
-    shop.node.awaits("contact/me/street", "Ana", "Quai");
+    let grant = text(&ana.run(&format!("answer {ask} --yes"))["grant"]);
+    shop.node.wait_for_value("contact/me/street", "Ana", "Quai");
 
     // She is away when the label is printed, and the shop's node dies right after it.
     ana.stop();
@@ -77,14 +79,13 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
             == 2
     });
 
-    shop.node.does(
-        "recipients add Poste --site poste.example --purpose delivery --gets contact/me/name",
-    );
+    shop.node
+        .run("recipients add Poste --site poste.example --purpose delivery --gets contact/me/name");
     let nothing = refusal(403, "recipient-not-named");
     let care = shop.key("desk --scope read:care");
     assert_eq!(shop.refused(&labels, &passed, to("Poste")), nothing);
     assert_eq!(shop.refused(&care, &passed, to("DPD")), nothing);
-    let values: Value = shop.node.does("get --from Ana --for DPD")["values"].clone();
+    let values: Value = shop.node.run("get --from Ana --for DPD")["values"].clone();
     assert_eq!(values.as_array().unwrap().len(), 2);
     let mut its = enter(&shop.node);
     let customer = format!("/customers/{person}");
@@ -109,14 +110,16 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         &[gave, beyond],
     );
     says(
-        &ana.types(&format!("revoke {grant}")).good().said(),
+        &ana.run_text(&format!("revoke {grant}"))
+            .expect_success()
+            .stdout_text(),
         &[gave, beyond],
     );
     until("the purge", 30, || {
         ana.items("grants")[0]["purge"] == "confirmed"
     });
     assert_eq!(shop.refused(&labels, &passed, to("DPD")), nothing);
-    assert_eq!(shop.node.refused("get --from Ana --for DPD").exit, 5);
+    assert_eq!(shop.node.expect_refusal("get --from Ana --for DPD").exit, 5);
     let mut hers = enter(&ana);
     for screen in [
         "/companies/shop",
@@ -140,17 +143,19 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         &["DPD"],
     );
     says(
-        &ana.types("access contact/me/street").good().said(),
+        &ana.run_text("access contact/me/street")
+            .expect_success()
+            .stdout_text(),
         &[gave, beyond],
     );
     assert!(
-        !ana.types("access contact/me/email")
-            .good()
-            .said()
+        !ana.run_text("access contact/me/email")
+            .expect_success()
+            .stdout_text()
             .contains("DPD")
     );
     says(
-        &ana.types("log").good().said(),
+        &ana.run_text("log").expect_success().stdout_text(),
         &[
             "may be passed on to DPD",
             "street to DPD",
@@ -174,7 +179,9 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     );
     says(&read(&mut its, &customer), &["Handed over to DPD on"]);
     says(
-        &ana.types("forget shop --yes").good().said(),
+        &ana.run_text("forget shop --yes")
+            .expect_success()
+            .stdout_text(),
         &[gave, beyond],
     );
 }

@@ -20,7 +20,7 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     .unwrap();
     let mut shop = Shop::of(home);
     let person = shop.meets(&ana);
-    ana.does("set contact/me/name=Anastasia");
+    ana.run("set contact/me/name=Anastasia");
     let key = shop.key("prices --scope offers");
     let other = shop.key("crm --scope feed give read:care");
     let ok = |call: &str, body: Value| {
@@ -36,8 +36,8 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         &format!("GET /v1/intents?after={cursor}&wait=60"),
         &Value::Null,
     );
-    let mine = text(&ana.does("intent add Van --category moving --area FR-69")["intent"]);
-    ana.does(&format!("intent send {mine} shop --say Piano --yes"));
+    let mine = text(&ana.run("intent add Van --category moving --area FR-69")["intent"]);
+    ana.run(&format!("intent send {mine} shop --say Piano --yes"));
     let page = answer(waiting).json();
     let wish = &page["items"][0];
     let cursor = text(&page["cursor"]);
@@ -106,8 +106,9 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
 
     // She chooses. The program learns that, and still reads nothing that she lends.
     let cheapest = text(&ana.items(&format!("offer list {mine}"))[0]["offer"]);
-    ana.does(&format!("offer accept {cheapest} --yes"));
-    shop.node.awaits("contact/me/name", "Ana", "Anastasia");
+    ana.run(&format!("offer accept {cheapest} --yes"));
+    shop.node
+        .wait_for_value("contact/me/name", "Ana", "Anastasia");
     assert_eq!(
         ok(
             &format!("GET /v1/offers/{}", text(&first["offer"])),
@@ -146,13 +147,13 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     // A system with such a key is rung, and a cursor from before a restart misses no wish.
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
-    let added = shop.node.does(&format!(
+    let added = shop.node.run(&format!(
         "systems add erp --webhook http://{}/bell",
         receiver.local_addr().unwrap()
     ));
     shop.key("erp --system erp --scope offers");
-    let mine = text(&ana.does("intent add Loan --category bank --area FR")["intent"]);
-    ana.does(&format!("intent send {mine} shop --yes"));
+    let mine = text(&ana.run("intent add Loan --category bank --area FR")["intent"]);
+    ana.run(&format!("intent send {mine} shop --yes"));
     let next_bell = || Some(bell(&receiver, &text(&added["webhook_secret"]), "204 Fine").1);
     assert_eq!(
         eventually("its bell", 60, || next_bell()

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{
     Shop,
-    repeating::{ask, named},
+    idempotency::{ask, named},
     text,
 };
 
@@ -57,7 +57,7 @@ fn away(gateway: &Gateway, key: &str, path: &str) -> String {
 
 /// Lets a person accept an invitation, follows the pairing through a gateway, and returns her id.
 fn accepts(person: &Node, invited: &Value, gateway: &Gateway, key: &str) -> String {
-    let _accepting = person.begins(&format!("accept {} --yes", text(&invited["invitation"])));
+    let _accepting = person.spawn(&format!("accept {} --yes", text(&invited["invitation"])));
     let path = format!("/v1/pairings/{}", text(&invited["id"]));
     until("the words", 90, || {
         gateway.get(key, &format!("{path}?seen=open"))["stage"] != "open"
@@ -102,8 +102,8 @@ fn read_on(gateway: &Gateway, key: &str, mut cursor: String) -> (BTreeSet<String
 }
 
 fn lends(person: &Node, city: &str) -> String {
-    person.does(&format!("set contact/me/city={city}"));
-    text(&person.does("grant shop contact/me/city --purpose delivery --yes")["grant"])
+    person.run(&format!("set contact/me/city={city}"));
+    text(&person.run("grant shop contact/me/city --purpose delivery --yes")["grant"])
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     // shard 1.
     let mut single = Shop::of(world.home("shop", "vendor"));
     let a = single.meets(&ana);
-    single.node.does("systems add crm --rights");
+    single.node.run("systems add crm --rights");
     let key = &single.key(SCOPES);
     let old_cursor = text(&single.get(key, "/v1/feed")["cursor"]);
     let invite = || {
@@ -132,7 +132,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         .unwrap();
     single.node.stop();
     single.node.run_with.clear();
-    let mut first = company.moves(single.node).started();
+    let mut first = company.migrate_in(single.node).started();
     assert_eq!(
         text(&first.gateway.get(key, "/v1/feed")["cursor"]).len(),
         old_cursor.len()
@@ -163,13 +163,15 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     lends(&ana, "Albi");
     let grant = lends(&cleo, "Caen");
     for person in [&ana, &cleo] {
-        person.does("rights request shop access --yes");
+        person.run("rights request shop access --yes");
     }
     let nobody = |shard: u8| format!("/v1/people/{}", RelationshipId::from_bytes([shard; 16]));
     let everybody = BTreeSet::from([a.clone(), b.clone(), c.clone()]);
     for gateway in gateways {
         for (person, city) in [(&a, "Albi"), (&c, "Caen")] {
-            until("the city", 60, || gateway.lent(key, person)["city"] == city);
+            until("the city", 60, || {
+                gateway.lent_values(key, person)["city"] == city
+            });
         }
 
         let status = |key: &str, path: &str| {
@@ -264,11 +266,11 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         let waiting =
             scope.spawn(|| gateways[0].get(key, &format!("/v1/feed?wait=60&after={cursor}")));
         thread::sleep(std::time::Duration::from_millis(500));
-        cleo.does(&format!("revoke {grant}"));
+        cleo.run(&format!("revoke {grant}"));
         assert_eq!(people(&waiting.join().unwrap()), [&*c]);
     });
     until("the revocation", 60, || {
-        gateways[0].lent(key, &c) == json!({})
+        gateways[0].lent_values(key, &c) == json!({})
     });
     let (_, cursor) = read_on(gateways[0], key, cursor);
 
@@ -288,7 +290,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         ] {
             away(gateway, key, path);
         }
-        assert_eq!(gateway.lent(key, &a)["city"], "Albi");
+        assert_eq!(gateway.lent_values(key, &a)["city"], "Albi");
         assert_eq!(
             people(&without(json!([1]), gateway, key, "/v1/people")).len(),
             2
@@ -299,7 +301,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         );
         assert_eq!(shard_of(&text(&invite(gateway)["id"])), 0);
     }
-    ana.does("set contact/me/city=Arles");
+    ana.run("set contact/me/city=Arles");
     let passed = without(
         json!([1]),
         gateways[0],
@@ -322,7 +324,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     assert!(!is_purged());
     until("all parts", 60, || done() == json!({ "system": "crm" }));
     until("the purge", 90, || {
-        cleo.tries("sync").is_ok() && is_purged()
+        cleo.try_run("sync").is_ok() && is_purged()
     });
     let third = company.new_shard("third").started();
     assert_eq!(
@@ -345,18 +347,18 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
 
     // Neither a new shard nor a takeover makes a repeated call act again.
     first.stop();
-    spare.awaits_takeover();
+    spare.wait_for_takeover();
     assert_eq!(once(&third.gateway), answers);
 }
 
 /// Two running shards, a key, and the id of a customer on the second.
 fn two_shards(company: &Company<'_>, person: &Node) -> (Member, Member, String, String) {
-    let first = company.first("shop");
-    first.does("systems add crm");
-    let key = first.key(SCOPES);
+    let first = company.start_first_shard("shop");
+    first.run("systems add crm");
+    let key = first.create_key(SCOPES);
     let second = company.new_shard("second").started();
-    let id = second.meets(person);
-    first.gateway.lent(&key, &id);
+    let id = second.pair_with(person);
+    first.gateway.lent_values(&key, &id);
     (first, second, key, id)
 }
 
@@ -367,11 +369,11 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
     let company = Company::at(&world, &postgres.url());
     let ana = world.person("Ana");
     let (mut first, mut second, key, a) = two_shards(&company, &ana);
-    let b = first.meets(&world.person("Ben"));
+    let b = first.pair_with(&world.person("Ben"));
     let (_, cursor) = read_on(&first.gateway, &key, String::new());
     first.stop();
     second.stop();
-    first.does("store restored --yes");
+    first.run("store restored --yes");
     first.start();
     assert_eq!(
         first.gateway.call(&key, "GET /v1/feed", Value::Null).status,
@@ -380,13 +382,13 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
     );
     assert!(
         first
-            .types("keys")
+            .run_text("keys")
             .to_string()
             .contains("is turned off, because")
     );
-    first.does(&format!(
+    first.run(&format!(
         "review --approve {}",
-        text(&first.does("review")["keys"][0]["key"])
+        text(&first.run("review")["keys"][0]["key"])
     ));
 
     let again = without(
@@ -507,7 +509,7 @@ fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
     with_certificate(&second);
     second.daemon().signal("HUP");
     until("the reload", 30, || {
-        second.daemon_said().contains("was reloaded")
+        second.daemon_stderr().contains("was reloaded")
     });
     let read = format!("GET /v1/people/{id}");
     until("a call", 60, || {
@@ -518,14 +520,14 @@ fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
     );
     awaits("no-gateway");
 
-    let mut other = company.beside(&first, "other");
+    let mut other = company.new_sibling(&first, "other");
     let others_tls = with_certificate(&other);
     other.run_with.extend(others_tls);
     other.stand_by();
     restart(&mut second, &[tls, announce(&other)].concat());
     awaits("certificate");
     let beyond = company
-        .beside(&first, "beyond")
-        .refused("run --gateway 127.0.0.1:0 --gateway-announce 192.0.2.1:8400");
+        .new_sibling(&first, "beyond")
+        .expect_refusal("run --gateway 127.0.0.1:0 --gateway-announce 192.0.2.1:8400");
     assert!(beyond.message.contains("certificate"));
 }

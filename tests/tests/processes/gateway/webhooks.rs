@@ -68,14 +68,14 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     ] {
         assert!(
             shop.node
-                .refused(&format!("systems add crm --webhook {url}"))
+                .expect_refusal(&format!("systems add crm --webhook {url}"))
                 .message
                 .contains("private_webhooks")
         );
     }
     assert_eq!(
         shop.node
-            .refused("systems add crm --webhook crm.example")
+            .expect_refusal("systems add crm --webhook crm.example")
             .code,
         "usage"
     );
@@ -94,7 +94,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     let secret = text(
         &shop
             .node
-            .does(&format!("systems add crm --webhook http://{place}/bell"))["webhook_secret"],
+            .run(&format!("systems add crm --webhook http://{place}/bell"))["webhook_secret"],
     );
     shop.meets(&ana);
 
@@ -106,12 +106,12 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     );
     until("the reason is told", 30, || {
         shop.node
-            .types("systems")
-            .said()
+            .run_text("systems")
+            .stdout_text()
             .contains("it redirects (307)")
     });
     until("the log", 30, || {
-        shop.node.daemon_said().contains("system=crm status=307")
+        shop.node.daemon_stderr().contains("system=crm status=307")
     });
     assert_eq!(bell(&receiver, &secret, "204 Fine"), first);
     until("the failure is over", 30, || {
@@ -122,7 +122,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     // each attempt.
     let key = shop.key("scraper --scope metrics");
     shop.node
-        .does("systems add erp --webhook https://localhost:1/bell");
+        .run("systems add erp --webhook https://localhost:1/bell");
     restart(&mut shop, false);
     let counts = eventually("two refusals", 60, || {
         let all = shop.call(&key, "GET /metrics", Value::Null).body;
@@ -135,7 +135,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
         counts.contains("allod_webhook_attempts_total{outcome=\"failed\"} 0\n"),
         "{counts}"
     );
-    shop.node.does("systems remove erp --yes");
+    shop.node.run("systems remove erp --yes");
     while receiver.accept().is_ok() {}
     restart(&mut shop, true);
     assert_ne!(bell(&receiver, &secret, "410 Gone").0, first.0);
@@ -159,15 +159,15 @@ fn a_webhook_moves_and_gets_a_new_secret_without_a_gap() {
     let [old, new] = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
     let change = |receiver: &TcpListener| {
         receiver.set_nonblocking(true).unwrap();
-        shop.node.does(&format!(
+        shop.node.run(&format!(
             "systems webhook crm --url http://{}/bell",
             receiver.local_addr().unwrap()
         ))
     };
-    shop.node.does("systems add crm");
+    shop.node.run("systems add crm");
     assert!(
         shop.node
-            .refused("systems webhook crm --new-secret")
+            .expect_refusal("systems webhook crm --new-secret")
             .message
             .contains("has no webhook")
     );

@@ -21,24 +21,24 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
         "é".repeat(70_000)
     ));
     phone.find(".note.bad");
-    phone.look("phone-not-a-code");
+    phone.audit_screen("phone-not-a-code");
     open(
-        counter.world.vendor("direct").does("code add")["code"]
+        counter.world.company("direct").run("code add")["code"]
             .as_str()
             .unwrap(),
     );
-    phone.awaits(".note.bad", "names no market");
+    phone.wait_for_text(".note.bad", "names no market");
     phone.fill("#name", ANA);
     phone.follow(BUTTON);
 
-    thief.does(&format!("market add {} --yes", counter.market_url));
-    let mut inviting = thief.begins("devices add --yes --json");
+    thief.run(&format!("market add {} --yes", counter.market_url));
+    let mut inviting = thief.spawn("devices add --yes --json");
     open(inviting.next_json()["invitation"].as_str().unwrap());
-    phone.awaits(".terms", &counter.market_url);
+    phone.wait_for_text(".terms", &counter.market_url);
     assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
     phone.follow(BUTTON);
     phone.follow("[value=yes]");
-    phone.awaits("#said", "thief");
+    phone.wait_for_text("#said", "thief");
     let seen = crate::devices::device(&thief, "it is listed", |_| true);
     assert!(
         seen["state"] == "waiting" && seen["newer"] == json!([]),
@@ -55,8 +55,8 @@ fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_tha
     let counter = Counter::new();
     let phone = counter.phone(0);
     phone.go(&counter.link().replace("localhost", "127.0.0.1"));
-    phone.awaits(".note.bad", "shares its domain");
-    phone.look("phone-shared-domain");
+    phone.wait_for_text(".note.bad", "shares its domain");
+    phone.audit_screen("phone-shared-domain");
     let parent = Site::serve(app().parent().unwrap()).unwrap();
     phone.go(&format!(
         "{}/{}/index.html",
@@ -83,7 +83,7 @@ fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_tha
     }
     phone.go("about:blank");
     counter.connect(&phone, |_| ());
-    phone.awaits("main", "Your browser may clear");
+    phone.wait_for_text("main", "Your browser may clear");
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     counter.connect(&phone, |_| ());
 
     // The typed address is stored, and the commit after it fails.
-    phone.run(
+    phone.run_script(
         "const begin = IDBDatabase.prototype.transaction; let left = 1;
          IDBDatabase.prototype.transaction = function (store, mode, options) {
            const transaction = begin.call(this, store, mode, options);
@@ -106,12 +106,12 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     phone.find("#not-saved:not([hidden])");
     phone.follow("#again");
     phone.find("button.counts");
-    counter.shop.awaits_refusal(STREET, ANA, "no_grant");
+    counter.shop.wait_for_refusal(STREET, ANA, "no_grant");
     ADDRESS
         .iter()
-        .for_each(|(_, value)| phone.awaits(".asked mark", value));
+        .for_each(|(_, value)| phone.wait_for_text(".asked mark", value));
     phone.follow("button.counts");
-    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
 }
 
 #[test]
@@ -136,32 +136,32 @@ fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_
     phone.fill("[type=password]", "four words of mine");
     phone.follow(BUTTON);
     for hours in [3, 0] {
-        phone.run(&format!("shift = {hours} * 36e5"));
+        phone.run_script(&format!("shift = {hours} * 36e5"));
         jump(&phone, "/data/contact/me");
         assert!(!phone.texts("main")[0].contains("Perrache"));
     }
     phone.fill("[type=password]", "four words of mine");
     phone.follow(BUTTON);
-    phone.awaits("main", "Perrache");
+    phone.wait_for_text("main", "Perrache");
 
     jump(&phone, "/settings");
     assert_eq!(
-        phone.run("return document.querySelector('#p1')"),
+        phone.run_script("return document.querySelector('#p1')"),
         json!(null)
     );
     phone.click("details:has([name=old]) summary");
     phone.fill("[name=old]", "four words of mine");
     phone.follow("details:has([name=old]) button");
-    phone.awaits("#said", "has been removed");
+    phone.wait_for_text("#said", "has been removed");
     counter.open(&phone);
     jump(&phone, "/data/contact/me");
-    phone.awaits("main", "Perrache");
+    phone.wait_for_text("main", "Perrache");
 }
 
 /// Puts a passphrase on the stored vault.
 fn protect_as_an_earlier_version(phone: &Browser, passphrase: &str) {
     let with_rows = |request: &str| {
-        phone.run(&format!(
+        phone.run_script(&format!(
             "const key = new Uint8Array([{RESERVED_TABLE}, 118]);
              return new Promise(done => indexedDB.open('allod').onsuccess = ({{ target }}) => {{
                const rows = target.result.transaction('rows', 'readwrite').objectStore('rows');
@@ -186,7 +186,7 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     let phone = counter.phone(0);
     counter.lend(&phone);
     let used = phone
-        .run("return navigator.storage.estimate().then(it => it.usage)")
+        .run_script("return navigator.storage.estimate().then(it => it.usage)")
         .as_u64()
         .unwrap();
     let quota = json!({ "origin": counter.site.url, "quotaSize": used + (3 << 20) });
@@ -194,11 +194,11 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     counter.open(&phone);
 
     // A name that she chose herself can't say whom a record is about.
-    let customer = counter.shop.does(&format!("peers show {ANA}"));
+    let customer = counter.shop.run(&format!("peers show {ANA}"));
     crate::market_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
     counter.open(&phone);
     take_back(&phone);
-    counter.shop.awaits_refusal(STREET, ANA, "revoked");
+    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
 }
 
 /// A market that allows every call, and answers each with this status line, these headers and this
@@ -235,7 +235,7 @@ fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere
     let ana = counter.world.person("ana");
     let backup_of = |node: &Node| {
         let file = node.home.with_extension("backup");
-        node.does(&format!("backup {}", file.display()));
+        node.run(&format!("backup {}", file.display()));
         fs::read(file).unwrap()
     };
     let hers = backup_of(&ana);
@@ -266,5 +266,5 @@ fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere
     }
     assert!(!counter.site.asked().concat().contains("lured"));
     restore("200 OK", holding(&hers));
-    phone.awaits("#said", "has been restored");
+    phone.wait_for_text("#said", "has been restored");
 }

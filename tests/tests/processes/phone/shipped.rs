@@ -9,18 +9,18 @@ const DOWNLOAD_MAX_BYTES: u64 = 3_000_000;
 #[test]
 #[ignore = "it needs the shipped app: cargo xtask full web"]
 fn thirty_kills_during_lending_leave_both_logs_whole() {
-    losing::kill_while_lending(30);
+    interruptions::kill_while_lending(30);
 }
 
 #[test]
 #[ignore = "it needs the shipped app: cargo xtask full web"]
 fn a_customer_lends_and_takes_back_in_webkit() {
     let counter = Counter::new();
-    let phone = Browser::webkit(counter.world.place());
+    let phone = Browser::webkit(counter.world.directory());
     counter.lend(&phone);
     counter.open(&phone);
     take_back(&phone);
-    counter.shop.awaits_refusal(STREET, ANA, "revoked");
+    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
 }
 
 /// It prints the times, and asserts only the size.
@@ -28,7 +28,7 @@ fn a_customer_lends_and_takes_back_in_webkit() {
 #[ignore = "it needs the shipped app: cargo xtask full web"]
 fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     let mut counter = Counter::new();
-    let packed = counter.world.place().join("packed");
+    let packed = counter.world.directory().join("packed");
     assert!(
         Command::new("cp")
             .arg("-r")
@@ -77,9 +77,9 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
         began.elapsed()
     );
 
-    phone.until("navigator.serviceWorker.controller");
-    let other = counter.world.vendor("Grocer");
-    other.does(&format!("market add {} --yes", counter.market_url));
+    phone.wait_for_value("navigator.serviceWorker.controller");
+    let other = counter.world.company("Grocer");
+    other.run(&format!("market add {} --yes", counter.market_url));
     counter.code = code_of(&other, "");
     phone.go("about:blank");
     let began = Instant::now();
@@ -87,7 +87,7 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     [BUTTON, "[value=yes]", "button.counts"]
         .iter()
         .for_each(|button| phone.follow(button));
-    other.awaits(STREET, ANA, ADDRESS[0].1);
+    other.wait_for_value(STREET, ANA, ADDRESS[0].1);
     println!("At a second shop: {:.1?}.", began.elapsed());
     assert!(first <= DOWNLOAD_MAX_BYTES);
 }

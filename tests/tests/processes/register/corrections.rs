@@ -8,7 +8,7 @@ use super::{mbox, names, put};
 use crate::letters::has;
 
 fn bank(world: &World, node: &Node, name: &str, lines: &str) {
-    node.does(&format!(
+    node.run(&format!(
         "import {}",
         put(world, name, &format!("Date;Libellé;Montant\n{lines}"))
     ));
@@ -16,7 +16,7 @@ fn bank(world: &World, node: &Node, name: &str, lines: &str) {
 
 /// The name, the category and the number of payments.
 fn shown(node: &Node, who: &str) -> Value {
-    let company = node.does(&format!("companies show '{who}'"));
+    let company = node.run(&format!("companies show '{who}'"));
     json!([
         company["company"],
         company["category"],
@@ -28,24 +28,24 @@ fn shown(node: &Node, who: &str) -> Value {
 fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_one() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let here = world.place().display();
+    let here = world.directory().display();
     let lines = "2024-01-15;CB ZORVAL 14/01;-10,00\n2024-01-16;CB QUINEL 15/01;-5,00\n\
                  2024-01-17;VIR SEPA BRANTOME REF 1181;-300,00\n2024-01-18;CB TAVOLO 17/01;-1,00\n";
     bank(&world, &ana, "one.csv", lines);
-    ana.does("companies rename Zorval 'Chez Zoé'");
-    ana.does("companies add 'Chez Zoé' --email zoe@zorval.example");
-    ana.does("companies set 'Chez Zoé' --category restaurants");
+    ana.run("companies rename Zorval 'Chez Zoé'");
+    ana.run("companies add 'Chez Zoé' --email zoe@zorval.example");
+    ana.run("companies set 'Chez Zoé' --category restaurants");
     assert_eq!(
-        ana.does("companies rename Quinel 'chez zoe'")["merged"],
+        ana.run("companies rename Quinel 'chez zoe'")["merged"],
         json!(["Chez Zoé", "Quinel"])
     );
     assert_eq!(
-        ana.does("companies set Brantome --category own")["category"],
+        ana.run("companies set Brantome --category own")["category"],
         "own"
     );
-    ana.does("companies remove TAVOLO");
+    ana.run("companies remove TAVOLO");
     has(
-        &ana.refused("companies set Zorval --category snacks")
+        &ana.expect_refusal("companies set Zorval --category snacks")
             .message,
         &["groceries"],
     );
@@ -59,25 +59,25 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
             .replace("/01", "/02")
             .replace("1181", "2297"),
     );
-    ana.does(&format!("export --to {here}/mine.json"));
+    ana.run(&format!("export --to {here}/mine.json"));
     let other = world.person("other");
-    let _ = other.tries(&format!("import {here}/mine.json --yes"));
+    let _ = other.try_run(&format!("import {here}/mine.json --yes"));
     assert!(
         other.items("companies corrections").is_empty(),
         "a file corrects nothing unless it is one's own"
     );
-    other.does(&format!("import {here}/mine.json --me --yes"));
+    other.run(&format!("import {here}/mine.json --me --yes"));
     for home in [&ana, &other] {
         assert_eq!(names(home, "companies"), ["Chez Zoé"]);
         assert_eq!(shown(home, "Quinel"), json!(["Chez Zoé", "restaurants", 4]));
-        assert_eq!(home.refused("companies show Brantome").exit, 4);
+        assert_eq!(home.expect_refusal("companies show Brantome").exit, 4);
     }
 
     let made = ana.items("companies corrections");
     let whats: Vec<&Value> = made.iter().map(|one| &one["what"]).collect();
     assert_eq!(whats, ["no_company", "own", "merge", "category", "rename"]);
     let undo = |at: usize| {
-        ana.does(&format!(
+        ana.run(&format!(
             "companies undo {}",
             made[at]["correction"].as_str().unwrap()
         ))
@@ -85,13 +85,13 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     undo(4);
     assert_eq!(shown(&ana, "Quinel"), json!(["Zorval", "restaurants", 4]));
     assert_eq!(
-        ana.does("companies show Zorval")["email"],
+        ana.run("companies show Zorval")["email"],
         "zoe@zorval.example"
     );
     undo(2);
     assert_eq!(shown(&ana, "Quinel"), json!(["Quinel", "other", 2]));
     for who in ["Brantome", "TAVOLO", "Zorval"] {
-        ana.does(&format!("companies reset {who}"));
+        ana.run(&format!("companies reset {who}"));
     }
     assert_eq!(shown(&ana, "Brantome"), json!(["Brantome", "transfers", 2]));
     assert_eq!(
@@ -107,7 +107,7 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
 fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let shop = world.vendor("Perrin");
+    let shop = world.company("Perrin");
     pair(&shop, &ana);
     bank(
         &world,
@@ -115,13 +115,13 @@ fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
         "one.csv",
         "2024-01-15;CB ZORVAL;-10,00\n2024-01-16;CB QUINEL;-5,00\n2024-01-17;CB IKEA;-9,00\n",
     );
-    ana.does("companies merge Perrin Quinel --yes");
+    ana.run("companies merge Perrin Quinel --yes");
     assert_eq!(
-        ana.refused("companies rename Zorval Quinel").code,
+        ana.expect_refusal("companies rename Zorval Quinel").code,
         "conflict"
     );
     assert_eq!(
-        ana.does("companies rename Zorval Perrin")["peer"],
+        ana.run("companies rename Zorval Perrin")["peer"],
         Value::Null
     );
 
@@ -129,21 +129,21 @@ fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
         "IKEA <contact@7.brevosend.com>",
         "Cave Dupont <contact@8.brevosend.com>",
     ];
-    ana.does(&format!(
+    ana.run(&format!(
         "import {}",
         put(&world, "inbox", &mbox(&senders, 1))
     ));
     assert_eq!(
-        ana.does("companies show 'Cave Dupont'")["mail"][0]["mails"],
+        ana.run("companies show 'Cave Dupont'")["mail"][0]["mails"],
         1
     );
-    assert_eq!(ana.does("companies show IKEA")["known_by"], json!(["bank"]));
-    ana.does(&format!(
+    assert_eq!(ana.run("companies show IKEA")["known_by"], json!(["bank"]));
+    ana.run(&format!(
         "import {}",
         put(&world, "more", &mbox(&["info@mail.ikea.com"], 1))
     ));
     assert_eq!(
-        ana.does("companies show IKEA")["known_by"],
+        ana.run("companies show IKEA")["known_by"],
         json!(["mail", "bank"])
     );
 }
@@ -160,8 +160,8 @@ fn the_list_begins_with_who_writes_most_and_who_is_no_longer_used() {
     );
     let ads = mbox(&["news@brantome.example"; 12], 1)
         .replace("Subject: Votre facture", "List-Id: a\nSubject: Soldes");
-    ana.does(&format!("import {}", put(&world, "inbox", &ads)));
-    let page = Http::entering(ana.does("open")["url"].as_str().unwrap())
+    ana.run(&format!("import {}", put(&world, "inbox", &ads)));
+    let page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap())
         .get("/companies")
         .body;
 

@@ -10,21 +10,21 @@ use super::{BANK, mbox, names, put};
 use crate::letters::{has, tenant};
 
 fn id_of(node: &Node, peer: &str) -> String {
-    node.does(&format!("peers show {peer}"))["id"]
+    node.run(&format!("peers show {peer}"))["id"]
         .as_str()
         .unwrap()
         .to_owned()
 }
 
 fn page_of(node: &Node) -> Http {
-    Http::entering(node.does("open")["url"].as_str().unwrap())
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
 }
 
 /// Tells of the move, and returns the email address of the letter, or `allod`.
 fn moves(world: &World, ana: &Node, who: &str) -> Value {
-    let sent = ana.does(&format!(
+    let sent = ana.run(&format!(
         "rights request {who} rectify address --to {} --yes",
-        world.place().display()
+        world.directory().display()
     ));
     if sent["via"] == "allod" {
         json!("allod")
@@ -37,17 +37,17 @@ fn moves(world: &World, ana: &Node, who: &str) -> Value {
 fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let evil = world.vendor("Ondelle");
-    let here = world.place().display();
+    let evil = world.company("Ondelle");
+    let here = world.directory().display();
     pair(&evil, &ana);
     let id = id_of(&ana, "Ondelle");
     assert_eq!(
-        ana.does("companies add Ondelle --email dpo@ondelle.example")["peer"],
+        ana.run("companies add Ondelle --email dpo@ondelle.example")["peer"],
         Value::Null
     );
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Ondelle", "Perrin"]);
     let is_refused = |line: &str| {
-        let refused = ana.types(line);
+        let refused = ana.run_text(line);
         assert_eq!(refused.exit, 2, "{line}: {}", refused.stderr);
         has(
             &refused.stderr,
@@ -83,7 +83,7 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
     );
     assert!(ana.items("rights").is_empty());
 
-    ana.does("forget Ondelle --yes");
+    ana.run("forget Ondelle --yes");
     is_refused(&format!(
         "rights request Ondelle rectify address --to {here} --yes"
     ));
@@ -91,20 +91,20 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
         moves(&world, &ana, "company/ondelle"),
         "dpo@ondelle.example"
     );
-    ana.does("rights sent r- --on 2024-01-31");
-    let reminder = ana.does(&format!("rights remind r- --to {here} --yes"));
+    ana.run("rights sent r- --on 2024-01-31");
+    let reminder = ana.run(&format!("rights remind r- --to {here} --yes"));
     assert_eq!(
         reminder["letter"]["proceeding"]["steps"][2]["letter"]["email"],
         "dpo@ondelle.example"
     );
-    let requests = |who: &str| ana.does(&format!("companies show {who}"))["requests"].clone();
+    let requests = |who: &str| ana.run(&format!("companies show {who}"))["requests"].clone();
     assert_eq!([requests("company/ondelle"), requests(&id)], [1, 0]);
 
     // Once the stranger is off the list, the name is the company's again, and so are its payments.
-    ana.does(&format!("companies remove {id}"));
-    ana.does(&format!("import {}", put(&world, "bank.csv", BANK)));
+    ana.run(&format!("companies remove {id}"));
+    ana.run(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(
-        ana.does("companies show Ondelle")["known_by"],
+        ana.run("companies show Ondelle")["known_by"],
         json!(["bank", "typed"])
     );
     assert!(evil.items("rights").is_empty());
@@ -114,17 +114,17 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
 fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let peer = world.vendor("Ondelle");
+    let peer = world.company("Ondelle");
     pair(&peer, &ana);
     let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
-    ana.does("companies add Ondelle --email dpo@ondelle.example");
-    ana.does(&format!(
+    ana.run("companies add Ondelle --email dpo@ondelle.example");
+    ana.run(&format!(
         "rights request company/ondelle access --to {} --yes",
-        world.place().display()
+        world.directory().display()
     ));
-    ana.does("intent add Broadband --category phone");
-    ana.does("offer add i- --from Ondelle --price '200.00 EUR'");
+    ana.run("intent add Broadband --category phone");
+    ana.run("offer add i- --from Ondelle --price '200.00 EUR'");
     let mut page = page_of(&ana);
     let real = "/companies/company%2Fondelle";
     for path in ["/contracts", "/payments", "/insights", "/requests"] {
@@ -147,7 +147,7 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
         "{namesake}"
     );
 
-    ana.does(&format!(
+    ana.run(&format!(
         "companies merge {} company/ondelle --yes",
         id_of(&ana, "Ondelle")
     ));
@@ -159,11 +159,11 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
 fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
-    let shop = world.vendor("Perrin");
-    let here = world.place().display();
+    let shop = world.company("Perrin");
+    let here = world.directory().display();
     pair(&shop, &ana);
     let id = id_of(&ana, "Perrin");
-    let asked = ana.types(&format!("companies merge {id} company/perrin"));
+    let asked = ana.run_text(&format!("companies merge {id} company/perrin"));
     has(
         &asked.stderr,
         &[
@@ -172,63 +172,66 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
         ],
     );
     assert_eq!((asked.exit, ana.items("companies").len()), (2, 2));
-    ana.does(&format!("companies merge {id} company/perrin --yes"));
+    ana.run(&format!("companies merge {id} company/perrin --yes"));
     assert_eq!(
-        ana.refused(&format!("companies merge {id} Perrin --yes"))
+        ana.expect_refusal(&format!("companies merge {id} Perrin --yes"))
             .code,
         "conflict"
     );
-    ana.crash();
+    ana.kill_and_restart();
 
     // The name passes to another peer, and the merge does not.
-    ana.does("peers rename Perrin agency");
-    let evil = world.vendor("evil");
+    ana.run("peers rename Perrin agency");
+    let evil = world.company("evil");
     pair(&evil, &ana);
-    ana.does("peers rename evil Perrin");
-    assert_eq!(ana.refused("companies show Perrin").exit, 2);
+    ana.run("peers rename evil Perrin");
+    assert_eq!(ana.expect_refusal("companies show Perrin").exit, 2);
     assert_eq!(moves(&world, &ana, "company/perrin"), "allod");
     until("the request is there", 200, || {
         shop.items("rights").len() == 1
     });
-    ana.does("peers rename Perrin evil");
+    ana.run("peers rename Perrin evil");
 
-    ana.does(&format!("export --to {here}/mine.json"));
-    ana.does("companies reset Perrin");
-    assert_eq!(ana.refused("companies reset Perrin").code, "conflict");
+    ana.run(&format!("export --to {here}/mine.json"));
+    ana.run("companies reset Perrin");
+    assert_eq!(
+        ana.expect_refusal("companies reset Perrin").code,
+        "conflict"
+    );
     assert_eq!(moves(&world, &ana, "Perrin"), "privacy@perrin.example");
 
     // The same bytes merge nothing unless the person says that the file is her own.
-    let peer = || ana.does("companies show Perrin")["peer"].clone();
-    let _ = ana.tries(&format!("import {here}/mine.json --yes"));
+    let peer = || ana.run("companies show Perrin")["peer"].clone();
+    let _ = ana.try_run(&format!("import {here}/mine.json --yes"));
     assert_eq!(peer(), Value::Null);
-    evil.does("set company/perrin_merged/name=Perrin");
+    evil.run("set company/perrin_merged/name=Perrin");
     assert!(
-        evil.tries("grant ana company/perrin_merged/name --purpose delivery --mode give --yes")
+        evil.try_run("grant ana company/perrin_merged/name --purpose delivery --mode give --yes")
             .is_err()
     );
     let other = world.person("other");
-    other.does(&format!("import {here}/mine.json --me --yes"));
+    other.run(&format!("import {here}/mine.json --me --yes"));
     assert_eq!(
-        other.does("companies show Perrin")["merged"],
+        other.run("companies show Perrin")["merged"],
         json!(["Perrin", "Perrin"])
     );
     assert_eq!(
-        other.does("companies show Perrin")["peer"],
+        other.run("companies show Perrin")["peer"],
         Value::Null,
         "that home has no such relationship"
     );
 
-    ana.does("companies merge agency Perrin --yes");
+    ana.run("companies merge agency Perrin --yes");
     assert_eq!(peer(), "agency");
-    ana.does(&format!("backup {here}/copy"));
-    let mut back = world.nowhere("back");
-    back.types_with(
+    ana.run(&format!("backup {here}/copy"));
+    let mut back = world.uninitialised_node("back");
+    back.run_with_stdin(
         &format!("restore {here}/copy --no-passphrase --json"),
         &ana.phrase,
     )
     .json()
     .unwrap();
-    ana.does("forget agency --yes");
+    ana.run("forget agency --yes");
     assert_eq!(
         moves(&world, &ana, "Perrin"),
         "privacy@perrin.example",
@@ -237,30 +240,31 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     assert!(evil.items("rights").is_empty());
 
     back.start();
-    assert_eq!(back.does("companies show Perrin")["relationship"], id);
+    assert_eq!(back.run("companies show Perrin")["relationship"], id);
 }
 
 #[test]
 fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let evil = world.vendor("EDF");
+    let evil = world.company("EDF");
     pair(&evil, &ana);
     let id = id_of(&ana, "EDF");
-    ana.does("forget EDF --yes");
+    ana.run("forget EDF --yes");
     assert!(
-        ana.refused("rights request EDF rectify address --yes")
+        ana.expect_refusal("rights request EDF rectify address --yes")
             .message
             .contains("You disconnected")
     );
 
-    ana.does(&format!("companies remove {id}"));
+    ana.run(&format!("companies remove {id}"));
     assert_eq!(
-        ana.refused("rights request EDF rectify address --yes").code,
+        ana.expect_refusal("rights request EDF rectify address --yes")
+            .code,
         "not_found"
     );
     assert!(ana.items("rights").is_empty());
-    ana.does(&format!("rights request {id} rectify address --yes"));
+    ana.run(&format!("rights request {id} rectify address --yes"));
 }
 
 #[test]
@@ -268,7 +272,7 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     let bank = |name: &str, lines: &str| {
-        ana.does(&format!(
+        ana.run(&format!(
             "import {}",
             put(&world, name, &format!("Date;Libellé;Montant\n{lines}"))
         ))
@@ -277,7 +281,7 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
         "one.csv",
         "2024-01-15;CB LIVRES DU NORD;-10,00\n2024-01-16;CB LDN MKTP;-5,00\n",
     );
-    ana.does(&format!(
+    ana.run(&format!(
         "import {}",
         put(
             &world,
@@ -285,8 +289,8 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
             &mbox(&["Kiosque <hello@kiosque.example>"], 1)
         )
     ));
-    ana.does("companies merge 'LDN MKTP' 'Livres du Nord' --yes");
-    ana.does("companies merge kiosque.example 'ldn mktp' --yes");
+    ana.run("companies merge 'LDN MKTP' 'Livres du Nord' --yes");
+    ana.run("companies merge kiosque.example 'ldn mktp' --yes");
     bank("two.csv", "2024-02-16;CB LDN MKTP;-2,00\n");
     let spent = |who: &str| {
         let sums = ana.items(&format!("insights '{who}' --by year --since 2024-01-01"));
@@ -305,7 +309,7 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
         [spent("Livres du Nord"), spent("LDN MKTP")],
         [["17"], ["17"]]
     );
-    let company = ana.does("companies show Kiosque");
+    let company = ana.run("companies show Kiosque");
     assert_eq!(
         [&company["bank"]["payments"], &company["mail"][0]["mails"]],
         [3, 1]
@@ -324,22 +328,22 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
 fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let here = world.place().display();
+    let here = world.directory().display();
     let real = "Ondelle <contact@ondelle.example>";
     let alike = "Ondelle <contact@ondelle.test>";
     let is_refused = |line: &str, parts: &[&str]| {
-        let refused = ana.types(&format!("rights {line} --to {here} --yes"));
+        let refused = ana.run_text(&format!("rights {line} --to {here} --yes"));
         assert_eq!(refused.exit, 2, "{line}");
         has(
             &refused.stderr,
             &[parts, &["allod companies add Ondelle --email"]].concat(),
         );
     };
-    ana.does(&format!(
+    ana.run(&format!(
         "import {}",
         put(&world, "one", &mbox(&[real, real], 1))
     ));
-    ana.does("companies note Ondelle address");
+    ana.run("companies note Ondelle address");
     for line in [
         "rectify address",
         "rectify contact/me/phone",
@@ -350,26 +354,26 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
             &["contact@ondelle.example"],
         );
     }
-    let notice = ana.refused("rights request Ondelle cancel --kind other --number 7 --yes");
+    let notice = ana.expect_refusal("rights request Ondelle cancel --kind other --number 7 --yes");
     has(
         &notice.message,
         &["only has a guess: contact@ondelle.example"],
     );
     is_refused("request Ondelle access --return-address", &[]);
-    let plain = ana.does(&format!("rights request Ondelle access --to {here} --yes"));
+    let plain = ana.run(&format!("rights request Ondelle access --to {here} --yes"));
     assert!(
         !fs::read_to_string(plain["files"][2].as_str().unwrap())
             .unwrap()
             .contains("Moulin")
     );
-    ana.does("rights sent r- --on 2024-01-31");
+    ana.run("rights sent r- --on 2024-01-31");
     is_refused("remind r- --text 'My number is 7'", &[]);
 
-    ana.does(&format!(
+    ana.run(&format!(
         "import {}",
         put(&world, "two", &mbox(&[alike, alike, alike], 9))
     ));
-    assert_eq!(ana.does("companies show Ondelle")["email"], Value::Null);
+    assert_eq!(ana.run("companies show Ondelle")["email"], Value::Null);
     let both = ["contact@ondelle.example", "contact@ondelle.test"];
     is_refused("request Ondelle rectify address", &both);
 
@@ -424,7 +428,7 @@ fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
         ],
         1,
     );
-    ana.does(&format!(
+    ana.run(&format!(
         "import {} {}",
         put(&world, "inbox", &mail),
         put(&world, "bank.csv", BANK)
@@ -432,7 +436,7 @@ fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
 
     for who in ["Ondelle", "'Salle Ourcq'"] {
         assert_eq!(
-            ana.does(&format!("companies show {who}"))["email"],
+            ana.run(&format!("companies show {who}"))["email"],
             Value::Null,
             "{who}"
         );

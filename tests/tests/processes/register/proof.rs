@@ -21,7 +21,7 @@ const STATEMENT: &str = "Date;Libellé;Montant\n\
 fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    ana.does(&format!("import {}", put(&world, "bank.csv", STATEMENT)));
+    ana.run(&format!("import {}", put(&world, "bank.csv", STATEMENT)));
     let [sure, maybe] =
         [true, false].map(|sure| json!([["bank_account", sure, false], ["address", false, false]]));
     let all: Vec<Value> = ana
@@ -41,7 +41,7 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
         json!(all).to_string().to_lowercase(),
         expected.to_string().to_lowercase()
     );
-    let list = Http::entering(ana.does("open")["url"].as_str().unwrap())
+    let list = Http::from_login_link(ana.run("open")["url"].as_str().unwrap())
         .get("/companies")
         .body;
     has(
@@ -59,7 +59,7 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
                 <Amt Ccy=\"EUR\">9.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><BookgDt><Dt>2024-03-07</Dt></BookgDt>\
                 <BkTxCd><Domn><Cd>PMNT</Cd><Fmly><Cd>RDDT</Cd><SubFmlyCd>ESDD</SubFmlyCd></Fmly></Domn></BkTxCd>\
                 <TxDtls><Cdtr><Nm>Kabelnet</Nm></Cdtr></TxDtls></Ntry></Stmt></Document>";
-    ana.does(&format!(
+    ana.run(&format!(
         "import {} {}",
         put(&world, "a.sta", mt940),
         put(&world, "b.xml", camt)
@@ -71,7 +71,7 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
         ("Backhaus", &json!([])),
     ] {
         assert_eq!(
-            holds(&ana.does(&format!("companies show {who}"))),
+            holds(&ana.run(&format!("companies show {who}"))),
             *expected,
             "{who}"
         );
@@ -82,17 +82,17 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
 fn the_screens_agree_on_who_has_what_also_after_a_move() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let shop = world.vendor("shop");
-    ana.does("set contact/me/email=ana@example.org");
-    ana.does(&format!(
+    let shop = world.company("shop");
+    ana.run("set contact/me/email=ana@example.org");
+    ana.run(&format!(
         "import {} {}",
         put(&world, "bank.csv", STATEMENT),
         put(&world, "inbox", &inbox())
     ));
     pair(&shop, &ana);
-    ana.does("grant shop contact/me/phone --purpose delivery --yes");
-    ana.does("revoke shop --yes");
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    ana.run("grant shop contact/me/phone --purpose delivery --yes");
+    ana.run("revoke shop --yes");
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     has(&page.get("/").body, &["You aren’t lending anything."]);
     has(&page.get("/data").body, &["3 companies have some of it"]);
     has(
@@ -100,7 +100,7 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
         &["2 companies have this"],
     );
 
-    ana.does(
+    ana.run(
         "set 'contact/me/street=8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon",
     );
     for who in ["Ondelle", "Perrin"] {
@@ -143,12 +143,12 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     ]);
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() })
         .to_string();
-    ana.does(&format!(
+    ana.run(&format!(
         "companies update --from {}",
         put(&world, "list", &list)
     ));
     for name in ["Velomax", "Livrix", "Brotzeit", "Kaas", "Sonora"] {
-        ana.does(&format!("companies add {name}"));
+        ana.run(&format!("companies add {name}"));
     }
     let proposed = || {
         ana.items("companies")
@@ -158,10 +158,10 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     };
     assert_eq!(proposed(), ["privacy@sonora.example"]);
     has(
-        &String::from_utf8_lossy(&ana.types("companies show Livrix").stdout),
+        &String::from_utf8_lossy(&ana.run_text("companies show Livrix").stdout),
         &["allod set contact/me/country="],
     );
-    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     has(
         &page.get("/companies/Livrix").body,
         &["The country you live in"],
@@ -180,20 +180,23 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
             .body
             .contains("privacy@")
     );
-    ana.does("set contact/me/name=Ana");
+    ana.run("set contact/me/name=Ana");
     let cancel = || {
-        ana.types(&format!(
+        ana.run_text(&format!(
             "rights request Sonora cancel --kind other --text 7 --to {} --yes",
-            world.place().display()
+            world.directory().display()
         ))
     };
     assert!(cancel().exit == 2 && !cancel().stderr.contains("privacy@"));
-    ana.does("companies add Sonora --email privacy@sonora.example");
+    ana.run("companies add Sonora --email privacy@sonora.example");
     assert_eq!(
         cancel().exit,
         2,
         "it was confirmed for questions about data"
     );
-    ana.does("companies add Sonora --contract-email privacy@sonora.example");
-    has(&cancel().good().stderr, &["may not cancel a contract"]);
+    ana.run("companies add Sonora --contract-email privacy@sonora.example");
+    has(
+        &cancel().expect_success().stderr,
+        &["may not cancel a contract"],
+    );
 }

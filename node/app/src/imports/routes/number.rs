@@ -125,5 +125,8 @@ async fn find_customers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<Strin
     for batch in numbers.chunks(NUMBERS_PER_STEP) {
         found.extend(api.output(FindByNumbers(batch.to_vec())).await?);
     }
-    Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
+    Ok(found
+        .into_iter()
+        .map(|id| id.map(|id| id.to_full_string()))
+        .collect())
 }

@@ -106,7 +106,7 @@ impl ImportWriter {
         } = total.counts;
         let about_others = total.about_others;
         Ok(ImportedJson {
-            import: total.progress.import.map(|import| import.long()),
+            import: total.progress.import.map(|import| import.to_full_string()),
             format: format.to_owned(),
             records: records + superseded,
             new,

@@ -37,15 +37,23 @@ fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
         },
     ] {
         read(&mut boards, LIAR, lie).unwrap();
-        assert_eq!(boards.whole(one.id()), Some(Whole::Here(one.clone())));
+        assert_eq!(
+            boards.locate(one.id()),
+            Some(WishLocation::Cached(one.clone()))
+        );
     }
-    assert_eq!(boards.named(&one.id().long()[..7]).count(), 1);
+    assert_eq!(
+        boards
+            .find_by_prefix(&one.id().to_full_string()[..7])
+            .count(),
+        1
+    );
 
     read(&mut boards, HONEST, gone()).unwrap();
     assert!(
         boards.wishes().is_empty()
-            && boards.heard.numbers.is_empty()
-            && boards.heard.keys.is_empty()
+            && boards.merged.numbers.is_empty()
+            && boards.merged.keys.is_empty()
     );
 }
 
@@ -118,10 +126,12 @@ fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_marke
         )
         .unwrap();
     }
-    assert!(boards.is_cut() && boards.wishes().len() == 250 && boards.heard.keys.len() == 250);
-    assert!(boards.whole(wish(0).id()).is_some() && boards.whole(wish(1).id()).is_none());
+    assert!(
+        boards.is_truncated() && boards.wishes().len() == 250 && boards.merged.keys.len() == 250
+    );
+    assert!(boards.locate(wish(0).id()).is_some() && boards.locate(wish(1).id()).is_none());
     boards.follow(&[market(HONEST)]);
-    assert!(!boards.is_cut() && boards.wishes().len() == 1);
+    assert!(!boards.is_truncated() && boards.wishes().len() == 1);
 }
 
 #[test]
@@ -139,12 +149,12 @@ fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
         )
         .unwrap();
     }
-    assert_eq!(boards.heard.keys.len(), KEYS_MAX);
+    assert_eq!(boards.merged.keys.len(), KEYS_MAX);
 
     let pages = vec![(market(HONEST).url, "0".into())];
     assert_eq!(
-        boards.whole(wish(PAGE_MAX).id()),
-        Some(Whole::OnPage(board(), pages))
+        boards.locate(wish(PAGE_MAX).id()),
+        Some(WishLocation::OnPage(board(), pages))
     );
 }
 
@@ -211,5 +221,5 @@ fn page(wishes: &[Wish]) -> BoardPage {
 fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<WishId>, BadPage> {
     let url = market(host).url;
     let after = boards.cursor(&url, &board()).unwrap();
-    boards.take((&url, &board()), &after, &page, NOW)
+    boards.apply_page((&url, &board()), &after, &page, NOW)
 }

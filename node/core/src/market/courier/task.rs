@@ -28,9 +28,9 @@ pub async fn serve(
     orders: mpsc::UnboundedReceiver<Order>,
     events: mpsc::Sender<Event>,
 ) {
-    let office = Courier::new(Box::new(allod_platform::rng()));
+    let courier = Courier::new(Box::new(allod_platform::rng()));
     let mut task = CourierTask {
-        courier: office,
+        courier,
         clients,
         calls: FuturesUnordered::new(),
         reads: HashMap::new(),

@@ -62,6 +62,9 @@ pub(super) fn find_root(beginning: &[u8]) -> Option<usize> {
 
 /// Only parses an export, and returns the number of its attributes. It is the floor of the
 /// benchmark, and stands here to be compiled as the reader is.
+///
+/// # Errors
+/// If the file can't be read. Malformed XML only ends the count.
 pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
     let mut count = 0;
     visit_elements(file, &mut |element, _| {

@@ -219,6 +219,7 @@ pub struct HeaderReader {
 }
 
 impl HeaderReader {
+    /// A reader for the headers of this provider's mails.
     #[must_use]
     pub fn new(provider: Provider) -> Self {
         Self {
@@ -256,6 +257,9 @@ impl HeaderReader {
     }
 
     /// Reads and checks what a child sends about this many mails.
+    ///
+    /// # Errors
+    /// A [`Stopped`] if the child ends early, exceeds a limit, or sends invalid data.
     pub fn receive(
         mut stream: Stream<impl Read + Seek>,
         count: usize,

@@ -41,6 +41,9 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
 }
 
 /// Reads and validates the last reading that a child sent before it ended or was stopped.
+///
+/// # Errors
+/// Only [`Stopped::NotStarted`]. After any other stop, the last reading is returned.
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
 ) -> Result<Option<(Format, PaperContent)>, Stopped> {

@@ -88,11 +88,17 @@ pub struct Attachment {
 }
 
 /// Unwraps a mail in the sandbox. This blocks.
+///
+/// # Errors
+/// A [`Stopped`] if the child can't start, crashes or exceeds a limit.
 pub fn read(mail: &[u8]) -> Result<Unwrapped, Stopped> {
     receive(UNWRAP_JOB.run(&(), Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
 /// Reads and validates what a child sends about one mail.
+///
+/// # Errors
+/// A [`Stopped`] if the child ends early, exceeds a limit, or sends invalid data.
 pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stopped> {
     let mut unwrapped = stream.require_json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
     unwrapped.files.truncate(FILES_MAX);

@@ -16,9 +16,9 @@ use allod_protocol::{
 };
 use maud::{Markup, html};
 
-use super::shown::{self, goes_to, may_keep, passphrase, when, wrong};
+use super::shared_markup::{self, goes_to, may_keep, passphrase, when, wrong};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*,
+    Choice, FormData, PageContext, PageResult, Tab, bdi, lent_row, marked, parts::*, redirect,
 };
 
 fn wished(detail: &AskDetailJson) -> Duration {
@@ -46,7 +46,7 @@ fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
         .values
         .iter()
         .find(|value| value.path == path)
-        .map(shown::value)
+        .map(shared_markup::value)
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
@@ -68,8 +68,8 @@ pub fn screen(
         minutes
     );
 
-    context.question(Tab::Companies, &title).show(html! {
-        (back("/", "page-place-today"))
+    context.question_screen(Tab::Companies, &title).show(html! {
+        (back_link("/", "page-place-today"))
         (heading(title, goes_to(runs_at)))
         (context.form(format!("/assistant-asks/{id}"), html! {
             fieldset.part {
@@ -80,7 +80,7 @@ pub fn screen(
                         @let path = asked.selector.as_str();
                         @let value = value(detail, path);
                         @let is_ticked =
-                            value.is_some() && sent.map_or(!asked.delicate, |sent| sent.all("lend").contains(&path));
+                            value.is_some() && sent.map_or(!asked.delicate, |sent| sent.values("lend").contains(&path));
                         div.item {
                             input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked]
                                 disabled[value.is_none()];
@@ -93,7 +93,7 @@ pub fn screen(
                                         (say(if asked.delicate { "page-ask-delicate" } else { "agent-stays" }))
                                     }
                                 } @else {
-                                    (soft("agent-missing"))
+                                    (muted_text("agent-missing"))
                                 }
                             }
                         }
@@ -103,7 +103,7 @@ pub fn screen(
             section.part {
                 (subheading("agent-why"))
                 (lead_line(msg!("agent-quoted", reason = ask.reason.as_text())))
-                (aside("agent-own-words"))
+                (muted_paragraph("agent-own-words"))
                 @if ask.purpose != "RequestedServiceProvision" {
                     p { (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose))) }
                 }
@@ -111,11 +111,11 @@ pub fn screen(
             (choice_group("agent-how-long", html! {
                 @let until = locale().time_of_day(time_text::now().after(span));
                 @let hour = msg!("agent-hour", minutes, until);
-                (Choice::radio("span", "u1", "").checked(true).titled(hour, "agent-hour-then"))
+                (Choice::radio("span", "u1", "").checked(true).label_with_title(hour, "agent-hour-then"))
                 @if let Some(end) = longer(detail) {
                     @let how = if wished(detail) > AGENT_GRANT_DURATION { "agent-as-asked" } else { "agent-tonight" };
                     @let until = msg!(how, until = when(end));
-                    (Choice::radio("span", "u2", "longer").titled(until, "agent-longer-then"))
+                    (Choice::radio("span", "u2", "longer").label_with_title(until, "agent-longer-then"))
                 }
             }))
             section.note {
@@ -123,10 +123,10 @@ pub fn screen(
                 p { (say("agent-any-time")) " " (may_keep(runs_at)) }
             }
             div.part {
-                (passphrase(hinted("page-passphrase", "agent-passphrase-why"), mistake))
+                (passphrase(with_hint("page-passphrase", "agent-passphrase-why"), mistake))
                 div.actions {
                     button.counts { (say("page-ask-lend")) }
-                    button.second formaction=(context.to(format!("/asks/{id}/why"))) { (say("page-ask-no")) }
+                    button.second formaction=(context.form_action(format!("/asks/{id}/why"))) { (say("page-ask-no")) }
                     (link_to("/", "page-ask-later"))
                 }
             }
@@ -144,16 +144,16 @@ fn once_more(
 ) -> PageResult {
     let AskJson { ask: id, peer, .. } = &detail.ask;
     let title = msg!("agent-longer-ask", peer, until = when(end));
-    context.question(Tab::Companies, &title).show(html! {
-        (back(format!("/asks/{id}"), "agent-back"))
+    context.question_screen(Tab::Companies, &title).show(html! {
+        (back_link(format!("/asks/{id}"), "agent-back"))
         (heading(title, goes_to(runs_at(detail))))
         dl.record {
-            @for path in sent.all("lend") {
+            @for path in sent.values("lend") {
                 (lent_row(&selector_label(&locale(), path), &value(detail, path).unwrap_or_default()))
             }
         }
         (context.part_form(format!("/assistant-asks/{id}"), html! {
-            @for path in sent.all("lend") { (hidden_field("lend", path)) }
+            @for path in sent.values("lend") { (hidden_field("lend", path)) }
             (hidden_field("until", time_text::rfc3339(end)))
             (passphrase("page-passphrase", mistake))
             (submit_or("agent-longer-do", format!("/asks/{id}"), "page-not-now"))
@@ -164,10 +164,10 @@ fn once_more(
 pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     if detail.ask.state != AskState::Open || detail.agent.is_none() {
-        return Ok(go(Url::new("/asks").segment(&id)));
+        return Ok(redirect(Url::new("/asks").segment(&id)));
     }
 
-    if sent.all("lend").is_empty() {
+    if sent.values("lend").is_empty() {
         return screen(
             &context,
             &detail,
@@ -176,17 +176,22 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
     }
 
     if let Some(end) = longer(&detail)
-        && sent.one("span") == "longer"
+        && sent.value("span") == "longer"
     {
         return once_more(&context, &detail, &sent, end, None);
     }
 
-    let until = time_text::parse_rfc3339(sent.one("until"));
+    let until = time_text::parse_rfc3339(sent.value("until"));
     let answer = AnswerAsk::new(id)
-        .only(to_texts(sent.all("lend")))
+        .only(to_texts(sent.values("lend")))
         .until(until);
-    let Err(error) = context.call_proved(answer, sent.exact("pass")).await else {
-        return Ok(context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"));
+    let Err(error) = context
+        .try_call_with_passphrase(answer, sent.untrimmed("pass"))
+        .await
+    else {
+        return Ok(
+            context.redirect_with_success(shared_markup::path(&detail.ask.peer, ""), "agent-go-on")
+        );
     };
 
     let mistake = wrong(&context, &error)?;

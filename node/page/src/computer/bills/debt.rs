@@ -23,16 +23,16 @@ fn path(document: &str) -> String {
 pub(super) fn question(context: &PageContext, one: Worded<'_>) -> Markup {
     html! {
         @if let Some(other) = &one.maybe_part_of {
-            form.actions #join method="post" action=(context.to(one.path() + "/join")) {
+            form.actions #join method="post" action=(context.form_action(one.path() + "/join")) {
                 (value_button("to", id_of(&other.document), "documents-is-part"))
-                (second_button("documents-is-not-part"))
+                (secondary_button("documents-is-not-part"))
                 (link_to(path(&other.document), "documents-see-other"))
             }
         } @else if let Some(bill) = &one.part_of {
             (paragraph("documents-part-of"))
-            form.actions #join method="post" action=(context.to(one.path() + "/join")) {
+            form.actions #join method="post" action=(context.form_action(one.path() + "/join")) {
                 (button_to(path(bill), "documents-see-bill"))
-                (second_button("documents-separate"))
+                (secondary_button("documents-separate"))
             }
         }
     }
@@ -40,9 +40,9 @@ pub(super) fn question(context: &PageContext, one: Worded<'_>) -> Markup {
 
 pub(super) async fn join(context: PageContext, id: String, sent: FormData) -> PageResult {
     let bill = context
-        .call(JoinDocument::new(id_of(&id)).to(sent.some("to")))
+        .call(JoinDocument::new(id_of(&id)).to(sent.non_empty("to")))
         .await?;
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         path(&bill.document),
         if sent.has("to") {
             "documents-joined"
@@ -72,7 +72,7 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
     let payments = one.payments.iter().map(|payment| {
         let correction = html! {
             @if !payment.payee.is_empty() { " · " (bdi(&payment.payee)) }
-            form.correct method="post" action=(context.to(one.path() + "/paid")) {
+            form.correct method="post" action=(context.form_action(one.path() + "/paid")) {
                 (hidden_field("payment", &payment.record))
                 button.plain name="undo" value="true" { (say("documents-not-its-payment")) }
             }
@@ -117,7 +117,7 @@ pub(super) fn text(one: Worded<'_>) -> Markup {
         @if !lines.is_empty() || one.original.is_some() && !one.from_shop {
             section.part #paper {
                 (subheading("documents-its-text"))
-                @if lines.is_empty() { (aside("documents-no-text")) } @else {
+                @if lines.is_empty() { (muted_paragraph("documents-no-text")) } @else {
                     div.paper {
                         @for line in lines.iter().take(LINES_SHOWN) {
                             p { @for cell in line.split('\t') {
@@ -127,7 +127,7 @@ pub(super) fn text(one: Worded<'_>) -> Markup {
                             } }
                         }
                     }
-                    @if lines.len() > LINES_SHOWN && one.original.is_some() { (aside("documents-text-cut")) }
+                    @if lines.len() > LINES_SHOWN && one.original.is_some() { (muted_paragraph("documents-text-cut")) }
                 }
             }
         }

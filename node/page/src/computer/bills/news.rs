@@ -8,7 +8,9 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use crate::framework::{Item, Rank, Reader, news::in_turns, parts::*, timestamp_of};
+use crate::framework::{
+    NewsContext, NewsItem, Rank, news::interleave_by_sender, parts::*, timestamp_of,
+};
 
 /// A bill is pressing from a week before its due day, so that one visit a week misses none, until
 /// two weeks after. From then on it is only counted.
@@ -22,8 +24,10 @@ const AHEAD_DAYS: i64 = 31;
 const NAMED_MAX: usize = 20;
 const DUE: &str = "/documents?due=true";
 
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let all = reader.items(ListDocuments::new().current(true)).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let all = reader
+        .list_first_page(ListDocuments::new().current(true))
+        .await?;
     let locale = locale();
     let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| !needs_a_check(bill));
     let sound = sound
@@ -35,7 +39,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders
     // share one turn.
     doubtful.sort_by_key(|bill| &bill.received);
-    let doubtful = in_turns(doubtful, |bill| bill.sender.as_text());
+    let doubtful = interleave_by_sender(doubtful, |bill| bill.sender.as_text());
     let doubtful = doubtful
         .into_iter()
         .map(|one| Worded::new(one, &locale))
@@ -45,7 +49,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .iter()
         .filter(|one| other_news(one).is_some())
         .sorted_by_key(|one| std::cmp::Reverse(&one.received));
-    let others = in_turns(others, |one| one.sender.as_text())
+    let others = interleave_by_sender(others, |one| one.sender.as_text())
         .into_iter()
         .take(NAMED_MAX);
     items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
@@ -103,10 +107,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             "/documents?waiting=true",
         ),
     ] {
-        let item = Item::new(rank, msg!(title, count = bills.len()), link, line)
-            .done_as("page-today-ignore");
+        let item = NewsItem::new(rank, msg!(title, count = bills.len()), link, line)
+            .done_label("page-today-ignore");
         let item = if bills.iter().all(|bill| !bill.warnings.is_empty()) {
-            item.doubtful()
+            item.untrusted()
         } else {
             item
         };
@@ -135,7 +139,7 @@ fn other_news(one: &DocumentJson) -> Option<(Rank, &'static str)> {
     }
 }
 
-fn other_item(one: &Worded<'_>) -> Option<Item> {
+fn other_item(one: &Worded<'_>) -> Option<NewsItem> {
     let (rank, title) = other_news(one)?;
     // Anybody can take a company's name, so the sender stands beside it.
     let line = html! {
@@ -144,21 +148,21 @@ fn other_item(one: &Worded<'_>) -> Option<Item> {
             (one.say(if one.sender.is_some() { "documents-news-sent-by" } else { "documents-warning-unconfirmed" }))
         }
     };
-    let item = Item::new(rank, one.say(title), one.path(), line)
+    let item = NewsItem::new(rank, one.say(title), one.path(), line)
         .cause(one.left.as_text())
-        .done_as("page-today-ignore");
+        .done_label("page-today-ignore");
 
     Some(
         if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
             item
         } else {
-            item.doubtful()
+            item.untrusted()
         },
     )
 }
 
 /// Says what is to pay within a week, overdue bills included. A bill with a warning is in no total.
-fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
+fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<NewsItem> {
     sound
         .iter()
         .chain(doubtful)
@@ -186,7 +190,7 @@ fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
         @if unchecked > 0 { (msg!("documents-week-check", count = unchecked)) }
         @if to_pay.len() + debited.len() + unchecked == 0 { (say("documents-week-none")) }
     };
-    Some(Item::new(Rank::Summary, "documents-week", DUE, line))
+    Some(NewsItem::new(Rank::Summary, "documents-week", DUE, line))
 }
 
 /// The field that says how much is to pay.
@@ -210,7 +214,7 @@ fn total(bills: &[&Worded<'_>]) -> Markup {
     let sums = amounts
         .into_grouping_map()
         .fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
-    let value = bold(some_of(
+    let value = bold(join_short_list(
         sums.into_iter()
             .sorted()
             .map(|(currency, sum)| locale().money(sum, currency)),
@@ -260,7 +264,7 @@ fn is_new(bill: &Worded<'_>) -> bool {
         && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
 }
 
-fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
+fn item(reader: &NewsContext, bill: &Worded<'_>) -> NewsItem {
     let (rank, title, notice) = match (is_pressing(bill), is_to_pay(bill)) {
         (true, true) => (
             Rank::Due,
@@ -276,7 +280,7 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
         _ => (Rank::NewBill, "documents-news-due", None),
     };
 
-    let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line())
+    let mut item = NewsItem::new(rank, bill.say(title), bill.path(), bill.line())
         .deadline(days_left(bill).and(bill.due_day()))
         .money(if bill.state == BillState::Paid {
             Decimal::ZERO
@@ -285,15 +289,15 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
         })
         .cause(bill.warning_ids().join(" "))
         // "Done" could be taken for "paid".
-        .done_as("page-today-ignore");
+        .done_label("page-today-ignore");
 
     if let Some(amount) = bill.shown(owed_field(bill)) {
-        item = item.end(bold(amount.render()));
+        item = item.trailing_text(bold(amount.render()));
     }
 
     if is_to_pay(bill) {
-        item = item.lasting().action_form(html! {
-            form method="post" action=(reader.to(bill.path() + "/paid")) {
+        item = item.without_done_button().action_control(html! {
+            form method="post" action=(reader.form_action(bill.path() + "/paid")) {
                 (hidden_field("then", "/"))
                 (main_button("documents-mark-paid"))
             }
@@ -302,8 +306,8 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
 
     match notice {
         // A notification has no room for a warning, so a bill with one gets none.
-        _ if !bill.warnings.is_empty() => item.doubtful(),
-        Some(id) => item.notice(id, "documents-notice-line"),
+        _ if !bill.warnings.is_empty() => item.untrusted(),
+        Some(id) => item.notification(id, "documents-notice-line"),
         None => item,
     }
 }

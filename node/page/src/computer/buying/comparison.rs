@@ -16,8 +16,8 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    card::card,
-    months,
+    monthly_chart,
+    offer_card::card,
     parts::{self, card_id, category_and_end, offers_here, path, problems, seller, standing},
     sources, switching, tariff, usage, visits,
 };
@@ -35,8 +35,9 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     let mut comparison = offers_here(&context, &id).await?;
     // A market sees each visit, so it is not asked when the screen refreshes itself or turns a
     // page.
-    let asks_markets =
-        !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty();
+    let asks_markets = !context.is_refresh()
+        && context.current_uri.query().is_none()
+        && !comparison.markets.is_empty();
     if asks_markets {
         comparison = context.call(CompareOffers::new(&id)).await?;
     }
@@ -45,7 +46,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
     let shown = context
-        .paged(items)
+        .current_page(items)
         .chunks(SHOWN)
         .next()
         .unwrap_or_default();
@@ -73,7 +74,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
             .any(|offer| offer.checked_by.is(CheckedBy::Market));
 
     context.screen(Tab::Buy, &wish.text).show(html! {
-        (back("/buy", "page-place-buy"))
+        (back_link("/buy", "page-place-buy"))
         div.top {
             p.soft { span.yours { (bdi(&wish.text)) } " · " (category_and_end(wish)) }
             h1 { (title(&comparison)) }
@@ -95,9 +96,9 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
                 @for offer in shown { (card(&context, wish, shown, offer, lowest == Some(&offer.offer))) }
             }
         }
-        (context.pager_by(items.len(), SHOWN))
+        (context.pager_with_size(items.len(), SHOWN))
         (footnotes(&comparison, &last_asked))
-        (months::section(&context, &comparison, shown).unwrap_or_default())
+        (monthly_chart::section(&context, &comparison, shown).unwrap_or_default())
         @if wish.is_open() { (ways(&comparison, companies)) }
         @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).literal_segment("close"), "wishes-page-close")) }
     })
@@ -186,9 +187,9 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
                 }
             }
             @if wish.is_waiting() {
-                form.actions data-wait method="post" action=(context.to(home().literal_segment("cancel"))) {
+                form.actions data-wait method="post" action=(context.form_action(home().literal_segment("cancel"))) {
                     (link_to(home(), "page-look-again"))
-                    (second_button("wishes-page-cancel"))
+                    (secondary_button("wishes-page-cancel"))
                 }
             }
         }

@@ -12,23 +12,23 @@ use super::{
     switching::how_it_ends,
     visits,
 };
-use crate::framework::{Item, Rank, Reader, parts::*};
+use crate::framework::{NewsContext, NewsItem, Rank, parts::*};
 
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut news = Vec::new();
-    let wishes = reader.items(ListWishes::new()).await?;
+    let wishes = reader.list_first_page(ListWishes::new()).await?;
     for wish in wishes.iter().filter(|wish| wish.is_open()) {
         let link = path(&wish.intent);
         let text = &wish.text;
         if let Some(choice) = wish.choice.as_ref().filter(|choice| !choice.is_cancelled()) {
-            let item = Item::new(
+            let item = NewsItem::new(
                 Rank::Waits,
                 msg!("wishes-page-news-failed", text),
                 link,
                 standing(wish),
             );
             let item = item.cause(&choice.offer);
-            news.push(item.notice("wishes-page-notice-failed", "wishes-page-notice-line"));
+            news.push(item.notification("wishes-page-notice-failed", "wishes-page-notice-line"));
             continue;
         }
 
@@ -48,8 +48,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         );
         let line = locale().say_about_peers("wishes-page-news-from", &sellers);
         let item = |rank| {
-            Item::new(rank, title, &link, line)
-                .end(locale().until(wish.until.known()))
+            NewsItem::new(rank, title, &link, line)
+                .trailing_text(locale().until(wish.until.known()))
                 .deadline(locale().local_date(wish.until.0))
                 .cause(unseen.iter().map(card_id).sorted().join(" "))
                 .action(&link, "wishes-page-compare-offers")
@@ -57,7 +57,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
         // The user waits for a quote. A standing offer is no reason to disturb them.
         news.push(if unseen.iter().any(|offer| offer.quote) {
-            item(Rank::Waits).notice("wishes-page-notice", "wishes-page-notice-line")
+            item(Rank::Waits).notification("wishes-page-notice", "wishes-page-notice-line")
         } else {
             item(Rank::Dearer)
         });
@@ -69,14 +69,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 /// What is left to do for a chosen offer. Its buttons move the switch on, so the wish's screen says
 /// the same.
-fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
+fn next_step(reader: &NewsContext, wish: &WishJson) -> Option<NewsItem> {
     let choice = wish.chosen()?;
     let switch = wish.switch.as_ref()?;
     let link = path(&wish.intent);
     let peer = chosen_seller(choice);
     if wish.is_waiting() {
         let title = say_about("wishes-page-waiting", peer);
-        return Some(Item::new(Rank::Ends, title, link, standing(wish)).cause(&choice.offer));
+        return Some(NewsItem::new(Rank::Ends, title, link, standing(wish)).cause(&choice.offer));
     }
 
     let old = switch
@@ -111,12 +111,12 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
     };
 
     let finish = html! {
-        form method="post" action=(reader.to(path(&wish.intent).literal_segment("switch"))) {
+        form method="post" action=(reader.form_action(path(&wish.intent).literal_segment("switch"))) {
             button.plain name="stage" value=(next.as_str()) { (say(button)) }
         }
     };
-    let item = Item::new(Rank::Waits, title, &link, line)
+    let item = NewsItem::new(Rank::Waits, title, &link, line)
         .action(&link, "wishes-switch-see")
-        .actions(finish);
-    Some(item.cause(next.as_str()).lasting())
+        .further_actions(finish);
+    Some(item.cause(next.as_str()).without_done_button())
 }

@@ -13,8 +13,8 @@ use maud::{Markup, html};
 use crate::{
     computer::offer_form::{Mistake, select},
     framework::{
-        Field, FormData, PageContext, PageError, about_peers, as_strs, indexed, parts::*,
-        warning_span,
+        Field, FormData, PageContext, PageError, as_strs, call_with_index, parts::*,
+        say_about_peers, warning_span,
     },
 };
 
@@ -25,7 +25,7 @@ pub fn path(id: &str) -> Url {
 
 /// The offers that are here already. It contacts no market.
 pub async fn offers_here(context: &PageContext, id: &str) -> Result<ComparisonJson, PageError> {
-    indexed(context, CompareOffers::new(id).offline(true)).await
+    call_with_index(context, CompareOffers::new(id).offline(true)).await
 }
 
 /// An id that an offer shares with those that say the same.
@@ -57,7 +57,7 @@ pub fn standing(wish: &WishJson) -> Markup {
             @if wish.chosen().is_none() { (say("wishes-closed")) " " }
             @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", markets)) }
         } @else {
-            @if !wish.sent_to.is_empty() { (about_peers("wishes-page-asked", &as_strs(&wish.sent_to))) " " }
+            @if !wish.sent_to.is_empty() { (say_about_peers("wishes-page-asked", &as_strs(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
                 (msg!("wishes-page-public", markets))
             } @else if !wish.waits_for.is_empty() {
@@ -70,7 +70,7 @@ pub fn standing(wish: &WishJson) -> Markup {
 }
 
 pub fn markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
-    all_names(
+    join_all_names(
         urls.into_iter()
             .map(|url| url.trim_start_matches("https://")),
     )
@@ -121,7 +121,7 @@ pub fn title(offer: &ComparedJson) -> String {
 
 /// Reads the three letters of a form's currency in either case.
 pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
-    let text = sent.one("currency");
+    let text = sent.value("currency");
     let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
     is_code
         .then(|| text.to_ascii_uppercase())
@@ -155,7 +155,7 @@ impl<'f> Form<'f> {
             };
         };
 
-        context.said = Some(warning_span(said));
+        context.flash = Some(warning_span(said));
         Self {
             typed,
             wrong: control,
@@ -168,10 +168,10 @@ impl<'f> Form<'f> {
 
     pub fn input(&self, kind: &str, name: &str, id: &str) -> Markup {
         Field {
-            kind,
-            ..Field::text(name, label_with_hint(id, "hint"), self.typed.one(name))
+            input_type: kind,
+            ..Field::text(name, label_with_hint(id, "hint"), self.typed.value(name))
         }
-        .checked(self.wrong == name)
+        .render_invalid_if(self.wrong == name)
     }
 
     /// A list to choose from, of values with their labels. It begins with the empty value, whose
@@ -196,5 +196,5 @@ impl<'f> Form<'f> {
 
 /// Passes these values on to the next step.
 pub fn passed_on(typed: &FormData, names: &[&str]) -> Markup {
-    html! { @for name in names { @for value in typed.all(name) { (hidden_field(name, value)) } } }
+    html! { @for name in names { @for value in typed.values(name) { (hidden_field(name, value)) } } }
 }

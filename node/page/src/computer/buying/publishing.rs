@@ -28,7 +28,10 @@ const PASSED_ON: [&str; 5] = ["public", "who", "other", "tell", "say"];
 
 pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageResult {
     // An address must not tick anything.
-    let typed = FormData::of(&[("public", wanted.one("public")), ("who", wanted.one("who"))]);
+    let typed = FormData::from_pairs(&[
+        ("public", wanted.value("public")),
+        ("who", wanted.value("who")),
+    ]);
     first_step(context, &id, &typed, None).await
 }
 
@@ -40,12 +43,12 @@ async fn first_step(
 ) -> PageResult {
     let comparison = offers_here(&context, id).await?;
     let is_public = typed.has("public");
-    let mut answers = context.items(ListComputedAnswers::new()).await?;
+    let mut answers = context.list_first_page(ListComputedAnswers::new()).await?;
     answers.retain(|answer| answer.value.is_some() && !answer.delicate);
     let companies = if is_public {
         Vec::new()
     } else {
-        context.items(ListCompanies::new()).await?
+        context.list_first_page(ListCompanies::new()).await?
     };
     let form = Form::new(&mut context, typed, mistake);
     let home = path(id);
@@ -55,14 +58,14 @@ async fn first_step(
         "wishes-page-ask-title"
     };
 
-    context.question(Tab::Buy, title).show(html! {
-        (back(&home, bdi(&comparison.wish.text)))
+    context.question_screen(Tab::Buy, title).show(html! {
+        (back_link(&home, bdi(&comparison.wish.text)))
         (heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
         @if is_public && comparison.markets.iter().all(|market| market.problem.is_some()) {
             div.part {
                 (problems(&comparison.markets))
                 p { (bold("wishes-page-no-market")) " " (say("wishes-page-market-how")) }
-                (action_to("/settings/markets", "wishes-page-market-add"))
+                (action_row_to("/settings/markets", "wishes-page-market-add"))
             }
         } @else {
             (context.form(path(id).literal_segment("tell"), html! {
@@ -116,9 +119,9 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
                         @let (label, value) = buying::describe_answer(
                             lang(), path, value.as_ref().unwrap_or(&Value::Null)
                         );
-                        @let is_ticked = form.typed.all("tell").contains(&path.as_str());
+                        @let is_ticked = form.typed.values("tell").contains(&path.as_str());
                         (Choice::checkbox("tell", &format!("tell{place}"), path).checked(is_ticked)
-                            .thing(label, marked(value), "page-ask-stays"))
+                            .lendable_item(label, marked(value), "page-ask-stays"))
                     }
                 }
             }
@@ -129,16 +132,20 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
 /// Takes the form of either step. `step` says which button was pressed.
 pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let is_public = sent.has("public");
-    let other = if is_public { None } else { sent.some("other") };
+    let other = if is_public {
+        None
+    } else {
+        sent.non_empty("other")
+    };
     let who = if is_public {
         None
     } else {
-        other.or(sent.some("who"))
+        other.or(sent.non_empty("who"))
     };
-    let mistake = match sent.one("step") {
+    let mistake = match sent.value("step") {
         "change" => None,
         _ if !is_public && who.is_none() => Some(Mistake::at("other", "wishes-page-from-wrong")),
-        _ if sent.all("tell").len() > WISH_ANSWERS_MAX => {
+        _ if sent.values("tell").len() > WISH_ANSWERS_MAX => {
             Some(Mistake::at("", "wishes-page-tell-wrong"))
         }
         _ => {
@@ -147,7 +154,7 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
                 && let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await
             {
                 context
-                    .call_or_back(AddCompany::new(name), path(&id).literal_segment("tell"))
+                    .call_or_redirect(AddCompany::new(name), path(&id).literal_segment("tell"))
                     .await?;
             }
             match send(&context, &id, &sent, who).await {
@@ -168,13 +175,13 @@ async fn send(
     who: Option<&str>,
 ) -> Result<Response, ClientError> {
     let home = path(id);
-    let step = sent.one("step");
+    let step = sent.value("step");
     let body = TellRequest {
-        tell: to_texts(sent.all("tell")),
-        say: sent.some("say").into_field(),
+        tell: to_texts(sent.values("tell")),
+        say: sent.non_empty("say").into_field(),
         who: who.into_field(),
         lang: lang().as_str().into_field(),
-        digest: sent.some("digest").into_field(),
+        digest: sent.non_empty("digest").into_field(),
     };
     if step == "look" {
         let preview = context.try_call(PreviewWish::new(id, body)).await?;
@@ -184,8 +191,8 @@ async fn send(
     let Some(who) = who else {
         let wish = context.try_call(PublishWish::new(id, body)).await?;
         return Ok(match wish.markets.is_empty() {
-            true => context.tell(&home, "wishes-queued"),
-            false => context.done(
+            true => context.redirect_with_message(&home, "wishes-queued"),
+            false => context.redirect_with_success(
                 &home,
                 msg!("wishes-published", markets = parts::markets(&wish.markets)),
             ),
@@ -198,9 +205,9 @@ async fn send(
             letter_format::download(&written, &company_letter_stem("wish", who), step, &[])
         }
         (None, Some(told)) if told.state == Delivery::Delivered => {
-            context.done(&home, say_about("wishes-page-sent", &told.peer))
+            context.redirect_with_success(&home, say_about("wishes-page-sent", &told.peer))
         }
-        (None, told) => context.tell(
+        (None, told) => context.redirect_with_message(
             &home,
             say_about(
                 "wishes-page-sent-later",
@@ -217,7 +224,7 @@ async fn second_step(
     preview: &WishPreviewJson,
 ) -> Response {
     let to = preview.to.as_text();
-    let who = sent.one_or("other", sent.one("who"));
+    let who = sent.value_or("other", sent.value("who"));
     let is_guessed = preview.letter.is_some()
         && companies::read(context, who)
             .await
@@ -227,8 +234,8 @@ async fn second_step(
         html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
     };
 
-    context.question(Tab::Buy, msg!(title, peer = to)).response(html! {
-        (back(path(id), "wishes-page-back"))
+    context.question_screen(Tab::Buy, msg!(title, peer = to)).response(html! {
+        (back_link(path(id), "wishes-page-back"))
         (headline(say_about(&title, to)))
         @if let Some(letter) = &preview.letter {
             (lead_line("wishes-page-letter-lead"))

@@ -12,8 +12,8 @@ use strum::IntoEnumIterator;
 
 use super::parts::path;
 use crate::framework::{
-    Choice, FormData, LINES, PageContext, PageError, PageResult, Tab, bdi, company, company_path,
-    parts::*,
+    Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Tab, bdi,
+    company_page_link, company_path, parts::*,
 };
 
 const HERE: &str = "/buy/sources";
@@ -21,24 +21,24 @@ const BLOCK: &str = "/buy/sources/block";
 const FOLLOW: &str = "/buy/sources/follow";
 
 fn categories(words: &[String]) -> Markup {
-    all_of(words.iter().map(|word| buying::category(lang(), word)))
+    join_full_list(words.iter().map(|word| buying::category(lang(), word)))
 }
 
 pub async fn all(context: PageContext) -> PageResult {
-    let blocked = context.items(ListBlocked::new()).await?;
-    let followed = context.items(ListFollowed::new()).await?;
+    let blocked = context.list_first_page(ListBlocked::new()).await?;
+    let followed = context.list_first_page(ListFollowed::new()).await?;
     let removal = |action: &str, name: &str, value: &str, id| {
         html! {
-            form.end method="post" action=(context.to(action)) {
+            form.end method="post" action=(context.form_action(action)) {
                 (hidden_field("remove", "yes"))
                 (hidden_field("then", HERE))
-                button.plain name=(name) value=(value) { (with_unseen(id, bdi(value))) }
+                button.plain name=(name) value=(value) { (with_screen_reader_text(id, bdi(value))) }
             }
         }
     };
 
     context.screen(Tab::Buy, "wishes-page-sources").show(html! {
-        (back("/buy", "page-place-buy"))
+        (back_link("/buy", "page-place-buy"))
         (headline("wishes-page-sources"))
         section.part {
             (subheading("wishes-page-markets"))
@@ -51,7 +51,7 @@ pub async fn all(context: PageContext) -> PageResult {
                 (paragraph("wishes-page-followed-none"))
             } @else {
                 (ledger(&followed, |one| html! {
-                    div.row { b { (company(&one.peer)) } (removal(FOLLOW, "peer", &one.peer, "wishes-page-unfollow")) }
+                    div.row { b { (company_page_link(&one.peer)) } (removal(FOLLOW, "peer", &one.peer, "wishes-page-unfollow")) }
                     p { (categories(&one.categories)) }
                 }))
             }
@@ -68,34 +68,34 @@ pub async fn all(context: PageContext) -> PageResult {
 }
 
 pub async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
-    let domain = wanted.one("domain");
-    let then = wanted.then();
-    context.question(Tab::Buy, "wishes-page-block").show(html! {
-        (back(&then, "wishes-page-back"))
+    let domain = wanted.value("domain");
+    let then = wanted.return_path();
+    context.question_screen(Tab::Buy, "wishes-page-block").show(html! {
+        (back_link(&then, "wishes-page-back"))
         (heading(msg!("wishes-page-block-title", peer = domain), "wishes-page-block-what"))
-        (context.confirm(BLOCK, &[("domain", domain), ("then", &then)], "wishes-page-block", &then, "page-not-now"))
+        (context.confirmation_form(BLOCK, &[("domain", domain), ("then", &then)], "wishes-page-block", &then, "page-not-now"))
     })
 }
 
 pub async fn block(context: PageContext, sent: FormData) -> PageResult {
-    let domain = sent.one("domain");
-    let then = sent.then();
+    let domain = sent.value("domain");
+    let then = sent.return_path();
     let (call, said) = match sent.has("remove") {
         true => (UnblockDomain::new(domain).to_call(), "wishes-unblocked"),
         false => (BlockDomain::new(domain).to_call(), "wishes-blocked"),
     };
-    context.call_or_back(call, &then).await?;
-    Ok(context.done(&then, msg!(said, domain)))
+    context.call_or_redirect(call, &then).await?;
+    Ok(context.redirect_with_success(&then, msg!(said, domain)))
 }
 
 /// Follows the ticked categories of a company, or none. With `also`, that one is added to those
 /// already followed.
 pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
-    let peer = sent.one("peer");
-    let then = sent.then();
-    let mut wanted = to_texts(sent.all("category"));
-    if let Some(also) = sent.some("also") {
-        let followed = context.items(ListFollowed::new()).await?;
+    let peer = sent.value("peer");
+    let then = sent.return_path();
+    let mut wanted = to_texts(sent.values("category"));
+    if let Some(also) = sent.non_empty("also") {
+        let followed = context.list_first_page(ListFollowed::new()).await?;
         wanted.extend(
             followed
                 .into_iter()
@@ -113,8 +113,8 @@ pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
             "wishes-follows",
         ),
     };
-    context.call_or_back(call, &then).await?;
-    Ok(context.done(&then, msg!(said, peer, categories = categories(&wanted))))
+    context.call_or_redirect(call, &then).await?;
+    Ok(context.redirect_with_success(&then, msg!(said, peer, categories = categories(&wanted))))
 }
 
 /// The line on a wish's screen that asks a connected company for its standing offers. It is empty
@@ -124,8 +124,8 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
         return Ok(Markup::default());
     }
 
-    let followed = context.items(ListFollowed::new()).await?;
-    let mut peers = context.items(ListPeers::new()).await?;
+    let followed = context.list_first_page(ListFollowed::new()).await?;
+    let mut peers = context.list_first_page(ListPeers::new()).await?;
     let is_followed = |peer: &str| {
         followed
             .iter()
@@ -143,7 +143,7 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
                 (context.actions_form(FOLLOW, html! {
                     (hidden_field("also", wish.category.as_str()))
                     (hidden_field("then", path(&wish.intent).as_str()))
-                    @for PeerJson { peer, .. } in peers.iter().take(LINES) {
+                    @for PeerJson { peer, .. } in peers.iter().take(LINES_PER_PAGE) {
                         button.plain name="peer" value=(peer) { span { (say_about("wishes-page-follow", peer)) } }
                     }
                 }))
@@ -156,7 +156,7 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
 pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     let name = &peer.peer;
     let now = context
-        .items(ListFollowed::new())
+        .list_first_page(ListFollowed::new())
         .await?
         .into_iter()
         .find(|one| one.peer == *name);
@@ -183,7 +183,7 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
                 }
             }
             @let summary = if now.is_some() { "wishes-page-follow-change" } else { "wishes-page-follow-begin" };
-            (context.drawer(summary, FOLLOW, "page-save", fields))
+            (context.drawer_form(summary, FOLLOW, "page-save", fields))
         }
     })
 }

@@ -13,9 +13,9 @@ use maud::{Markup, html};
 
 use super::parts::{chosen_seller, path};
 use crate::{
-    computer::{insights::amounts::money, offer_form::select, places::payee_link},
+    computer::{insights::amounts::money, offer_form::select, tabs::payee_link},
     framework::{FormData, PageContext, PageError, PageResult, bdi, parts::*},
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 /// The steps on a wish's screen. There are none until a choice has gone through.
@@ -118,7 +118,7 @@ fn cancel(old: &OldContractJson, is_confirmed: bool) -> Markup {
     let letter = request_path(&who, "cancel").with_optional_param("price", old.price.as_deref());
     let text = "wishes-switch-cancel";
     if is_confirmed {
-        second_button_to(letter, text)
+        secondary_button_to(letter, text)
     } else {
         link_to(letter, text)
     }
@@ -176,11 +176,11 @@ fn correction(
         paid.map(|one| (one.record.as_str(), named(one))),
     ));
 
-    let form = context.opened_form(
+    let form = context.unfolded_form(
         path(&wish.intent).literal_segment("switch"),
         html! {
-            (select(&FormData::of(&[("replaces", now)]), "replaces", say("wishes-switch-which"), &options, false))
-            (second_submit("page-save"))
+            (select(&FormData::from_pairs(&[("replaces", now)]), "replaces", say("wishes-switch-which"), &options, false))
+            (secondary_submit("page-save"))
         },
     );
     let summary = if old.is_some() {
@@ -193,8 +193,8 @@ fn correction(
 
 pub async fn note(context: PageContext, id: String, sent: FormData) -> PageResult {
     let request = NoteSwitch::new(&id)
-        .stage(sent.some("stage").map(Word::parse))
-        .replaces(sent.some("replaces"));
-    context.call_or_back(request, path(&id)).await?;
-    Ok(context.done(path(&id), "page-saved"))
+        .stage(sent.non_empty("stage").map(Word::parse))
+        .replaces(sent.non_empty("replaces"));
+    context.call_or_redirect(request, path(&id)).await?;
+    Ok(context.redirect_with_success(path(&id), "page-saved"))
 }

@@ -48,7 +48,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     let typed = match comparison
         .items
         .iter()
-        .find(|offer| offer.offer == wanted.one("offer"))
+        .find(|offer| offer.offer == wanted.value("offer"))
     {
         Some(ComparedJson {
             offer,
@@ -64,7 +64,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
                 .filter(|rate| !rate.is_by_meter())
                 .map(|rate| &rate.hours)
                 .join(", ");
-            FormData::of(&[
+            FormData::from_pairs(&[
                 ("offer", offer),
                 ("from", from),
                 ("name", if name == from { "" } else { name }),
@@ -90,11 +90,11 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
                 .currency
                 .as_deref()
                 .unwrap_or(usual_currency(&comparison.wish.area));
-            let [from, current] = ["from", "current"].map(|name| (name, wanted.one(name)));
-            FormData::of(&[
+            let [from, current] = ["from", "current"].map(|name| (name, wanted.value(name)));
+            FormData::from_pairs(&[
                 from,
                 current,
-                ("currency", wanted.one_or("currency", usual)),
+                ("currency", wanted.value_or("currency", usual)),
                 ("zone", zone),
             ])
         }
@@ -119,8 +119,8 @@ async fn screen(
     };
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
 
-    context.question(Tab::Buy, title).show(html! {
-        (back(&home, bdi(&wish.text)))
+    context.question_screen(Tab::Buy, title).show(html! {
+        (back_link(&home, bdi(&wish.text)))
         (heading(title, "wishes-page-type-lead"))
         (context.form(path(id).literal_segment("tariff"), html! {
             (passed_on(typed, &["offer"]))
@@ -153,23 +153,23 @@ async fn screen(
 /// The form as an offer's file.
 fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let price = |name, decimals, id: &'static str| {
-        sent.some(name)
+        sent.non_empty(name)
             .map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::at(name, id)))
             .transpose()
     };
     let from = sent
-        .some("from")
+        .non_empty("from")
         .ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
     let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
     let kwh = price("kwh", 6, "wishes-page-kwh-wrong")?;
     let off_peak = price("off_peak", 6, "wishes-page-kwh-wrong")?;
     let once = price("once", 2, "wishes-page-amount-wrong")?;
 
-    let rates = match (&off_peak, sent.some("hours")) {
+    let rates = match (&off_peak, sent.non_empty("hours")) {
         (None, None) => Ok(Vec::new()),
         (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
         _ if kwh.is_none() => Err(Mistake::at("kwh", "wishes-page-kwh-wrong")),
-        _ if time_text::find_zone(sent.one("zone")).is_none() => {
+        _ if time_text::find_zone(sent.value("zone")).is_none() => {
             Err(Mistake::at("zone", "wishes-page-zone-wrong"))
         }
         (_, hours) => Rate::off_peak(hours, off_peak)
@@ -183,7 +183,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let zone = if rates.is_empty() {
         None
     } else {
-        sent.some("zone").map(str::to_owned)
+        sent.non_empty("zone").map(str::to_owned)
     };
     let price = Price {
         currency: typed_currency(sent)?,
@@ -195,7 +195,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     };
 
     Ok(OfferFile {
-        name: Some(sent.one_or("name", from).to_owned()),
+        name: Some(sent.value_or("name", from).to_owned()),
         price,
         ..OfferFile::default()
     })
@@ -211,13 +211,13 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
         .await?
         .items
         .into_iter()
-        .find(|offer| offer.offer == sent.one("offer"));
+        .find(|offer| offer.offer == sent.value("offer"));
     if let Some(before) = &before {
         file.facts.extend(before.facts.clone());
         file.asks.clone_from(&before.asks);
     }
 
-    let request = TypeOffer::new(&id, sent.one("from"))
+    let request = TypeOffer::new(&id, sent.value("from"))
         .file(file.to_json().to_string())
         .current(sent.has("current"));
     let kept = match context.try_call(request).await {
@@ -237,14 +237,14 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
     {
         context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
-    Ok(context.done(path(&id), "page-saved"))
+    Ok(context.redirect_with_success(path(&id), "page-saved"))
 }
 
 pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
-        .call(RemoveTypedOffer::new(sent.one("offer")))
+        .call(RemoveTypedOffer::new(sent.value("offer")))
         .await?;
-    Ok(context.done(path(&id), "wishes-removed"))
+    Ok(context.redirect_with_success(path(&id), "wishes-removed"))
 }
 
 /// The form for the off-peak hours of the user's meter. It is open while an offer has no price
@@ -259,16 +259,16 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
                     span { (msg!("wishes-page-meter-known", hours)) }
                 }
             }
-            (context.opened_form(path(id).literal_segment("hours"), html! {
-                (Field::text("hours", hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint"), hours))
-                (second_submit("page-save"))
+            (context.unfolded_form(path(id).literal_segment("hours"), html! {
+                (Field::text("hours", with_hint("wishes-page-meter-hours", "wishes-page-meter-hours-hint"), hours))
+                (secondary_submit("page-save"))
             }))
         }
     }
 }
 
 pub async fn hours(context: &PageContext) -> Result<String, PageError> {
-    let fields = context.fields_or_none(OFF_PEAK).await?;
+    let fields = context.load_fields_or_empty(OFF_PEAK).await?;
     Ok(fields
         .first()
         .map_or("", |field| field.value.as_text())
@@ -276,8 +276,10 @@ pub async fn hours(context: &PageContext) -> Result<String, PageError> {
 }
 
 pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
-        return Ok(context.tell(path(&id), failed("wishes-page-hours-wrong")));
+    let Some(ranges) = HourRange::parse_all(sent.value("hours")) else {
+        return Ok(
+            context.redirect_with_message(path(&id), failure_text("wishes-page-hours-wrong"))
+        );
     };
     context
         .call(SetFields::new(vec![SetItemJson::new(
@@ -285,5 +287,5 @@ pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> Pag
             ranges.iter().join(", "),
         )]))
         .await?;
-    Ok(context.done(path(&id), "page-saved"))
+    Ok(context.redirect_with_success(path(&id), "page-saved"))
 }

@@ -38,8 +38,8 @@ pub fn form(context: &PageContext, comparison: &ComparisonJson, wrong: Option<&s
                     None => (say("wishes-page-yearly-needed")),
                 }
             }
-            (context.opened_form(path(&wish.intent).literal_segment("usage"), html! {
-                (field.checked(wrong.is_some()))
+            (context.unfolded_form(path(&wish.intent).literal_segment("usage"), html! {
+                (field.render_invalid_if(wrong.is_some()))
                 (submit_or("page-save", "/import", "wishes-page-yearly-import"))
             }))
         }

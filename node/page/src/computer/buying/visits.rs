@@ -22,7 +22,7 @@ type Visits = Mutex<HashMap<String, Visit>>;
 
 fn with_visit<T>(page: &Page, wish: &WishJson, work: impl FnOnce(&mut Visit) -> T) -> T {
     work(
-        locked(&page.kept::<Visits>())
+        locked(&page.screen_state::<Visits>())
             .entry(wish.intent.clone())
             .or_default(),
     )

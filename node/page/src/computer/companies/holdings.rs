@@ -7,7 +7,7 @@ use allod_api::{
 use allod_messages::fields::{ME, groups_of_fields, in_schema_order};
 use maud::{Markup, Render, html};
 
-use super::{in_sentence, label, told::Told};
+use super::{in_sentence, label, move_status::Told};
 use crate::framework::{
     Field, PageContext, PageError, bdi, company_path, marked, parts::*, timestamp_of,
 };
@@ -39,7 +39,7 @@ async fn value_then(
         }
 
         let mut versions = context
-            .items_if_any(ReadHistory::new(&field.path).limit(1000))
+            .list_optional(ReadHistory::new(&field.path).limit(1000))
             .await?;
         versions.sort_by_key(|version| version.version);
 
@@ -66,7 +66,7 @@ pub(super) async fn holdings(
     told: &Told,
 ) -> Result<Markup, PageError> {
     // Without own details there are no values to show.
-    let mine = in_schema_order(&context.items_if_any(ReadFields::new([ME])).await?);
+    let mine = in_schema_order(&context.list_optional(ReadFields::new([ME])).await?);
     let action = format!("{}/note", company_path(&one.who.handle));
     Ok(html! {
         @if !one.holds.is_empty() {
@@ -90,10 +90,10 @@ pub(super) async fn holdings(
                                     (hidden_field("what", &hold.what))
                                     @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
                                     @if !hold.sure {
-                                        button.plain { (with_unseen("page-register-yes", &label)) }
+                                        button.plain { (with_screen_reader_text("page-register-yes", &label)) }
                                     }
                                     button.plain name="not" value="true" {
-                                        (with_unseen("page-register-no", &label))
+                                        (with_screen_reader_text("page-register-no", &label))
                                     }
                                 }))
                             }
@@ -103,7 +103,7 @@ pub(super) async fn holdings(
             }
         }
         @let what = Field::text("what", msg!("page-register-note-what", name = &one.who.company), "");
-        (context.drawer("page-register-note", &action, "page-register-note-do", what.render()))
+        (context.drawer_form("page-register-note", &action, "page-register-note-do", what.render()))
     })
 }
 

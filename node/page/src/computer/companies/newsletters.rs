@@ -9,16 +9,17 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, company_path, parts::*,
+        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, company_path,
+        parts::*,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 /// A newsletter that came after unsubscribing is news for this many days.
 const NEWS_DAYS: i64 = 21;
 
 fn objection(id: &str) -> Markup {
-    second_button_to(request_path(id, "object"), "unsubscribe-object")
+    secondary_button_to(request_path(id, "object"), "unsubscribe-object")
 }
 
 fn since(left: &UnsubscribedJson) -> Message {
@@ -42,7 +43,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
         return Ok(Markup::default());
     }
 
-    let mut left = context.items(ListUnsubscribed::new()).await?;
+    let mut left = context.list_first_page(ListUnsubscribed::new()).await?;
     left.retain(|left| one.mail.iter().any(|sender| sender.sender == left.sender));
     lists.retain(|list| {
         left.iter()
@@ -69,7 +70,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                     }
                     (hidden_field("hosts", lists.iter().map(|list| &list.host).join(" ")))
                     div.actions {
-                        (second_button("unsubscribe-do"))
+                        (secondary_button("unsubscribe-do"))
                         @if !is_ignored { (objection(&one.who.id)) }
                     }
                 }))
@@ -80,22 +81,28 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
 
 pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
     let here = company_path(&id);
-    let hosts = Vec::from_iter(sent.one("hosts").split(' '));
+    let hosts = Vec::from_iter(sent.value("hosts").split(' '));
     let done = context
-        .call_or_back(Unsubscribe::new(id).hosts(hosts), &here)
+        .call_or_redirect(Unsubscribe::new(id).hosts(hosts), &here)
         .await?;
     let said = |id: &str| msg!(id, name = &done.company);
     Ok(match done.state {
-        UnsubscribeState::Unsubscribed => context.done(&here, said("unsubscribe-done")),
-        UnsubscribeState::Offered => context.tell(&here, said("unsubscribe-changed")),
-        UnsubscribeState::NotOffered => context.tell(&here, said("unsubscribe-not-offered")),
+        UnsubscribeState::Unsubscribed => {
+            context.redirect_with_success(&here, said("unsubscribe-done"))
+        }
+        UnsubscribeState::Offered => {
+            context.redirect_with_message(&here, said("unsubscribe-changed"))
+        }
+        UnsubscribeState::NotOffered => {
+            context.redirect_with_message(&here, said("unsubscribe-not-offered"))
+        }
     })
 }
 
 /// Returns an item for each company that still advertises after the user unsubscribed, until they
 /// object.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let mut all = reader.items(ListUnsubscribed::new()).await?;
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let mut all = reader.list_first_page(ListUnsubscribed::new()).await?;
     all.retain(|left| {
         let last = left.goes_on.and_then(|last| locale().local_date(last.0));
         !left.objected && last >= Some(locale().day_ahead(-NEWS_DAYS))
@@ -103,10 +110,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     all.dedup_by(|one, other| one.id == other.id);
     let item = |left: &UnsubscribedJson| {
         let title = msg!("unsubscribe-goes-on", name = &left.company);
-        Item::new(Rank::Dearer, title, company_path(&left.id), since(left))
-            .action_form(objection(&left.id))
+        NewsItem::new(Rank::Dearer, title, company_path(&left.id), since(left))
+            .action_control(objection(&left.id))
             .cause(left.goes_on.unwrap_or_default())
-            .notice("insights-notice", "unsubscribe-notice")
+            .notification("insights-notice", "unsubscribe-notice")
     };
     Ok(all.iter().map(item).collect())
 }

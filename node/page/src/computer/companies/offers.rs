@@ -22,14 +22,14 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
     let mut lines = Vec::new();
     let mut compared = 0;
     let is_its = |peer: &String| one.peers.contains(peer);
-    let mut wishes = context.items_if_any(ListWishes::new()).await?;
+    let mut wishes = context.list_optional(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
     for wish in wishes {
         let mut offers = Vec::new();
         if (wish.is_open() || wish.chosen().is_some()) && compared < COMPARED_MAX {
             compared += 1;
             let found = context
-                .call_if_any(CompareOffers::new(&wish.intent).offline(true))
+                .call_optional(CompareOffers::new(&wish.intent).offline(true))
                 .await?;
             offers = found.map(|found| found.items).unwrap_or_default();
             offers.retain(|offer| {

@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use super::{link, sure_count};
 use crate::{
     framework::{bdi, parts::*},
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 /// Each list shows this many companies, and folds away the others up to the second number.
@@ -89,7 +89,7 @@ fn part<'c>(
             div.row {
                 h3.name { (link(one)) }
                 a.end href=(request_path(&one.who.handle, right).as_str()) {
-                    (with_unseen(action, bdi(&one.who.company)))
+                    (with_screen_reader_text(action, bdi(&one.who.company)))
                 }
             }
             p { (why) }
@@ -103,7 +103,7 @@ fn part<'c>(
             section.part {
                 (subheading(title))
                 (ledger(first, line))
-                @if !rest.is_empty() { (folded(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
+                @if !rest.is_empty() { (collapsible(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
             }
         }
     }

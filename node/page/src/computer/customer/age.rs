@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::{below, open};
 use crate::framework::{
-    FormData, PageContext, PageError, PageResult, Routes, customer_path, go, parts::*,
+    FormData, PageContext, PageError, PageResult, Routes, customer_path, parts::*, redirect,
 };
 
 pub fn routes() -> Routes {
@@ -15,7 +15,9 @@ pub fn routes() -> Routes {
 }
 
 pub async fn section(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
-    let checks = context.items(ListAgeChecks::new(&peer.id)).await?;
+    let checks = context
+        .list_first_page(ListAgeChecks::new(&peer.id))
+        .await?;
     Ok(html! {
         section.part #age {
             (subheading("checked-title"))
@@ -39,8 +41,8 @@ async fn record(context: PageContext, id: String, sent: FormData) -> PageResult 
     let peer = open(&context, &id).await?;
     let here = customer_path(&peer.id);
     let day = locale().day_ahead(0).to_string();
-    let Ok(is_over) = sent.one("over_18").parse::<bool>() else {
-        return Ok(go(&here));
+    let Ok(is_over) = sent.value("over_18").parse::<bool>() else {
+        return Ok(redirect(&here));
     };
 
     // One record for each day, so that the other button undoes a slip.
@@ -52,7 +54,7 @@ async fn record(context: PageContext, id: String, sent: FormData) -> PageResult 
     ];
     let fields = Map::from_iter(fields.map(|(name, value)| (name.to_owned(), value)));
     context
-        .call_or_back(GiveToPeer::new(&peer.id, record, fields), &here)
+        .call_or_redirect(GiveToPeer::new(&peer.id, record, fields), &here)
         .await?;
-    Ok(context.done(&here, say_about("checked-saved", &peer.peer)))
+    Ok(context.redirect_with_success(&here, say_about("checked-saved", &peer.peer)))
 }

@@ -7,9 +7,9 @@ use allod_messages::letter_format::attachment;
 use maud::{Markup, html};
 
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, parts::*,
+        Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, parts::*, redirect,
         warning_span,
     },
 };
@@ -31,7 +31,9 @@ async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> 
     for_a_company(context, "/")?;
     match context.try_call(ShowDomain::new().unchecked(true)).await {
         Err(ClientError::Rejected(error)) if error.id == "domain-none" => Ok(None),
-        other => other.map(Some).map_err(|error| context.trouble(&error)),
+        other => other
+            .map(Some)
+            .map_err(|error| context.error_screen(&error)),
     }
 }
 
@@ -42,26 +44,26 @@ async fn show(context: PageContext) -> PageResult {
 /// `typed` is a name that was refused.
 async fn screen(context: &PageContext, typed: &str) -> PageResult {
     let own = own(context).await?;
-    let label = hinted("page-serve-site-name", "page-serve-site-name-how");
-    let input =
-        Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
+    let label = with_hint("page-serve-site-name", "page-serve-site-name-how");
+    let input = Field::text("site", label, typed)
+        .render_invalid_if(context.flash.is_some() && !typed.is_empty());
     context.screen(Tab::Settings, "page-serve-site").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         div.top data-still {
             h1 { (say("page-serve-site")) }
             (lead_line("page-serve-site-lead"))
         }
         @if let Some(own) = &own {
             @if let Some(restore) = &own.restore {
-                (remark(if restore.is_published { "restore-key-published" } else { "restore-key-upload" }))
+                (untitled_note(if restore.is_published { "restore-key-published" } else { "restore-key-upload" }))
             }
             (steps(context, own))
             @let warning = paragraph("page-serve-site-remove-what");
             div.part {
-                (context.drawer("page-serve-site-other", HERE, "page-go-on", input))
+                (context.drawer_form("page-serve-site-other", HERE, "page-go-on", input))
                 @let why = paragraph("page-serve-site-key-what");
-                (context.drawer("page-serve-site-key", "/shop/domain/key", "page-serve-site-key", why))
-                (context.drawer("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
+                (context.drawer_form("page-serve-site-key", "/shop/domain/key", "page-serve-site-key", why))
+                (context.drawer_form("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
             }
         } @else {
             (context.part_form(HERE, html! {
@@ -87,11 +89,11 @@ fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
                 li.ahead {
                     (bold("page-serve-site-put"))
                     p.code { (bdi(&own.url)) }
-                    (soft("page-serve-site-put-how"))
+                    (muted_text("page-serve-site-put-how"))
                 }
                 li.ahead {
                     (bold("page-serve-site-check"))
-                    (soft("page-serve-site-warns"))
+                    (muted_text("page-serve-site-warns"))
                 }
             }
             (context.post_button("actions", "", "/shop/domain/check", "page-serve-site-check-do"))
@@ -112,45 +114,45 @@ fn result(own: &OwnDomainJson) -> Markup {
         } @else if lacks_restore {
             (warning_span(msg!("restore-key-old-file", site = &own.domain)))
         } @else {
-            (succeeded(said))
+            (success_text(said))
         }
         @if own.is_outdated { " " (say("domain-own-outdated")) }
     }
 }
 
 async fn name(mut context: PageContext, sent: FormData) -> PageResult {
-    match context.try_call(ProveDomain::new(sent.one("site"))).await {
-        Ok(own) => Ok(context.tell(HERE, result(&own))),
+    match context.try_call(ProveDomain::new(sent.value("site"))).await {
+        Ok(own) => Ok(context.redirect_with_message(HERE, result(&own))),
         Err(error) => {
-            context.said = Some(warning_span(context.refusal(&error)?));
-            screen(&context, sent.one("site")).await
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            screen(&context, sent.value("site")).await
         }
     }
 }
 
 async fn replace_key(context: PageContext) -> PageResult {
     let Some(own) = own(&context).await? else {
-        return Ok(go(HERE));
+        return Ok(redirect(HERE));
     };
     context
-        .call_or_back(ProveDomain::new(own.domain).new_key(true), HERE)
+        .call_or_redirect(ProveDomain::new(own.domain).new_key(true), HERE)
         .await?;
-    Ok(context.tell(HERE, warning_span("domain-new-key")))
+    Ok(context.redirect_with_message(HERE, warning_span("domain-new-key")))
 }
 
 async fn check(context: PageContext) -> PageResult {
-    let own = context.call_or_back(ShowDomain::new(), HERE).await?;
-    Ok(context.tell(HERE, result(&own)))
+    let own = context.call_or_redirect(ShowDomain::new(), HERE).await?;
+    Ok(context.redirect_with_message(HERE, result(&own)))
 }
 
 async fn download(context: PageContext) -> PageResult {
     Ok(own(&context).await?.map_or_else(
-        || go(HERE),
+        || redirect(HERE),
         |own| attachment("allod.json", "application/json", own.file),
     ))
 }
 
 async fn remove(context: PageContext) -> PageResult {
-    context.call_or_back(RemoveDomain::new(), HERE).await?;
-    Ok(context.done(HERE, "domain-removed"))
+    context.call_or_redirect(RemoveDomain::new(), HERE).await?;
+    Ok(context.redirect_with_success(HERE, "domain-removed"))
 }

@@ -14,7 +14,7 @@ use maud::{Markup, html};
 use super::{back_to, below, open, who};
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path,
-    own_detail, own_details, parts::*, warning_span,
+    load_own_details, own_detail, parts::*, warning_span,
 };
 
 /// How many lines the form has. A longer invoice comes as its original, or through the gateway.
@@ -35,13 +35,13 @@ pub fn routes() -> Routes {
 async fn new(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let today = locale().day_ahead(0).to_string();
-    let own = own_details(&context).await?;
+    let own = load_own_details(&context).await?;
     let usual = [
         ("issue_date", &*today),
         ("currency", "EUR"),
         ("payment_account", own_detail(&own, "iban")),
     ];
-    form(&context, &peer, &FormData::of(&usual), "")
+    form(&context, &peer, &FormData::from_pairs(&usual), "")
 }
 
 /// `wrong` names the input that gets the focus.
@@ -54,10 +54,10 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
             "text"
         };
         Field {
-            kind,
-            ..Field::text(name, label, sent.one(name))
+            input_type: kind,
+            ..Field::text(name, label, sent.value(name))
         }
-        .checked(name == wrong)
+        .render_invalid_if(name == wrong)
     };
 
     let total_hint = if context.is_owner() {
@@ -65,26 +65,26 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
     } else {
         "staff-invoice-total"
     };
-    context.question(Tab::Customers, "page-serve-invoice").show(html! {
+    context.question_screen(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
-        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
-        form.stack method="post" enctype="multipart/form-data" action=(context.to(below(peer, "invoice"))) {
+        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (muted_paragraph(who(peer))) }
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(below(peer, "invoice"))) {
             div.part {
                 (input("number", label("number"))) (input("issue_date", label("date")))
                 (input("due_date", label("due")))
-                (input("total_with_vat", hinted(label("total"), total_hint)))
+                (input("total_with_vat", with_hint(label("total"), total_hint)))
                 (input("currency", label("currency")))
                 @if context.is_owner() {
                     (input("payment_account", label("iban")))
-                } @else if let Some(account) = sent.some("payment_account") {
-                    dl.record { (detail(label("iban"), bdi(account))) }
+                } @else if let Some(account) = sent.non_empty("payment_account") {
+                    dl.record { (definition_row(label("iban"), bdi(account))) }
                     (hidden_field("payment_account", account))
                 }
-                @let text = hinted(label("text"), "page-serve-invoice-text");
-                (TextArea::new("note", text, sent.one("note")).max_length(2000))
+                @let text = with_hint(label("text"), "page-serve-invoice-text");
+                (TextArea::new("note", text, sent.value("note")).max_length(2000))
                 @if context.is_owner() {
                     div.field {
-                        label for="original" { (hinted(label("file"), "page-serve-invoice-original")) }
+                        label for="original" { (with_hint(label("file"), "page-serve-invoice-original")) }
                         input type="file" id="original" name="original" accept=".pdf,.xml";
                     }
                 }
@@ -102,7 +102,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
                     div.opened {
                         (input("paid_amount", say("page-serve-invoice-paid")))
                         @if context.is_owner() {
-                            (input("preceding_invoice", hinted(label("refers_to"), "page-serve-invoice-preceding")))
+                            (input("preceding_invoice", with_hint(label("refers_to"), "page-serve-invoice-preceding")))
                         }
                     }
                 }
@@ -116,7 +116,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
 /// An amount as the API takes it. One that can't be read stays as typed, and is then refused by
 /// name.
 fn amount(sent: &FormData, name: &str) -> Option<String> {
-    let typed = sent.some(name)?.trim_end_matches(['%', ' ']);
+    let typed = sent.non_empty(name)?.trim_end_matches(['%', ' ']);
     Some(typed::normalise_amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
 }
 
@@ -127,7 +127,7 @@ fn lines(sent: &FormData) -> Vec<InvoiceLine> {
             .iter()
             .any(|input| sent.has(input))
             .then(|| InvoiceLine {
-                name: sent.one(&name).to_owned(),
+                name: sent.value(&name).to_owned(),
                 quantity: amount(sent, &quantity),
                 net_amount: amount(sent, &net).unwrap_or_default(),
                 vat_rate: amount(sent, &rate),
@@ -137,14 +137,14 @@ fn lines(sent: &FormData) -> Vec<InvoiceLine> {
 }
 
 fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
-    let text = |name| sent.some(name).map(|text| text.replace('\r', ""));
+    let text = |name| sent.non_empty(name).map(|text| text.replace('\r', ""));
     let day =
         |name| text(name).map(|day| typed::normalise(Type::Date, &day, lang()).unwrap_or(day));
     Invoice {
-        number: sent.one("number").to_owned(),
+        number: sent.value("number").to_owned(),
         issue_date: day("issue_date").unwrap_or_default(),
         due_date: day("due_date"),
-        currency: sent.one("currency").to_ascii_uppercase(),
+        currency: sent.value("currency").to_ascii_uppercase(),
         preceding_invoice: text("preceding_invoice"),
         lines: lines(sent),
         vat_total: None,
@@ -163,18 +163,20 @@ async fn give(
 ) -> PageResult {
     let peer = open(&context, &id).await?;
     let too_large = |_| {
-        context.tell(
+        context.redirect_with_message(
             below(&peer, "invoice"),
             warning_span(say("page-serve-invoice-bad-original")),
         )
     };
-    let (sent, files) = FormData::with_files(form_data).await.map_err(too_large)?;
+    let (sent, files) = FormData::from_multipart(form_data)
+        .await
+        .map_err(too_large)?;
     let original = files
         .first()
         .map(|(_, bytes)| &bytes[..])
         .filter(|bytes| !bytes.is_empty());
     let invoice = read(&sent, original);
-    let number = sent.one("number");
+    let number = sent.value("number");
 
     let (wrong, why) = match invoice.to_fields() {
         Err(InvoiceError(wrong, _)) => (
@@ -188,7 +190,7 @@ async fn give(
             })
             .await
         {
-            Err(error) => ("number", warning_span(context.refusal(&error)?)),
+            Err(error) => ("number", warning_span(context.refusal_text(&error)?)),
             Ok(GivenJson { told }) => {
                 let has_it =
                     !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
@@ -197,7 +199,7 @@ async fn give(
                 } else {
                     "page-serve-invoice-queued"
                 };
-                return Ok(context.done(
+                return Ok(context.redirect_with_success(
                     customer_path(&peer.id),
                     msg!(said, peer = &peer.peer, number),
                 ));
@@ -206,7 +208,7 @@ async fn give(
     };
 
     // A browser forgets a chosen file.
-    context.said = Some(
+    context.flash = Some(
         html! { (why) @if original.is_some() && wrong != "original" { " " (say("page-serve-invoice-choose-again")) } },
     );
     form(&context, &peer, &sent, wrong)

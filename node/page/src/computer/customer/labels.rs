@@ -7,8 +7,8 @@ use maud::{Markup, html};
 use super::{back_to, below, open, who};
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, parts::*,
-        warning_span,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, parts::*,
+        redirect, warning_span,
     },
     peers::name_field,
 };
@@ -48,15 +48,15 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
         section.part #who {
             (subheading("page-serve-who"))
             (words(peer))
-            @if peer.customer.is_none() && !context.is_owner() { (aside("staff-owner-links")) }
+            @if peer.customer.is_none() && !context.is_owner() { (muted_paragraph("staff-owner-links")) }
             @if sharing_number > 0 { p { (msg!("page-serve-shared", count = sharing_number)) } }
             div.actions {
-                (second_button_to(below(peer, "number"), link))
+                (secondary_button_to(below(peer, "number"), link))
                 @if peer.customer.is_some() {
                     (context.post_button("", "second", below(peer, "unlink"), "page-serve-unlink"))
                 }
             }
-            (context.drawer("page-company-rename", below(peer, "name"), "page-save", name_field(peer)))
+            (context.drawer_form("page-company-rename", below(peer, "name"), "page-save", name_field(peer)))
         }
         @if peer.state != PeerState::Closed && context.is_owner() {
             section.note {
@@ -75,9 +75,9 @@ async fn ask_number(context: PageContext, id: String) -> PageResult {
 
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
     let name = &peer.peer;
-    let label = hinted("peer-column-customer", "page-serve-link-how");
+    let label = with_hint("peer-column-customer", "page-serve-link-how");
     context
-        .question(Tab::Customers, "page-serve-link")
+        .question_screen(Tab::Customers, "page-serve-link")
         .show(html! {
             (back_to(peer))
             (heading(say_about("page-serve-link-title", name), who(peer)))
@@ -88,7 +88,7 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
                         (words(peer))
                         (Choice::checkbox("same", "same", "yes")
                             .required(true)
-                            .titled("page-serve-same", "page-serve-same-how"))
+                            .label_with_title("page-serve-same", "page-serve-same-how"))
                     }
                 }
                 (note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
@@ -99,30 +99,30 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
-    let number = sent.one("number");
+    let number = sent.value("number");
     let why = if number.is_empty() {
-        failed("page-serve-link-empty")
-    } else if peer.by_code && sent.one("same") != "yes" {
-        failed("page-serve-link-compare")
+        failure_text("page-serve-link-empty")
+    } else if peer.by_code && sent.value("same") != "yes" {
+        failure_text("page-serve-link-compare")
     } else if let Err(error) = context
         .try_call(SetPeerCustomer::new(&peer.id).customer(number))
         .await
     {
-        warning_span(context.refusal(&error)?)
+        warning_span(context.refusal_text(&error)?)
     } else {
-        return Ok(context.done(
+        return Ok(context.redirect_with_success(
             customer_path(&peer.id),
             msg!("page-serve-linked", peer = &peer.peer, number),
         ));
     };
-    context.said = Some(why);
+    context.flash = Some(why);
     number_form(&context, &peer, number)
 }
 
 async fn unlink(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     context.call(SetPeerCustomer::new(&peer.id)).await?;
-    Ok(context.done(
+    Ok(context.redirect_with_success(
         customer_path(&peer.id),
         say_about("page-serve-unlinked", &peer.peer),
     ))
@@ -133,15 +133,15 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
     // The input `chosen` starts empty, so even the present name in it was typed. The input `name`
     // starts filled in.
     let here = customer_path(&peer.id);
-    let to = sent.one_or("chosen", sent.one("name"));
-    if to.is_empty() || sent.one("name") == peer.peer {
-        return Ok(go(&here));
+    let to = sent.value_or("chosen", sent.value("name"));
+    if to.is_empty() || sent.value("name") == peer.peer {
+        return Ok(redirect(&here));
     }
 
     context
-        .call_or_back(RenamePeer::new(&peer.id, to), &here)
+        .call_or_redirect(RenamePeer::new(&peer.id, to), &here)
         .await?;
-    Ok(context.done(&here, say_about("page-renamed", to)))
+    Ok(context.redirect_with_success(&here, say_about("page-renamed", to)))
 }
 
 async fn ask_to_end(context: PageContext, id: String) -> PageResult {
@@ -149,7 +149,7 @@ async fn ask_to_end(context: PageContext, id: String) -> PageResult {
     let name = &peer.peer;
     let yes = html! { span { (say_about("page-end-do", name)) } };
     let title = msg!("page-end-title", peer = name);
-    context.question(Tab::Customers, &title).show(html! {
+    context.question_screen(Tab::Customers, &title).show(html! {
         (back_to(&peer))
         (heading(title, who(&peer)))
         ul.terms {
@@ -157,12 +157,12 @@ async fn ask_to_end(context: PageContext, id: String) -> PageResult {
                 (term_item(say_about(id, name)))
             }
         }
-        (context.confirm(below(&peer, "end"), &[], yes, customer_path(&peer.id), "page-end-not"))
+        (context.confirmation_form(below(&peer, "end"), &[], yes, customer_path(&peer.id), "page-end-not"))
     })
 }
 
 async fn end(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     context.call(ForgetPeer::new(&peer.id)).await?;
-    Ok(context.done("/customers", say_about("page-ended", &peer.peer)))
+    Ok(context.redirect_with_success("/customers", say_about("page-ended", &peer.peer)))
 }

@@ -10,11 +10,11 @@ use maud::{Markup, html};
 
 use super::{back_to, below, open, purpose};
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{
         Choice, Field, FormData, PageContext, PageResult, Routes, Select, Tab,
         ask_form::{self, PURPOSES},
-        bdi, customer_path, lent_row, mention_theirs,
+        bdi, customer_path, lent_row, list_peer_details,
         parts::*,
         warning_span,
     },
@@ -35,40 +35,41 @@ async fn list(context: PageContext) -> PageResult {
 
 async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     for_a_company(context, "/")?;
-    let all = context.items(ListRecipients::new()).await?;
-    let mut offered = ask_form::offered();
+    let all = context.list_first_page(ListRecipients::new()).await?;
+    let mut offered = ask_form::askable_details();
     offered.retain(|(_, selectors)| {
         selectors
             .iter()
             .all(|selector| fields::is_own_detail(selector))
     });
     offered.extend(
-        ask_form::SUGGESTED.map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])),
+        ask_form::SUGGESTED_CUSTOM_FIELDS
+            .map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])),
     );
     context.screen(Tab::Settings, "page-settings-firm-recipients").show(html! {
-        (back("/settings", "page-place-settings"))
+        (back_link("/settings", "page-place-settings"))
         (heading("page-settings-firm-recipients", "recipients-lead"))
         (ledger(&all, |one| html! {
             div.row {
                 h2.name { (bdi(&one.name)) " (" (one.site) ")" }
                 (context.remove_button("/shop/recipients/remove", "name", &one.name, "recipients-remove"))
             }
-            p { (purpose(&one.purpose)) ". " (mention_theirs(&one.gets)) }
+            p { (purpose(&one.purpose)) ". " (list_peer_details(&one.gets)) }
         }))
         (context.part_form(HERE, html! {
             (subheading("recipients-add"))
-            (Field::text("name", "recipients-column-name", sent.one("name")))
-            (Field::text("site", hinted("recipients-column-site", "recipients-site-how"), sent.one("site")))
+            (Field::text("name", "recipients-column-name", sent.value("name")))
+            (Field::text("site", with_hint("recipients-column-site", "recipients-site-how"), sent.value("site")))
             (Select::new("purpose", "page-asking-purpose")
                 .options(PURPOSES.map(|one| (one, purpose(one))))
-                .selected(sent.one("purpose")))
+                .selected(sent.value("purpose")))
             (choice_group("recipients-column-gets", html! {
                 @for (name, selectors) in &offered {
                     @let id = format!("gets_{name}");
                     @let value = selectors.join(" ");
                     (Choice::checkbox("gets", &id, &value)
-                        .checked(sent.all("gets").contains(&value.as_str()))
-                        .label(mention_theirs(selectors)))
+                        .checked(sent.values("gets").contains(&value.as_str()))
+                        .label(list_peer_details(selectors)))
                 }
             }))
             (submit("recipients-add"))
@@ -77,26 +78,26 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
 }
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
-    let name = sent.one("name");
+    let name = sent.value("name");
     let new = AddRecipient::new(
         name,
-        sent.one("site"),
-        sent.one("purpose"),
-        sent.words("gets"),
+        sent.value("site"),
+        sent.value("purpose"),
+        sent.split_values("gets"),
     );
     let Err(error) = context.try_call(new).await else {
-        return Ok(context.done(HERE, msg!("recipients-added", name)));
+        return Ok(context.redirect_with_success(HERE, msg!("recipients-added", name)));
     };
 
-    context.said = Some(warning_span(context.refusal(&error)?));
+    context.flash = Some(warning_span(context.refusal_text(&error)?));
     screen(&context, &sent).await
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     context
-        .call_or_back(RemoveRecipient::new(sent.one("name")), HERE)
+        .call_or_redirect(RemoveRecipient::new(sent.value("name")), HERE)
         .await?;
-    Ok(context.done(HERE, msg!("recipients-removed", name = sent.one("name"))))
+    Ok(context.redirect_with_success(HERE, msg!("recipients-removed", name = sent.value("name"))))
 }
 
 /// The part of a customer's screen with a button for each recipient that these running loans name.
@@ -118,7 +119,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
                 @for one in &all {
                     @let name = &one.name;
                     @let site = &one.site;
-                    @let things = mention_theirs(&one.selectors);
+                    @let things = list_peer_details(&one.selectors);
                     p {
                         (msg!("recipients-may-get", name, site, things))
                         @if !one.passed.is_empty() { " " (msg!("recipients-last", day = one.passed_at)) }
@@ -126,7 +127,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
                     @let button = value_button("to", name, html! { span { (msg!("recipients-show", name)) } });
                     (context.actions_form(below(peer, "passed"), button))
                 }
-                @if context.may_serve() { (aside(say_about("recipients-show-how", &peer.peer))) }
+                @if context.may_serve() { (muted_paragraph(say_about("recipients-show-how", &peer.peer))) }
             }
         }
     }
@@ -135,10 +136,10 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
 /// The answer to a form is never refreshed, so it is reported once.
 async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
-    let name = sent.one("to");
+    let name = sent.value("to");
     let here = customer_path(&peer.id);
     let read = context
-        .call_or_back(PassOn::new(&peer.id, name), &here)
+        .call_or_redirect(PassOn::new(&peer.id, name), &here)
         .await?;
     let fields = Vec::from_iter(read.values.into_iter().map(|one| FieldJson {
         path: one.path,
@@ -147,16 +148,18 @@ async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult
         ..FieldJson::default()
     }));
 
-    context.question(Tab::Customers, &peer.peer).show(html! {
-        (back_to(&peer))
-        div.top data-still { h1 { (msg!("recipients-values", name)) } }
-        dl.record {
-            @for thing in groups_of_fields(&locale(), &fields::in_schema_order(&fields)) {
-                (lent_row(&thing.label, &thing.value))
+    context
+        .question_screen(Tab::Customers, &peer.peer)
+        .show(html! {
+            (back_to(&peer))
+            div.top data-still { h1 { (msg!("recipients-values", name)) } }
+            dl.record {
+                @for thing in groups_of_fields(&locale(), &fields::in_schema_order(&fields)) {
+                    (lent_row(&thing.label, &thing.value))
+                }
             }
-        }
-        @if read.is_cut { (paragraph("page-serve-values-cut")) }
-        p { (msg!("recipients-reported", peer = &peer.peer, name)) }
-        (action_to(&here, html! { span { (say_about("page-back-company", &peer.peer)) } }))
-    })
+            @if read.is_cut { (paragraph("page-serve-values-cut")) }
+            p { (msg!("recipients-reported", peer = &peer.peer, name)) }
+            (action_row_to(&here, html! { span { (say_about("page-back-company", &peer.peer)) } }))
+        })
 }

@@ -13,9 +13,9 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{
-        PageContext, PageResult, Routes, Tab, bdi, mention_theirs, nothing_there, parts::*,
+        PageContext, PageResult, Routes, Tab, bdi, list_peer_details, not_found_screen, parts::*,
         record_path,
     },
 };
@@ -34,17 +34,17 @@ async fn unconnected(context: PageContext, id: String) -> PageResult {
     let record = format!("contact/{id}");
     let is_listed = record != ME && !id.starts_with(ID_PREFIX) && !id.contains('/');
     let contact = if is_listed {
-        context.fields_or_none(&record).await?
+        context.load_fields_or_empty(&record).await?
     } else {
         Vec::new()
     };
     if contact.first().is_none_or(|field| field.about.is_some()) {
-        return Ok(nothing_there(context).await);
+        return Ok(not_found_screen(context).await);
     }
 
     let name = shortened(&own_value(&contact, &format!("{ME}/name")).unwrap_or(id));
     context.screen(Tab::Customers, &name).show(html! {
-        (back("/customers", "page-place-customers"))
+        (back_link("/customers", "page-place-customers"))
         (heading(bdi(&name), "customer-record-unconnected"))
         (section(&contact, &[]))
     })
@@ -76,10 +76,10 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
             (subheading("customer-record-title"))
             dl.record {
                 @for thing in things.iter().take(VALUES_SHOWN) {
-                    (detail(bdi(&thing.label), bdi(&shortened(&thing.value))))
+                    (definition_row(bdi(&thing.label), bdi(&shortened(&thing.value))))
                 }
             }
-            @if !both.is_empty() { (aside(msg!("customer-record-may-differ", things = mention_theirs(&both)))) }
+            @if !both.is_empty() { (muted_paragraph(msg!("customer-record-may-differ", things = list_peer_details(&both)))) }
             (link_line(record_path(&first.path), "customer-record-open"))
         }
     }
@@ -106,17 +106,17 @@ pub fn beside(contact: &[FieldJson], things: &[FieldGroup], lent: &[FieldJson]) 
             tbody {
                 @for (thing, (own, differs)) in &rows {
                     tr {
-                        th scope="row" { (bdi(&thing.label)) @if *differs { (late_line("customer-record-differs")) } }
+                        th scope="row" { (bdi(&thing.label)) @if *differs { (warning_line("customer-record-differs")) } }
                         td.yours { (marked_value(&shortened(&thing.value))) }
                         @match own {
                             Some(own) => td.yours { (bdi(&shortened(own))) },
-                            None => td { (soft("customer-record-lacks")) },
+                            None => td { (muted_text("customer-record-lacks")) },
                         }
                     }
                 }
             }
         }
-        (aside("customer-record-not-copied"))
+        (muted_paragraph("customer-record-not-copied"))
     }
 }
 

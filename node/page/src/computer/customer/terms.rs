@@ -7,7 +7,7 @@ use allod_protocol::sharing::terms::sets::BUILT_IN;
 use maud::html;
 
 use crate::{
-    computer::places::for_a_company,
+    computer::tabs::for_a_company,
     framework::{Choice, FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*},
     terms::{numbered, path},
 };
@@ -22,11 +22,11 @@ pub fn routes() -> Routes {
 
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/")?;
-    let mut sets = context.items(ListTerms::new()).await?;
+    let mut sets = context.list_first_page(ListTerms::new()).await?;
     // Nobody has to sign the basic terms.
     sets.retain(|set| set.terms != BUILT_IN || set.accepted);
     let mut waiting = context
-        .at_least(
+        .list_at_least(
             LISTED_MAX,
             ListProposals::new().state(OpenProposalState::Proposed),
         )
@@ -37,12 +37,12 @@ async fn show(context: PageContext) -> PageResult {
     context
         .screen(Tab::Settings, "page-serve-terms")
         .show(html! {
-            (back("/settings", "page-place-settings"))
+            (back_link("/settings", "page-place-settings"))
             (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
             @if !waiting.is_empty() {
                 section.part #waiting {
                     (subheading("page-serve-terms-waiting"))
-                    (ledger(context.paged(&waiting), |one| html! {
+                    (ledger(context.current_page(&waiting), |one| html! {
                         div.row {
                             (link_to(path(&one.proposal), say_about(&one.state_message_id(), &one.who)))
                             span.end.until { (locale().day(&one.at)) }
@@ -71,13 +71,15 @@ async fn show(context: PageContext) -> PageResult {
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
-    let names = sent.all("terms");
-    context.call_or_back(AcceptTerms::new(&names), HERE).await?;
+    let names = sent.values("terms");
+    context
+        .call_or_redirect(AcceptTerms::new(&names), HERE)
+        .await?;
     let titles = names.iter().map(|name| quoted(&title(name, lang())));
     let said = if names.is_empty() {
         "terms-accepting-none"
     } else {
         "terms-accepting"
     };
-    Ok(context.done(HERE, msg!(said, names = all_of(titles))))
+    Ok(context.redirect_with_success(HERE, msg!(said, names = join_full_list(titles))))
 }

@@ -14,20 +14,24 @@ use maud::{Markup, html};
 
 use super::link;
 use crate::framework::{
-    Item, NEAR, PageContext, Rank, Reader, bdi, on_shard, parts::*, timestamp_of,
+    NEAR_DEADLINE, NewsContext, NewsItem, PageContext, Rank, address_on_shard, bdi, parts::*,
+    timestamp_of,
 };
 
 /// A running system confirms within seconds. After this long it is worth a notification.
 const STUCK: Duration = Duration::from_secs(10 * 60);
 
 /// The news for the notifications.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     items(reader, &reader.call(ShowCustomerNews::new()).await?).await
 }
 
 /// All that waits for the company.
-pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>, ClientError> {
-    let downloads = reader.items(ListDownloads::new()).await?;
+pub async fn items(
+    reader: &NewsContext,
+    news: &CustomerNewsJson,
+) -> Result<Vec<NewsItem>, ClientError> {
+    let downloads = reader.list_first_page(ListDownloads::new()).await?;
     let due = downloads
         .iter()
         .filter(|download| !download.delete_for.is_empty());
@@ -47,21 +51,21 @@ pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
     html! {
         h1 { (say("starting-title")) }
         p #reading data-wait role="status" {
-            (say(missing)) " " (link_to(context.here.to_string(), "page-look-again"))
+            (say(missing)) " " (link_to(context.current_uri.to_string(), "page-look-again"))
         }
     }
 }
 
-fn proposals(count: usize) -> Item {
+fn proposals(count: usize) -> NewsItem {
     let title = say_text(msg!("customers-propose", count));
     let line = "customers-propose-how";
-    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line)
+    NewsItem::new(Rank::Waits, html! { (title) }, "/shop/terms", line)
         .cause(count)
-        .lasting()
-        .notice(title, line)
+        .without_done_button()
+        .notification(title, line)
 }
 
-fn request(request: &DueRequestJson) -> Item {
+fn request(request: &DueRequestJson) -> NewsItem {
     let due = request.due.0;
     let now = time_text::now();
     let (rank, id) = if due <= now {
@@ -75,17 +79,17 @@ fn request(request: &DueRequestJson) -> Item {
     let line = say_text(msg!(id, day = locale().date(noon)));
     let title = msg!("customers-request", who = name(&locale(), &request.who));
     let said = html! { span.late[rank == Rank::Overdue] { (line) } };
-    let item = Item::new(
+    let item = NewsItem::new(
         rank,
         title,
-        on_shard(request.shard, &format!("/requests/{}", request.request)),
+        address_on_shard(request.shard, &format!("/requests/{}", request.request)),
         said,
     )
     .deadline(locale().local_date(noon))
-    .lasting();
+    .without_done_button();
 
-    if due < now.after(NEAR) {
-        item.notice("customers-request-notice", line)
+    if due < now.after(NEAR_DEADLINE) {
+        item.notification("customers-request-notice", line)
     } else {
         item
     }
@@ -100,7 +104,7 @@ pub fn why_to_delete(download: &DownloadJson) -> Markup {
     say(msg!(
         "downloads-why",
         day = locale().day(&download.at),
-        people = all_of(people)
+        people = join_full_list(people)
     ))
 }
 
@@ -108,43 +112,43 @@ pub fn why_to_delete(download: &DownloadJson) -> Markup {
 pub fn gone_button(action: &str, download: &DownloadJson) -> Markup {
     html! {
         form method="post" action=(action) {
-            (second_button(with_unseen("downloads-say-gone", bdi(&download.file))))
+            (secondary_button(with_screen_reader_text("downloads-say-gone", bdi(&download.file))))
         }
     }
 }
 
-fn download(reader: &Reader, download: &DownloadJson) -> Item {
+fn download(reader: &NewsContext, download: &DownloadJson) -> NewsItem {
     let id = &download.download;
     let title = msg!("downloads-delete", file = &download.file);
-    Item::new(
+    NewsItem::new(
         Rank::Waits,
         title,
         format!("/downloads#{id}"),
         why_to_delete(download),
     )
-    .lasting()
-    .action_form(gone_button(
-        &reader.to(format!("/downloads/{id}/gone")),
+    .without_done_button()
+    .action_control(gone_button(
+        &reader.form_action(format!("/downloads/{id}/gone")),
         download,
     ))
-    .notice("downloads-notice", "downloads-notice-why")
+    .notification("downloads-notice", "downloads-notice-why")
 }
 
-fn purges(held: &HeldPurgesJson) -> Item {
+fn purges(held: &HeldPurgesJson) -> NewsItem {
     let since = timestamp_of(&held.since).unwrap_or_else(time_text::now);
     let is_stuck = time_text::now().since(since) >= STUCK;
     let title = msg!("customers-held", count = held.people);
     let why = msg!(
         "customers-held-why",
-        systems = all_names(&held.systems),
+        systems = join_all_names(&held.systems),
         since = locale().since(since)
     );
 
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
     let line = html! { span data-wait[!is_stuck] { (why) } };
-    let item = Item::new(Rank::Waits, title, "/customers", line).lasting();
+    let item = NewsItem::new(Rank::Waits, title, "/customers", line).without_done_button();
     if is_stuck {
-        item.notice("customers-held-notice", "customers-held-notice-why")
+        item.notification("customers-held-notice", "customers-held-notice-why")
     } else {
         item
     }

@@ -7,7 +7,7 @@ use allod_messages::{Message, insights::found::ContractSummary};
 use maud::{Markup, html};
 
 use crate::{
-    computer::insights::found::sections,
+    computer::insights::detected_contracts::sections,
     framework::{PageContext, parts::*},
 };
 
@@ -18,7 +18,7 @@ const AWAITED: Duration = Duration::from_secs(2);
 /// contract.
 pub(super) async fn top(context: &PageContext, counted: Message) -> Markup {
     let answer = context
-        .within(AWAITED, context.try_call(ListContracts::new()))
+        .with_timeout(AWAITED, context.try_call(ListContracts::new()))
         .await;
     let is_late = answer.is_none();
     let locale = locale();

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, go, locked, parts::*, warning_span,
+    Choice, FormData, PageContext, PageResult, Tab, bdi, locked, parts::*, redirect, warning_span,
 };
 
 pub(super) fn path(place: usize) -> String {
@@ -27,9 +27,9 @@ fn table_at(
     let outcome = last_outcomes(context).into_iter().nth(place)?;
     let table = outcome.table.clone()?;
     let is_it = |sent: &FormData| {
-        sent.one("file") == outcome.name.trim()
+        sent.value("file") == outcome.name.trim()
             && sent
-                .one("map")
+                .value("map")
                 .lines()
                 .eq(table.understood.map.trim().lines())
     };
@@ -37,7 +37,8 @@ fn table_at(
 }
 
 pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
-    if let Some(known) = locked(&context.page.kept::<LastUpload>().outcomes).get_mut(place) {
+    if let Some(known) = locked(&context.page.screen_state::<LastUpload>().outcomes).get_mut(place)
+    {
         *known = outcome;
     }
 }
@@ -129,7 +130,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
         },
     )) = table_at(&context, &place, None)
     else {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     };
 
     let all = imports::questions(&table, lang());
@@ -142,8 +143,8 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
         "page-table-lead"
     };
 
-    context.question(Tab::Data, "page-import-title").show(html! {
-        (back("/import/done", "page-import-title"))
+    context.question_screen(Tab::Data, "page-import-title").show(html! {
+        (back_link("/import/done", "page-import-title"))
         (heading(msg!("page-table-title", file = &outcome.name), lead))
         section.part { h2 #cells { (say("page-table-cells")) } (cells(&table)) }
         @if table.has_preview() {
@@ -157,7 +158,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
             (hidden_field("file", &outcome.name)) (hidden_field("map", &table.map))
             @for question in &open { (field(question, &table)) }
             @if !others.is_empty() {
-                (folded("page-table-others", html! { @for question in &others { (field(question, &table)) } }))
+                (collapsible("page-table-others", html! { @for question in &others { (field(question, &table)) } }))
             }
             (submit_or("page-table-show", "/import/done", "page-ask-later"))
         }))
@@ -175,12 +176,12 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         },
     )) = table_at(&context, &place, Some(&sent))
     else {
-        return Ok(go("/import/done"));
+        return Ok(redirect("/import/done"));
     };
 
     let mut map = map_of(&table);
     for question in imports::questions(&table, lang()) {
-        let answers = sent.all(&question.topic.key());
+        let answers = sent.values(&question.topic.key());
         if table.unsure.contains(&question.topic) || answers != question.chosen {
             imports::apply_answer(&table, &mut map, question.topic, &answers);
         }
@@ -190,7 +191,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
     let request = ImportFile::new().map(&map).ask(true).dry_run(true);
     let read = import_file(&context, request, outcome.name.clone(), bytes.clone())
         .await
-        .map_err(|error| context.trouble(&error))?;
+        .map_err(|error| context.error_screen(&error))?;
     if read.read.is_ok() {
         // A file that is no table has no rows to show.
         return import_again(&context, place, outcome, bytes, &map).await;
@@ -198,7 +199,9 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
 
     let here = path(place);
     let Some(table) = read.table else {
-        return Ok(context.tell(&here, warning_span(read.read.err().unwrap_or_default())));
+        return Ok(
+            context.redirect_with_message(&here, warning_span(read.read.err().unwrap_or_default()))
+        );
     };
 
     let is_sure = table.understood.unsure.is_empty();
@@ -212,9 +215,9 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
     );
 
     Ok(if is_sure {
-        go(format!("{here}/check"))
+        redirect(format!("{here}/check"))
     } else {
-        context.tell(&here, "page-table-more")
+        context.redirect_with_message(&here, "page-table-more")
     })
 }
 
@@ -229,7 +232,7 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
         },
     )) = found
     else {
-        return Ok(go("/import/done"));
+        return Ok(redirect("/import/done"));
     };
 
     let here = path(place);
@@ -245,12 +248,12 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
         other
     };
 
-    context.question(Tab::Data, "page-import-title").show(html! {
-        (back(&here, "page-table-questions"))
+    context.question_screen(Tab::Data, "page-import-title").show(html! {
+        (back_link(&here, "page-table-questions"))
         (heading(title, msg!("page-table-remembers", file = &outcome.name)))
         @if has_payments || table.has_preview() { div.part { (preview(&table)) } }
         @let hidden = [("file", outcome.name.as_str()), ("map", &table.map)];
-        (context.confirm(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
+        (context.confirmation_form(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
     })
 }
 
@@ -258,7 +261,7 @@ pub(super) async fn confirm(context: PageContext, place: String, sent: FormData)
     let found = table_at(&context, &place, Some(&sent))
         .filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, table)) = found else {
-        return Ok(go("/import/done"));
+        return Ok(redirect("/import/done"));
     };
     import_again(&context, place, outcome, table.bytes, &table.understood.map).await
 }
@@ -292,7 +295,7 @@ async fn import_again(
 
     let read = import_file(context, request.map(map), outcome.name, bytes)
         .await
-        .map_err(|error| context.trouble(&error))?;
+        .map_err(|error| context.error_screen(&error))?;
     keep(
         context,
         place,
@@ -301,5 +304,5 @@ async fn import_again(
             ..read
         },
     );
-    Ok(go("/import/done"))
+    Ok(redirect("/import/done"))
 }

@@ -5,7 +5,9 @@ use allod_messages::fields;
 use maud::html;
 
 use super::files_of;
-use crate::framework::{FormData, PageContext, PageResult, Tab, go, marked, mentioned, parts::*};
+use crate::framework::{
+    FormData, PageContext, PageResult, Tab, marked, parts::*, peer_mention, redirect,
+};
 
 /// How many imports are searched for the one to undo. A person has far fewer.
 const IMPORTS_MAX: usize = 10_000;
@@ -15,18 +17,20 @@ pub(super) fn path(id: &str) -> String {
 }
 
 pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
-    let imports = context.at_least(IMPORTS_MAX, ListImports::new()).await?;
+    let imports = context
+        .list_at_least(IMPORTS_MAX, ListImports::new())
+        .await?;
     let import = imports.iter().find(|import| import.import == id);
     // What a mailbox brought can't be imported again, so the page does not offer to undo it.
     let Some(import) =
         import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none())
     else {
-        return Ok(go("/import"));
+        return Ok(redirect("/import"));
     };
 
     let when = locale().when(&import.at);
-    context.question(Tab::Data, "page-undo").show(html! {
-        (back("/import", "page-import-title"))
+    context.question_screen(Tab::Data, "page-undo").show(html! {
+        (back_link("/import", "page-import-title"))
         (heading(msg!("page-undo-title", file = &files_of(import)), msg!("page-undo-when", when)))
         ul.terms {
             (term_item(msg!("page-undo-new", count = import.new)))
@@ -34,30 +38,30 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
             (term_item("page-undo-by-hand"))
         }
         (paragraph("page-undo-file"))
-        (context.confirm(path(&id), &[], "page-undo-do", "/import", "page-undo-leave"))
+        (context.confirmation_form(path(&id), &[], "page-undo-do", "/import", "page-undo-leave"))
     })
 }
 
 pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> PageResult {
     let answer = context
-        .call(UndoImport::new(&id).yes(sent.one("yes") == "yes"))
+        .call(UndoImport::new(&id).yes(sent.value("yes") == "yes"))
         .await?;
     let held = &answer.held_back;
     if held.is_empty() {
-        return Ok(context.done("/import", "page-undone-now"));
+        return Ok(context.redirect_with_success("/import", "page-undone-now"));
     }
 
-    context.question(Tab::Data, "page-undo").show(html! {
-        (back("/import", "page-import-title"))
+    context.question_screen(Tab::Data, "page-undo").show(html! {
+        (back_link("/import", "page-import-title"))
         (heading("page-undo-held", "page-undo-held-how"))
         ul.tight {
             @for each in held {
                 li {
                     (marked(fields::selector_label(&locale(), &each.path))) " "
-                    (msg!("page-import-held-by", peer = mentioned(&each.peer)))
+                    (msg!("page-import-held-by", peer = peer_mention(&each.peer)))
                 }
             }
         }
-        (context.confirm(path(&id), &[("yes", "yes")], "page-undo-held-do", "/import", "page-undo-leave"))
+        (context.confirmation_form(path(&id), &[("yes", "yes")], "page-undo-held-do", "/import", "page-undo-leave"))
     })
 }

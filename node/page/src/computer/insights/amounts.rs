@@ -47,7 +47,9 @@ pub fn unsigned_list<'a>(
         Decimal::ONE
     };
     (
-        all_of(all.map(|(amount, currency)| locale().money(sign * parse_number(amount), currency))),
+        join_full_list(
+            all.map(|(amount, currency)| locale().money(sign * parse_number(amount), currency)),
+        ),
         is_negative,
     )
 }

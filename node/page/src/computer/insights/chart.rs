@@ -141,7 +141,7 @@ impl Chart<'_> {
                 (picture)
                 @if let Some(note) = &self.note { figcaption.soft.small { (note) } }
             }
-            (folded("insights-as-table", table(&self.caption, &self.titles, rows.collect())))
+            (collapsible("insights-as-table", table(&self.caption, &self.titles, rows.collect())))
         }
     }
 

@@ -16,14 +16,15 @@ use maud::{Markup, html};
 
 use super::{
     amounts::{date, is_within},
-    cancelled::dates,
+    cancelled_contracts::dates,
 };
 use crate::{
     computer::corrections::not_a_contract_button,
     framework::{
-        FormData, LINES, PageContext, PageResult, Tab, bdi, indexed, parts::*, payee_page,
+        FormData, LINES_PER_PAGE, PageContext, PageResult, Tab, bdi, call_with_index, parts::*,
+        payee_company_path,
     },
-    rights::new::request_path,
+    rights::new_request::request_path,
 };
 
 pub const HERE: &str = "/contracts";
@@ -59,7 +60,7 @@ impl Part {
 }
 
 pub async fn all(context: PageContext) -> PageResult {
-    let mut all = indexed(&context, ListContracts::new()).await?.items;
+    let mut all = call_with_index(&context, ListContracts::new()).await?.items;
     // They come by their next payment. One whose day has passed since the last statement is not the
     // next to renew.
     all.sort_by_cached_key(|contract| (Part::of(contract), !is_within(&contract.to, 0)));
@@ -80,12 +81,12 @@ pub async fn all(context: PageContext) -> PageResult {
             @if let Some(amount) = monthly { (lead_line(msg!("insights-all-cost", count = running, amount))) }
             @if all.is_empty() {
                 (lead_line("insights-none-renews"))
-                (action_to("/import", "page-data-import"))
+                (action_row_to("/import", "page-data-import"))
             } @else {
-                (aside("insights-renews-guessed"))
+                (muted_paragraph("insights-renews-guessed"))
             }
         }
-        @for alike in context.paged(&all).chunk_by(|one, other| Part::of(one) == Part::of(other)) {
+        @for alike in context.current_page(&all).chunk_by(|one, other| Part::of(one) == Part::of(other)) {
             @let part = Part::of(&alike[0]);
             section.part {
                 (subheading(part.title(part == Part::of(&all[0]))))
@@ -98,7 +99,10 @@ pub async fn all(context: PageContext) -> PageResult {
 
 /// A contract's name, as a link to its company's page.
 pub fn link(contract: &ContractJson) -> Markup {
-    name_link(payee_page(&contract.group), &full_name(&locale(), contract))
+    name_link(
+        payee_company_path(&contract.group),
+        &full_name(&locale(), contract),
+    )
 }
 
 /// Renders the contracts with one company, for its page.
@@ -112,7 +116,7 @@ pub fn section(context: &PageContext, contracts: &[ContractJson]) -> Markup {
         @if !contracts.is_empty() {
             section.part #contracts {
                 (subheading("contracts-place"))
-                (ledger(contracts.iter().take(LINES), |contract| row(context, contract, &name(contract))))
+                (ledger(contracts.iter().take(LINES_PER_PAGE), |contract| row(context, contract, &name(contract))))
                 (footnote("insights-renews-guessed"))
             }
         }
@@ -136,14 +140,14 @@ fn row(context: &PageContext, contract: &ContractJson, title: &Markup) -> Markup
         }
         div.drawers {
             @if contract.is_running() {
-                (link_to(cancel_path(contract), with_unseen("insights-end-it", &name)))
+                (link_to(cancel_path(contract), with_screen_reader_text("insights-end-it", &name)))
             }
             @if let Some(wish) = &contract.replaced_by {
                 (link_to(Url::new("/buy").segment(wish), "wishes-switch-see-choice"))
             } @else {
-                (link_to(compare_path(contract), with_unseen("wishes-page-compare-offers", &name)))
+                (link_to(compare_path(contract), with_screen_reader_text("wishes-page-compare-offers", &name)))
             }
-            @let rename = with_unseen("corrections-rename", &name);
+            @let rename = with_screen_reader_text("corrections-rename", &name);
             (context.folded_form(rename, HERE, "page-save", fields(context, contract)))
             (not_a_contract_button(context, contract))
         }
@@ -167,7 +171,7 @@ fn outlook(contract: &ContractJson) -> Markup {
     html! {
         p {
             (msg!(next, day = date(&contract.to)))
-            @if contract.per_year > 1 { " " (soft(msg!("contracts-yearly", amount))) }
+            @if contract.per_year > 1 { " " (muted_text(msg!("contracts-yearly", amount))) }
         }
         @if let Some(rise) = rise { p { b { (rise) } } }
     }
@@ -177,9 +181,9 @@ fn fields(context: &PageContext, contract: &ContractJson) -> Markup {
     let id = format!("name-{}", contract.record);
     html! {
         (hidden_field("contract", &contract.record))
-        (hidden_field("then", context.here.to_string()))
+        (hidden_field("then", context.current_uri.to_string()))
         div.field {
-            label for=(id) { (hinted("contracts-name", "contracts-name-hint")) }
+            label for=(id) { (with_hint("contracts-name", "contracts-name-hint")) }
             input type="text" id=(id) name="name" value=[&contract.name] maxlength=(CONTRACT_NAME_MAX)
                 autocomplete="off";
         }
@@ -188,13 +192,13 @@ fn fields(context: &PageContext, contract: &ContractJson) -> Markup {
 
 pub async fn rename(context: PageContext, sent: FormData) -> PageResult {
     let named = context
-        .call_or_back(
-            NameContract::new(sent.one("contract"), sent.one("name")),
-            sent.then(),
+        .call_or_redirect(
+            NameContract::new(sent.value("contract"), sent.value("name")),
+            sent.return_path(),
         )
         .await?;
-    Ok(context.done(
-        sent.then(),
+    Ok(context.redirect_with_success(
+        sent.return_path(),
         msg!("contracts-named", name = &full_name(&locale(), &named)),
     ))
 }

@@ -9,7 +9,7 @@ use itertools::chain;
 use maud::{Markup, html};
 
 use super::{nothing_yet, readings};
-use crate::framework::{PageContext, PageResult, Tab, indexed, parts::*};
+use crate::framework::{PageContext, PageResult, Tab, call_with_index, parts::*};
 
 pub(super) const HERE: &str = "/insights/health";
 const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Year];
@@ -17,13 +17,13 @@ const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Ye
 pub(super) async fn show(context: PageContext) -> PageResult {
     let by = PERIODS
         .into_iter()
-        .find(|by| context.query.one("by") == by.word())
+        .find(|by| context.query.value("by") == by.word())
         .unwrap_or(SumPeriod::Day);
     let mut measures = Vec::new();
     for of in chain(["steps"], AVERAGED) {
         measures.push((
             of,
-            indexed(&context, ListSums::new().of(of).by(by))
+            call_with_index(&context, ListSums::new().of(of).by(by))
                 .await?
                 .items,
         ));
@@ -33,7 +33,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
     context
         .screen(Tab::Data, "insights-health-title")
         .show(html! {
-            (back("/insights", "insights-place"))
+            (back_link("/insights", "insights-place"))
             div.top {
                 h1 { (say("insights-health-title")) }
                 @if !measures.is_empty() {

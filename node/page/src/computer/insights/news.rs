@@ -27,8 +27,8 @@ use super::{
     contracts::{self, cancel_path, compare_path},
 };
 use crate::{
-    computer::{corrections::not_a_contract_button, places::payee_link},
-    framework::{Item, Rank, Reader, bdi, parts::*, payee_page},
+    computer::{corrections::not_a_contract_button, tabs::payee_link},
+    framework::{NewsContext, NewsItem, Rank, bdi, parts::*, payee_company_path},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -43,9 +43,11 @@ const UNSEEN_MONTHS: i64 = 2;
 /// The kind of the records in which earlier versions noted the renewals that the user wants.
 const KEPT: &str = "renewal";
 
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let overview = reader.call(ShowInsights::new()).await?;
-    let mut kept = reader.items(ListOfKind::new(KEPT).limit(1000)).await?;
+    let mut kept = reader
+        .list_first_page(ListOfKind::new(KEPT).limit(1000))
+        .await?;
     // An earlier version let a company give records of this kind.
     kept.retain(|one| one.record.parse().is_ok_and(|record| !is_given(&record)));
     let is_kept = |contract: &ContractJson| {
@@ -63,19 +65,19 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     {
         let item = renewal(contract)
             .action(cancel_path(contract), "insights-end-it")
-            .actions(not_a_contract_button(reader, contract));
+            .further_actions(not_a_contract_button(reader, contract));
         let line = msg!("insights-notice-renews", day = date(&contract.to));
         news.push(
-            item.done_as("insights-keep")
-                .notice("insights-notice", line),
+            item.done_label("insights-keep")
+                .notification("insights-notice", line),
         );
     }
 
     for rise in rises(reader, &overview.contracts) {
-        news.push(rise.notice("insights-notice", "insights-notice-dearer"));
+        news.push(rise.notification("insights-notice", "insights-notice-dearer"));
     }
 
-    news.extend(super::cancelled::news(&overview.cancelled));
+    news.extend(super::cancelled_contracts::news(&overview.cancelled));
     news.extend(spending(&overview.week, &overview.refunded));
     let mut meters = overview
         .meters
@@ -89,7 +91,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             Some(comparison) => comparison,
             None => {
                 let mut sums = reader
-                    .items(ListSums::new().of("energy").until(&meter.last))
+                    .list_first_page(ListSums::new().of("energy").until(&meter.last))
                     .await?
                     .into_iter();
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
@@ -105,7 +107,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
         };
         news.push(
-            Item::new(
+            NewsItem::new(
                 Rank::Figure,
                 title.render(),
                 "/insights/energy",
@@ -120,7 +122,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 /// Says which regular payments are expected within a week, and which longer contract renews next.
-fn summary(contracts: &[ContractJson]) -> Vec<Item> {
+fn summary(contracts: &[ContractJson]) -> Vec<NewsItem> {
     let coming = contracts
         .iter()
         .filter(|one| one.is_running() && is_within(&one.to, 0));
@@ -134,18 +136,18 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
     let mut items = Vec::new();
 
     if !sums.is_empty() {
-        let amount = all_of(
+        let amount = join_full_list(
             sums.into_iter()
                 .sorted()
                 .map(|(unit, sum)| locale().money(sum, unit)),
         );
-        let names = some_of(
+        let names = join_short_list(
             week.unique_by(|one| &one.group)
                 .map(|one| payee_link(&one.group)),
         );
         let line = msg!("insights-coming-week", amount, names);
 
-        items.push(Item::new(
+        items.push(NewsItem::new(
             Rank::Summary,
             "insights-coming",
             contracts::HERE,
@@ -162,7 +164,7 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
             amount = money(&next.value, &next.unit),
             day = date(&next.to)
         );
-        items.push(Item::new(
+        items.push(NewsItem::new(
             Rank::Summary,
             "insights-next-renewal",
             contracts::HERE,
@@ -187,7 +189,7 @@ fn is_paid_this_week(contract: &ContractJson) -> bool {
             .any(|months| week.contains(&months_before(parse_day(&contract.to), -months)))
 }
 
-fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
+fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<NewsItem> {
     let first = week.first()?;
     let (amount, is_negative) = unsigned_list(week.iter().map(|sum| (&sum.value, &sum.unit)));
     let id = if is_negative {
@@ -206,7 +208,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
             money(&sum.value, &sum.unit),
         )
     };
-    let refunds = all_of(refunded.iter().map(refund));
+    let refunds = join_full_list(refunded.iter().map(refund));
     let line = html! {
         (msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>()))
         @if !refunded.is_empty() { " " (msg!("insights-week-refunds", amount = refunds)) }
@@ -218,7 +220,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
 
     if !is_within(&first.to, STALE_DAYS) {
         let line = html! { (title) ". " (line) };
-        let item = Item::new(
+        let item = NewsItem::new(
             Rank::Figure,
             msg!("insights-stale-title", day = date(&first.to)),
             "/import",
@@ -227,7 +229,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         return Some(item.action("/import", "insights-stale").cause(&first.to));
     }
     Some(
-        Item::new(
+        NewsItem::new(
             Rank::Figure,
             title,
             period.add_to_url(Url::new("/payments")),
@@ -237,7 +239,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     )
 }
 
-fn renewal(contract: &ContractJson) -> Item {
+fn renewal(contract: &ContractJson) -> NewsItem {
     let months = contract.months;
     let on = |id: &str, day: String| {
         msg!(
@@ -259,16 +261,21 @@ fn renewal(contract: &ContractJson) -> Item {
         "insights-renews-why",
         long_date(parse_day(&contract.from), lang()),
     );
-    Item::new(Rank::Renews, title, payee_page(&contract.group), line)
-        .end(on("insights-renews-on", date(&contract.to)))
-        .deadline(parse_day(&contract.to))
-        .money(&contract.value)
-        .cause(&contract.from)
-        .caveat("insights-renews-guessed")
+    NewsItem::new(
+        Rank::Renews,
+        title,
+        payee_company_path(&contract.group),
+        line,
+    )
+    .trailing_text(on("insights-renews-on", date(&contract.to)))
+    .deadline(parse_day(&contract.to))
+    .money(&contract.value)
+    .cause(&contract.from)
+    .caveat("insights-renews-guessed")
 }
 
 /// Returns the contracts whose price rose lately, the latest first.
-fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
+fn rises(reader: &NewsContext, contracts: &[ContractJson]) -> Vec<NewsItem> {
     let risen = contracts
         .iter()
         .filter(|one| one.replaced_by.is_none() && rose_within(&locale(), one, DEARER_DAYS));
@@ -276,16 +283,21 @@ fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &full_name(&locale(), contract));
         let line = price_rise_text(&locale(), contract)?.render();
-        let item = Item::new(Rank::Dearer, title, payee_page(&contract.group), line)
-            .money(more)
-            .cause(contract.since.as_ref()?);
+        let item = NewsItem::new(
+            Rank::Dearer,
+            title,
+            payee_company_path(&contract.group),
+            line,
+        )
+        .money(more)
+        .cause(contract.since.as_ref()?);
         let item = item
             .action(
                 compare_path(contract),
-                with_unseen("wishes-page-compare-offers", bdi(&contract.group)),
+                with_screen_reader_text("wishes-page-compare-offers", bdi(&contract.group)),
             )
-            .actions(not_a_contract_button(reader, contract));
-        Some(item.end(msg!(
+            .further_actions(not_a_contract_button(reader, contract));
+        Some(item.trailing_text(msg!(
             "insights-dearer-by",
             amount = locale().money(more, &contract.unit)
         )))

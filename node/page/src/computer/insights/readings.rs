@@ -11,7 +11,7 @@ use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 
 use super::chart::{Chart, Column, short_month, titles};
-use crate::framework::{PageContext, PageError, go, parts::*};
+use crate::framework::{PageContext, PageError, parts::*, redirect};
 
 /// The screen with the charts of this kind.
 fn screen_of(kind: &str) -> Option<&'static str> {
@@ -32,15 +32,15 @@ pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), P
     }
 
     context
-        .said
+        .flash
         .iter()
-        .for_each(|said| context.say_next(said.clone()));
-    Err(go(screen).into())
+        .for_each(|said| context.set_flash(said.clone()));
+    Err(redirect(screen).into())
 }
 
 /// Links to the records behind a screen's charts, where a single one can be corrected or removed.
 pub(super) async fn lists(context: &PageContext, screen: &str) -> Result<Markup, PageError> {
-    let kinds = context.items(ListKinds::new()).await?;
+    let kinds = context.list_first_page(ListKinds::new()).await?;
     Ok(html! {
         @for one in kinds.iter().filter(|one| one.records > 0 && screen_of(&one.kind) == Some(screen)) {
             @let kind = kind_label(&locale(), &one.kind);

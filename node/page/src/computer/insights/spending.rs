@@ -21,7 +21,7 @@ use super::{
     amounts::total,
     chart::{Chart, Column, short_month, table, titles, twelve_months},
 };
-use crate::framework::{LINES, PageContext, PageError, bdi, parts::*, payee_page};
+use crate::framework::{LINES_PER_PAGE, PageContext, PageError, bdi, parts::*, payee_company_path};
 
 /// The companies that are shown until the user asks for all.
 const LARGEST: usize = 10;
@@ -40,7 +40,7 @@ impl View {
     /// Reads `month=2026-11` or `year=2026`. Without them it shows the month `newest`.
     fn read(context: &PageContext, newest: Date) -> Self {
         let first = |name, rest| {
-            format!("{}{rest}", context.query.one(name))
+            format!("{}{rest}", context.query.value(name))
                 .parse::<Date>()
                 .ok()
         };
@@ -96,8 +96,9 @@ pub(super) struct Spending {
 
 impl Spending {
     pub(super) async fn read(context: &PageContext) -> Result<Self, PageError> {
-        let monthly =
-            |of: &str, group: SumGroup| context.items(ListSums::new().of(of).group(group));
+        let monthly = |of: &str, group: SumGroup| {
+            context.list_first_page(ListSums::new().of(of).group(group))
+        };
         let by_month = monthly("spend", SumGroup::None).await?;
         let earned = monthly(INCOME, SumGroup::None).await?;
         let others = monthly(LEFT_OUT, SumGroup::Category).await?;
@@ -120,12 +121,12 @@ impl Spending {
 
         let pair = async |of| {
             let chosen = context
-                .items(whole(view.chosen, of, SumGroup::Category))
+                .list_first_page(whole(view.chosen, of, SumGroup::Category))
                 .await?;
             Ok::<_, PageError>([
                 chosen,
                 context
-                    .items(whole(view.beside, of, SumGroup::Category))
+                    .list_first_page(whole(view.beside, of, SumGroup::Category))
                     .await?,
             ])
         };
@@ -140,10 +141,10 @@ impl Spending {
         // payee.
         let wanted = shown_payees(context).end + 2;
         let payees = context
-            .items(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted))
+            .list_first_page(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted))
             .await?;
         let payers = context
-            .items(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST))
+            .list_first_page(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST))
             .await?;
         Ok(Self {
             view,
@@ -211,7 +212,7 @@ impl Spending {
                         @let short = short_month(one);
                         @if self.months.contains(&one) {
                             @let month = Period::month(one);
-                            @let name = with_unseen(short.render(), one.year());
+                            @let name = with_screen_reader_text(short.render(), one.year());
                             (nav_link(month.insights_url(), view.chosen == month, name))
                         } @else {
                             span.soft aria-hidden="true" { (short) }
@@ -397,7 +398,8 @@ impl Spending {
                 .payments_url(&sum.unit)
                 .with_param("payee", &sum.group)
                 .with_optional_param("category", category);
-            let name = html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } };
+            let name =
+                html! { a.yours href=(payee_company_path(&sum.group)) { (bdi(&sum.group)) } };
             let amount = parse_number(&sum.value);
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
             (
@@ -434,7 +436,7 @@ fn groups<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
 /// The places of the companies on this page.
 fn shown_payees(context: &PageContext) -> std::ops::Range<usize> {
     if context.query.has("companies") {
-        context.skipped()..context.skipped() + LINES
+        context.page_offset()..context.page_offset() + LINES_PER_PAGE
     } else {
         0..LARGEST
     }

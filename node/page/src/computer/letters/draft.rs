@@ -14,20 +14,20 @@ use crate::framework::{Choice, Field, FormData, PageContext, own_detail, parts::
 /// would confirm it.
 pub fn addresses<'a>(chosen: &'a FormData, company: &'a Who, is_confirmed: bool) -> [&'a str; 2] {
     [("email", &company.email), ("address", &company.address)]
-        .map(|(name, noted)| chosen.one_or(name, if is_confirmed { noted.as_text() } else { "" }))
+        .map(|(name, noted)| chosen.value_or(name, if is_confirmed { noted.as_text() } else { "" }))
 }
 
 /// Asks for the user's name, unless it is known.
 pub fn own_name(chosen: &FormData, card: &[FieldJson]) -> Markup {
     html! {
         @if own_detail(card, "name").is_empty() {
-            (Field { complete: "name", ..Field::text("name", "letter-your-name", chosen.one("name")) })
+            (Field { autocomplete: "name", ..Field::text("name", "letter-your-name", chosen.value("name")) })
         }
     }
 }
 
 fn chosen_lang(sent: &FormData) -> &str {
-    sent.one_or("lang", lang().as_str())
+    sent.value_or("lang", lang().as_str())
 }
 
 pub fn language(chosen: &FormData) -> Markup {
@@ -71,7 +71,7 @@ pub async fn replace_draft(
     sent: &FormData,
 ) -> Result<SentRequestJson, ClientError> {
     let made = context.try_call(letter).await?;
-    let draft = sent.one("draft");
+    let draft = sent.value("draft");
     if find_draft(context, draft)
         .await?
         .is_some_and(|former| former.state == RequestState::Draft)
@@ -103,5 +103,5 @@ pub async fn find_draft(
 
 /// Whether the form is for this right.
 pub fn is_for(sent: &FormData, right: RightWord) -> bool {
-    sent.one("right") == right.word()
+    sent.value("right") == right.word()
 }

@@ -10,14 +10,14 @@ use allod_messages::{letter_format::long_date, letters::wording, rights::path};
 use maud::{Markup, Render, html};
 
 use super::{below, file_link};
-use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, go, parts::*};
+use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, parts::*, redirect};
 
 pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
     let home = path(&id);
     let again = sent.has("again");
     let asked = SendLetter::new(id)
-        .from(sent.one("from"))
-        .fingerprint(sent.one("fingerprint"))
+        .from(sent.value("from"))
+        .fingerprint(sent.value("fingerprint"))
         .again(again);
     let mailed = match context
         .page
@@ -27,9 +27,9 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
     {
         // This is the second click of two, and the request's screen says what the first one did.
         Err(ClientError::Rejected(error)) if error.id == "letter-nothing-to-send" => {
-            return Ok(go(&home));
+            return Ok(redirect(&home));
         }
-        answer => answer.map_err(|error| context.refused(&home, &error))?,
+        answer => answer.map_err(|error| context.redirect_with_refusal(&home, &error))?,
     };
 
     let said = if mailed.in_sent_folder {
@@ -38,14 +38,14 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
         "letter-mail-sent-no-copy"
     };
     let to = mailed.request.sent.map(|sent| sent.to).unwrap_or_default();
-    Ok(context.done(&home, msg!(said, to = bdi(&to))))
+    Ok(context.redirect_with_success(&home, msg!(said, to = bdi(&to))))
 }
 
 pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
-        .call_or_back(SetReplyAside::new(&id, sent.one("reply")), path(&id))
+        .call_or_redirect(SetReplyAside::new(&id, sent.value("reply")), path(&id))
         .await?;
-    Ok(go(path(&id)))
+    Ok(redirect(path(&id)))
 }
 
 /// Says where a mail goes, and asks from which mailbox if there are several.
@@ -76,7 +76,7 @@ pub fn send_form(
     let has_bounced =
         !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
     html! {
-        form.stack.unprinted method="post" action=(context.to(below(view, "send"))) {
+        form.stack.unprinted method="post" action=(context.form_action(below(view, "send"))) {
             (cautions)
             (hidden_field("fingerprint", &outgoing.fingerprint))
             @if is_in_doubt { (hidden_field("again", "yes")) }
@@ -84,11 +84,11 @@ pub fn send_form(
             div.actions {
                 @if has_bounced {
                     (button_to(correction(view), "letter-mail-correct"))
-                    (second_button("letter-mail-do-same"))
+                    (secondary_button("letter-mail-do-same"))
                 } @else {
                     (main_button(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" }))
                 }
-                (second_button_to("/requests", "page-not-now"))
+                (secondary_button_to("/requests", "page-not-now"))
             }
         }
     }
@@ -192,7 +192,7 @@ fn can_reply(view: &LetterJson) -> bool {
 
 fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
     let buttons = html! {
-        @if can_reply(view) { (second_button_to(reply_path(view, &reply.reply), "letter-own-do")) }
+        @if can_reply(view) { (secondary_button_to(reply_path(view, &reply.reply), "letter-own-do")) }
         @if view.proceeding.can_file(reply) && !reply.aside {
             (value_button("reply", &reply.reply, "letter-reply-do-aside"))
         }
@@ -211,7 +211,7 @@ pub fn own_replies(view: &LetterJson) -> Markup {
                 (ledger(proceeding.sent_own_replies(), |own| html! {
                     p { b { (bdi(&wording::own_reply_title(view, lang, own))) } }
                     p.soft { (long_date(own.mailing.day().0, lang)) }
-                    (folded("letter-reply-read", quotation(&own.subject, &own.text, &own.files, &own.kept)))
+                    (collapsible("letter-reply-read", quotation(&own.subject, &own.text, &own.files, &own.kept)))
                 }))
             }
         }

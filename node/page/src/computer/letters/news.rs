@@ -15,7 +15,7 @@ use itertools::Itertools;
 use maud::{Render, html};
 
 use crate::framework::{
-    news::{Item, NEAR, Rank, Reader},
+    news::{NEAR_DEADLINE, NewsContext, NewsItem, Rank},
     parts::*,
 };
 
@@ -23,7 +23,7 @@ use crate::framework::{
 const AUTOMATIC_NEWS_DAYS: i64 = 7;
 
 /// The news of the most telling reply that the user has not dealt with.
-fn reply_news(view: &LetterJson) -> Option<Item> {
+fn reply_news(view: &LetterJson) -> Option<NewsItem> {
     let proceeding = &view.proceeding;
     let lang = lang();
     // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
@@ -61,26 +61,26 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
     let title = wording::sentence(view, lang, id, reply.day());
     let line = wording::sentence(view, lang, line, reply.day());
     let link = format!("{}#replies", path(&proceeding.request));
-    let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
+    let item = NewsItem::new(rank, title.render(), link, line.render()).cause(&reply.reply);
     let item = if reply.is_doubtful() {
-        item.doubtful()
+        item.untrusted()
     } else {
         item
     };
     Some(if reply.kind == ReplyKind::Reply {
-        item.notice(title, line)
+        item.notification(title, line)
     } else {
         item
     })
 }
 
 /// The news that the user's own reply bounced, or may not have left.
-fn lost_reply_news(view: &LetterJson) -> Option<Item> {
+fn lost_reply_news(view: &LetterJson) -> Option<NewsItem> {
     let own = view.proceeding.lost_reply()?;
     let lang = lang();
     let title = wording::own_reply_title(view, lang, own);
     let line = wording::subject(view, lang);
-    Some(Item::new(
+    Some(NewsItem::new(
         Rank::Overdue,
         title.render(),
         path(&view.proceeding.request),
@@ -90,9 +90,9 @@ fn lost_reply_news(view: &LetterJson) -> Option<Item> {
 
 /// Returns news items for replies, for the answers that companies owe and for the letters that
 /// wait.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut requests = reader
-        .all(ListRights::new().direction(RequestDirection::Out))
+        .list_all(ListRights::new().direction(RequestDirection::Out))
         .await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on));
     let now = now();
@@ -110,11 +110,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
         let title = msg!("letter-drafts", count = unsent.len());
-        Item::new(
+        NewsItem::new(
             Rank::Waits,
             title,
             "/requests",
-            html! { (some_names(&unsent)) "." },
+            html! { (join_short_names(&unsent)) "." },
         )
         .cause(unsent.iter().join(" "))
     });
@@ -135,14 +135,15 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 return None;
             }
             _ if is_late => Rank::Overdue,
-            _ if on < now.after(NEAR) => Rank::Due,
+            _ if on < now.after(NEAR_DEADLINE) => Rank::Due,
             _ => Rank::Ends,
         };
         let title = state_text(&locale(), request);
         let link = path(&request.request);
         if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
-            let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
-            return Some(item.notice(title, "letter-next-send"));
+            let item = NewsItem::new(Rank::Overdue, title.render(), link, note.render())
+                .without_done_button();
+            return Some(item.notification(title, "letter-next-send"));
         }
 
         let is_reminder = next.what == NextStep::Remind;
@@ -155,7 +156,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             (None, None) => say_text("page-notice-no-answer"),
             (mail, advice) => mail.map(say_text).into_iter().chain(advice).join(" "),
         };
-        let item = Item::new(rank, title.render(), link, line.render()).cause(&next.what);
+        let item = NewsItem::new(rank, title.render(), link, line.render()).cause(&next.what);
 
         // A day that a company has missed is no deadline of the user's.
         let due = letter.map_or_else(
@@ -165,14 +166,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let item = match rank {
             Rank::Due | Rank::Ends => item.deadline(due),
             // "Done" could be taken for "sent".
-            _ => item.done_as("page-today-ignore"),
+            _ => item.done_label("page-today-ignore"),
         };
 
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
-            Rank::Overdue if next.what != NextStep::Remind => item.notice(line, title),
-            Rank::Overdue if letter.is_some() => item.notice(title, line),
-            Rank::Due if next.what == NextStep::Remind => item.notice(title, line),
+            Rank::Overdue if next.what != NextStep::Remind => item.notification(line, title),
+            Rank::Overdue if letter.is_some() => item.notification(title, line),
+            Rank::Due if next.what == NextStep::Remind => item.notification(title, line),
             _ => item,
         })
     };

@@ -10,12 +10,12 @@ use crate::{
 };
 
 pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
-    let who = wanted.one("who");
-    let terms = wanted.one("terms");
+    let who = wanted.value("who");
+    let terms = wanted.value("terms");
     let letter = context
         .call(WriteTermsLetter::new(terms, who).lang(lang().as_str()))
         .await?;
-    if let Some(format) = wanted.some("format") {
+    if let Some(format) = wanted.non_empty("format") {
         return Ok(letter_format::download(
             &letter,
             &company_letter_stem("terms", who),
@@ -31,14 +31,16 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
             .with_param("terms", terms)
             .with_param("format", format)
     };
-    context.question(Tab::Companies, "terms-page").show(html! {
-        (back("/terms", "terms-page"))
-        (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
-        (letter_format::markup(&letter))
-        @if company.guessed { p.note { (say_about("letter-guessed", &company.company)) } }
-        div.actions {
-            (button_to(file("eml"), "terms-page-letter-mail"))
-            (second_button_to(file("pdf"), "terms-page-letter-print"))
-        }
-    })
+    context
+        .question_screen(Tab::Companies, "terms-page")
+        .show(html! {
+            (back_link("/terms", "terms-page"))
+            (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
+            (letter_format::markup(&letter))
+            @if company.guessed { p.note { (say_about("letter-guessed", &company.company)) } }
+            div.actions {
+                (button_to(file("eml"), "terms-page-letter-mail"))
+                (secondary_button_to(file("pdf"), "terms-page-letter-print"))
+            }
+        })
 }

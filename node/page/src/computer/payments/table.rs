@@ -9,7 +9,7 @@ use crate::{
     computer::{
         corrections::{category_controls, correct_link, credit_controls, form},
         insights::{amounts::money, chart::short_month},
-        places::payee_link,
+        tabs::payee_link,
     },
     framework::{PageContext, bdi, parts::*, record_path},
 };
@@ -79,7 +79,7 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
 /// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so
 /// it needs one.
 fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
-    let back = context.here.to_string();
+    let back = context.current_uri.to_string();
     let category = payment.category.as_str();
     let name = group_name(&locale(), category);
     let is_spent = Flow::for_category(category) == Flow::Spending;

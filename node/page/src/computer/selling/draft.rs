@@ -61,9 +61,9 @@ impl Rest {
 /// The file that a form describes, or `None` if its off-peak hours can't be read. The route checks
 /// the rest.
 pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile> {
-    let text = |name| sent.some(name).map(str::to_owned);
-    let figure = |name: &str| sent.some(name).map(amount);
-    let per_kwh = |name: &str| sent.some(name).map(rate);
+    let text = |name| sent.non_empty(name).map(str::to_owned);
+    let figure = |name: &str| sent.non_empty(name).map(amount);
+    let per_kwh = |name: &str| sent.non_empty(name).map(rate);
     let mut energy = Price {
         kwh: per_kwh("price-kwh"),
         ..Price::default()
@@ -71,12 +71,12 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
     if let Some(kept) = rest.energy {
         energy = kept;
     } else if sent.has("price-rates") || sent.has("hours") {
-        energy.rates = Rate::off_peak(sent.some("hours"), per_kwh("price-rates"))?;
-        energy.zone = Some(sent.one("price-zone").into());
+        energy.rates = Rate::off_peak(sent.non_empty("hours"), per_kwh("price-rates"))?;
+        energy.zone = Some(sent.value("price-zone").into());
     }
 
     let fact = |fact: &facts::Fact| {
-        let text = sent.some(&format!("facts-{}", fact.name))?;
+        let text = sent.non_empty(&format!("facts-{}", fact.name))?;
         let written = amount(text);
         let value = match fact.of {
             Type::Boolean => Value::Bool(text.parse().unwrap_or(false)),
@@ -97,17 +97,17 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
         })
     });
 
-    let ticked = ask_form::offered()
+    let ticked = ask_form::askable_details()
         .into_iter()
-        .filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
+        .filter(|(name, _)| sent.values("asks").contains(&name.as_str()));
     let areas = |text: &str| to_texts(text.split([',', ';', ' ']).filter(|area| !area.is_empty()));
     Some(OfferFile {
         name: text("name"),
         category: Some(category.as_str().into()),
-        areas: sent.some("areas").map(areas),
+        areas: sent.non_empty("areas").map(areas),
         valid: text("valid"),
         price: Price {
-            currency: sent.one("price-currency").into(),
+            currency: sent.value("price-currency").into(),
             once: figure("price-once"),
             monthly: figure("price-monthly"),
             ..energy
@@ -151,7 +151,7 @@ fn rate(text: &str) -> String {
 pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
     let number = |text: &str| buying::format_number(lang(), text);
     let last_day = timestamp_of(file.valid.as_text()).and_then(|until| locale().local_date(until));
-    let mut form = FormData::of(&[
+    let mut form = FormData::from_pairs(&[
         ("name", file.name.as_text()),
         ("purpose", file.purpose.as_text()),
         ("keeps", file.keeps.as_text()),
@@ -232,7 +232,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         }
     }
 
-    for (name, selectors) in ask_form::offered() {
+    for (name, selectors) in ask_form::askable_details() {
         if selectors
             .iter()
             .all(|selector| rest.asks.contains(selector))

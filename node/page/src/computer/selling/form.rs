@@ -82,7 +82,7 @@ impl Form<'_> {
                 (self.drawer("offers-form-requires", is_criterion, self.requires()))
             }
             (self.line("valid", "date"))
-            (aside("offers-form-terms"))
+            (muted_paragraph("offers-form-terms"))
         }
     }
 
@@ -90,7 +90,7 @@ impl Form<'_> {
         html! {
             fieldset.part {
                 (legend("offers-form-price"))
-                (aside("offers-form-price-how"))
+                (muted_paragraph("offers-form-price-how"))
                 div.filters {
                     (self.line("price-once", "decimal")) (self.line("price-monthly", "decimal"))
                     (self.line("price-currency", "text"))
@@ -105,21 +105,21 @@ impl Form<'_> {
     }
 
     fn asks(&self) -> Markup {
-        let is_ticked = |name: &str| self.sent.all("asks").contains(&name);
+        let is_ticked = |name: &str| self.sent.values("asks").contains(&name);
         let tick = |(name, selectors): &(String, Vec<String>)| {
             let label = labels(&locale(), selectors).concat().render();
             Choice::checkbox("asks", &format!("asks-{name}"), name)
                 .checked(is_ticked(name))
                 .label(label)
         };
-        let (answers, things): (Vec<_>, Vec<_>) = ask_form::offered()
+        let (answers, things): (Vec<_>, Vec<_>) = ask_form::askable_details()
             .into_iter()
             .partition(|(_, selectors)| selectors[0].starts_with("answer/"));
 
         html! {
             fieldset.part {
                 (legend("offers-form-asks"))
-                (aside("offers-form-asks-how"))
+                (muted_paragraph("offers-form-asks-how"))
                 div.choices { @for thing in &things { (tick(thing)) } }
                 details open[answers.iter().any(|(name, _)| is_ticked(name))] {
                     summary { span { (say("answers-asking")) } }
@@ -144,7 +144,7 @@ impl Form<'_> {
         let all = usual
             .iter()
             .copied()
-            .chain(self.sent.some(name).filter(|own| !usual.contains(own)));
+            .chain(self.sent.non_empty(name).filter(|own| !usual.contains(own)));
         select(
             self.sent,
             name,
@@ -162,7 +162,7 @@ impl Form<'_> {
         ];
         let answers = answers.map(|(value, id)| (value, say_text(id)));
         html! {
-            (aside("offers-form-facts-how"))
+            (muted_paragraph("offers-form-facts-how"))
             @for fact in facts::for_category(self.category) {
                 @let name = format!("facts-{}", fact.name);
                 @let label = fact.label(lang()).render();
@@ -177,7 +177,7 @@ impl Form<'_> {
 
     fn requires(&self) -> Markup {
         html! {
-            (aside("offers-form-requires-how"))
+            (muted_paragraph("offers-form-requires-how"))
             (Choice::checkbox("adult", "adult", "yes").checked(self.sent.has("adult"))
                 .label("offers-form-adult"))
             @for answer in bounded(self.category) {
@@ -198,7 +198,11 @@ impl Form<'_> {
     /// A part that most offers do without. It is open if one of its controls holds something, or is
     /// wrong.
     fn drawer(&self, title: &str, is_its: fn(&str) -> bool, content: Markup) -> Markup {
-        let is_open = self.sent.filled("").iter().any(|(name, _)| is_its(name))
+        let is_open = self
+            .sent
+            .filled_fields("")
+            .iter()
+            .any(|(name, _)| is_its(name))
             || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
         html! { details open[is_open] { summary { span { (say(title)) } } div.opened { (content) } } }
     }
@@ -219,7 +223,7 @@ impl Form<'_> {
             div.field {
                 label for=(name) { (label.markup()) }
                 input type=(if kind == "date" { kind } else { "text" }) id=(name) name=(name) autocomplete="off"
-                    inputmode=[(kind == "decimal").then_some(kind)] value=(self.sent.one(name))
+                    inputmode=[(kind == "decimal").then_some(kind)] value=(self.sent.value(name))
                     maxlength=[(name == "name").then_some(NAME_MAX_BYTES)] autofocus[is_wrong]
                     aria-invalid=[is_wrong.then_some("true")] aria-describedby=[is_wrong.then_some("wrong")];
             }
@@ -254,7 +258,7 @@ pub fn empty(selling: &SellingJson, name: &str) -> FormData {
     let last = selling.standing.last().map(OfferFile::of);
     let zone = jiff::tz::TimeZone::system();
     let last_day = locale().day_ahead(30).to_string();
-    FormData::of(&[
+    FormData::from_pairs(&[
         ("name", name),
         (
             "areas",

@@ -10,7 +10,7 @@ use maud::{Markup, Render, html};
 use super::{WISHES, path};
 use crate::{
     computer::customers::link,
-    framework::{Item, Rank, Reader, customer_path, parts::*},
+    framework::{NewsContext, NewsItem, Rank, customer_path, parts::*},
 };
 
 /// A choice stays on Today for this long, unless it is marked as done.
@@ -21,25 +21,25 @@ const CHOICES_APART: usize = 5;
 const OFFERS_READ: usize = 200;
 
 /// The news for the notifications.
-pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     Ok(today(reader).await?.0)
 }
 
-fn waiting(selling: &SellingJson) -> Option<Item> {
+fn waiting(selling: &SellingJson) -> Option<NewsItem> {
     let title = say_text(msg!("offers-today-wishes", count = selling.unanswered));
     let line = "offers-today-how";
-    let item = Item::new(
+    let item = NewsItem::new(
         Rank::Waits,
         title.render(),
         format!("{WISHES}?from=customers"),
         line,
     )
-    .lasting();
-    (selling.unanswered > 0).then(|| item.notice(title, line))
+    .without_done_button();
+    (selling.unanswered > 0).then(|| item.notification(title, line))
 }
 
 /// An item for each recent choice of an offer, or one for all if they are many.
-fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
+fn chosen(offer: &OwnOfferJson) -> Vec<NewsItem> {
     let recent = Vec::from_iter(
         offer
             .choices
@@ -47,23 +47,23 @@ fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
             .filter(|choice| now().since(choice.at.0) < RECENT),
     );
     let item = |count: usize, newest: &OwnChoiceJson, line: Markup| {
-        Item::new(
+        NewsItem::new(
             Rank::Waits,
             msg!("offers-today-chosen", count, offer = &offer.name),
             path(&offer.offer),
             line,
         )
-        .end(locale().day(&newest.at).render())
+        .trailing_text(locale().day(&newest.at).render())
         .cause(&newest.who.person)
         .caveat("offers-chosen-next")
-        .notice("offers-notice-chosen", "offers-notice-chosen-how")
+        .notification("offers-notice-chosen", "offers-notice-chosen-how")
     };
 
     if recent.len() > CHOICES_APART {
         return vec![item(
             recent.len(),
             recent[0],
-            some_of(recent.iter().map(|choice| link(&choice.who))),
+            join_short_list(recent.iter().map(|choice| link(&choice.who))),
         )];
     }
 
@@ -75,10 +75,10 @@ fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
 }
 
 /// What waits for the company, and a section with what does not: the wishes of strangers.
-pub async fn today(reader: &Reader) -> Result<(Vec<Item>, Option<Markup>), ClientError> {
+pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader
-        .items(ListOwnOffers::new().limit(OFFERS_READ))
+        .list_first_page(ListOwnOffers::new().limit(OFFERS_READ))
         .await?;
     let offers = selling
         .standing

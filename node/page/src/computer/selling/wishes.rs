@@ -21,7 +21,8 @@ use super::{
 use crate::{
     computer::{customers::link, offer_form::Mistake},
     framework::{
-        Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bdi, parts::*,
+        Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Select, Tab, bdi,
+        parts::*,
     },
     terms,
 };
@@ -35,9 +36,9 @@ fn here(wish: &str) -> Url {
 pub async fn list(context: PageContext, asked: FormData) -> PageResult {
     let selling = selling(&context).await?;
     let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| {
-        url.with_optional_param(name, asked.some(name))
+        url.with_optional_param(name, asked.non_empty(name))
     });
-    let [category, area, from] = FILTERS.map(|name| asked.some(name));
+    let [category, area, from] = FILTERS.map(|name| asked.non_empty(name));
     let request = ListIntents::new()
         .category(category)
         .area(area)
@@ -45,7 +46,12 @@ pub async fn list(context: PageContext, asked: FormData) -> PageResult {
         .newest(true)
         .offline(true);
     let page = context
-        .call_or_back(request.limit(LINES).after(asked.some("after")), WISHES)
+        .call_or_redirect(
+            request
+                .limit(LINES_PER_PAGE)
+                .after(asked.non_empty("after")),
+            WISHES,
+        )
         .await?;
     let is_filtered = FILTERS.iter().any(|name| asked.has(name));
     let title = if is_filtered {
@@ -75,7 +81,7 @@ fn filters(asked: &FormData) -> Markup {
     let select = |name| {
         Select::new(name, say(format!("offers-filter-{name}")))
             .option("", "offers-filter-any")
-            .selected(asked.one(name))
+            .selected(asked.value(name))
     };
     let categories = Category::iter().map(|one| {
         (
@@ -91,9 +97,9 @@ fn filters(asked: &FormData) -> Markup {
             (select("from").options(sources)) (select("category").options(categories))
             div.field {
                 label for="area" { (say("offers-filter-area")) }
-                input #area type="text" name="area" maxlength="5" autocomplete="off" value=(asked.one("area"));
+                input #area type="text" name="area" maxlength="5" autocomplete="off" value=(asked.value("area"));
             }
-            (second_button("customers-show"))
+            (secondary_button("customers-show"))
         }
     }
 }
@@ -123,14 +129,14 @@ fn row(wish: &IntentJson) -> Markup {
     html! {
         (titled_row(link_to(here(&wish.intent), title(wish)), until(wish)))
         @if let Some(says) = &wish.says { p { (quoted(says)) } }
-        @if !told.is_empty() { p { (msg!("offers-wish-tells", answers = all_names(told))) } }
+        @if !told.is_empty() { p { (msg!("offers-wish-tells", answers = join_all_names(told))) } }
         p.soft {
             @match &wish.who {
                 Some(who) => (msg!("offers-wish-of-customer", who = name(&locale(), who))),
                 None => (say("offers-wish-of-stranger")),
             }
         }
-        @if !wish.quotes.is_empty() { p { (succeeded("offers-wish-answered")) } }
+        @if !wish.quotes.is_empty() { p { (success_text("offers-wish-answered")) } }
     }
 }
 
@@ -144,9 +150,11 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
         Err(ClientError::Rejected(error))
             if matches!(error.code.as_str(), "expired" | "not_found") =>
         {
-            Err(context.tell(WISHES, failed("offers-wish-gone")).into())
+            Err(context
+                .redirect_with_message(WISHES, failure_text("offers-wish-gone"))
+                .into())
         }
-        Err(error) => Err(context.trouble(&error)),
+        Err(error) => Err(context.error_screen(&error)),
     }
 }
 
@@ -183,8 +191,8 @@ async fn answering(
             .iter()
             .filter(|offer| category_of(offer) == category),
     );
-    context.question(Tab::Offers, "offers-place-wishes").bad_request_if(wrong.is_some()).show(html! {
-        (back(WISHES, "offers-place-wishes"))
+    context.question_screen(Tab::Offers, "offers-place-wishes").bad_request_if(wrong.is_some()).show(html! {
+        (back_link(WISHES, "offers-place-wishes"))
         div.top data-still { h1 { (title(&wish)) } p.until { (until(&wish)) } }
         (form.alert())
         (details(&wish))
@@ -198,7 +206,7 @@ async fn answering(
             p.note { (say("offers-wish-full")) }
         } @else {
             @if !fitting.is_empty() { (reusing(context, &wish, &fitting)) }
-            form.stack #answer method="post" action=(context.to(here(&wish.intent))) {
+            form.stack #answer method="post" action=(context.form_action(here(&wish.intent))) {
                 (subheading("offers-answer-title"))
                 (form.controls())
                 (terms_choice(&wish, sent, "terms"))
@@ -216,11 +224,11 @@ fn details(wish: &IntentJson) -> Markup {
     html! {
         div.part {
             dl.record {
-                (detail("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
-                @if let Some(says) = &wish.says { (detail("offers-column-says", quoted(says))) }
-                @for (label, value) in wording::shared_answers(lang(), wish) { (detail(label.render(), bdi(&value))) }
+                (definition_row("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
+                @if let Some(says) = &wish.says { (definition_row("offers-column-says", quoted(says))) }
+                @for (label, value) in wording::shared_answers(lang(), wish) { (definition_row(label.render(), bdi(&value))) }
             }
-            @if !wish.tells.is_empty() { (aside("offers-wish-unproven")) }
+            @if !wish.tells.is_empty() { (muted_paragraph("offers-wish-unproven")) }
         }
         @if let Some(accepts) = wish.accepts_terms {
             section.part {
@@ -243,16 +251,16 @@ fn terms_choice(wish: &IntentJson, sent: &FormData, id: &str) -> Markup {
 
 fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) -> Markup {
     html! {
-        form.part #reuse method="post" action=(context.to(here(&wish.intent).literal_segment("reuse"))) {
+        form.part #reuse method="post" action=(context.form_action(here(&wish.intent).literal_segment("reuse"))) {
             fieldset {
                 (legend("offers-reuse-title"))
                 @for offer in fitting {
                     (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
-                        .titled(bdi(&offer.name), wording::price(lang(), &offer.file).render()))
+                        .label_with_title(bdi(&offer.name), wording::price(lang(), &offer.file).render()))
                 }
             }
             (terms_choice(wish, &FormData::default(), "reused-terms"))
-            (second_submit("offers-reuse"))
+            (secondary_submit("offers-reuse"))
         }
     }
 }
@@ -270,10 +278,10 @@ pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageRes
 }
 
 pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let offer = fetch(&context, sent.one("offer")).await?;
+    let offer = fetch(&context, sent.value("offer")).await?;
     send(&context, &id, offer.file, &sent)
         .await
-        .map_err(|error| context.refused(here(&id), &error))
+        .map_err(|error| context.redirect_with_refusal(here(&id), &error))
 }
 
 async fn send(
@@ -288,5 +296,5 @@ async fn send(
         ..QuoteRequest::default()
     };
     let quote = context.try_call(MakeQuote::new(id, body)).await?;
-    Ok(context.done(path(&quote.offer), "offers-saved"))
+    Ok(context.redirect_with_success(path(&quote.offer), "offers-saved"))
 }

@@ -7,10 +7,10 @@ use allod_protocol::sharing::staff::Role;
 use axum::http::Method;
 
 /// The paths that need no login. They hold nothing of the company.
-pub const PUBLIC: [&str; 4] = ["/style.css", "/page.js", "/icon.svg", "/allod.crt"];
+pub const PUBLIC_PATHS: [&str; 4] = ["/style.css", "/page.js", "/icon.svg", "/allod.crt"];
 
-/// The routes of somebody who only looks.
-const VIEW: &[&str] = &[
+/// The routes that every role may use.
+const VIEW_ROUTES: &[&str] = &[
     "GET /",
     "GET /live",
     "GET /activity",
@@ -27,8 +27,8 @@ const VIEW: &[&str] = &[
     "GET /shop/offers/{id}",
 ];
 
-/// What somebody who serves customers may use besides.
-const SERVE: &[&str] = &[
+/// The further routes of an employee who serves customers.
+const SERVE_ROUTES: &[&str] = &[
     "GET /customers/{id}/ask",
     "POST /customers/{id}/ask",
     "POST /customers/{id}/withdraw",
@@ -58,7 +58,7 @@ const SERVE: &[&str] = &[
 
 /// The paths that no login may use, each with all below it. They concern the vault, the computer's
 /// own files and programs, or the port for employees itself.
-const AT_THE_COMPUTER: &[&str] = &[
+const LOCAL_ONLY_PATHS: &[&str] = &[
     "/open",
     "/lock",
     "/first",
@@ -75,24 +75,31 @@ const AT_THE_COMPUTER: &[&str] = &[
 
 /// Whether a role may use a route, which is given as it was declared.
 pub fn allows(role: Role, method: &Method, route: &str) -> bool {
+    if LOCAL_ONLY_PATHS
+        .iter()
+        .any(|path| is_at_or_below(route, path))
+    {
+        return false;
+    }
+    if role == Role::Owner || PUBLIC_PATHS.contains(&route) {
+        return true;
+    }
+
     let method = if method == Method::HEAD {
         "GET"
     } else {
         method.as_str()
     };
-    let names = |routes: &[&str]| {
+    let is_listed_in = |routes: &[&str]| {
         routes
             .iter()
-            .any(|named| named.split_once(' ') == Some((method, route)))
+            .any(|listed| listed.split_once(' ') == Some((method, route)))
     };
-    let is_below = |path: &&str| {
-        route
-            .strip_prefix(*path)
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    };
-    !AT_THE_COMPUTER.iter().any(is_below)
-        && (role == Role::Owner
-            || role == Role::Serve && names(SERVE)
-            || names(VIEW)
-            || PUBLIC.contains(&route))
+    is_listed_in(VIEW_ROUTES) || (role == Role::Serve && is_listed_in(SERVE_ROUTES))
+}
+
+fn is_at_or_below(route: &str, path: &str) -> bool {
+    route
+        .strip_prefix(path)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

@@ -4,7 +4,7 @@ use allod_api::Subtype;
 use rust_decimal::Decimal;
 
 use super::*;
-use crate::bills::{debts::likely_parts, document::CREDIT_NOTE};
+use crate::bills::{debts::suggest_joins, document::CREDIT_NOTE};
 
 const SENDER: &str = "ondelle.fr";
 
@@ -27,24 +27,24 @@ fn later(on: i64, amount: i64, subtype: Option<Subtype>) -> Document {
     }
 }
 
-fn paid(on: i64, amount: i64, quotes: &[&str]) -> Debit {
+fn paid(on: i64, amount: i64, quotes: &[&str]) -> Transaction {
     let quotes = quotes.iter().map(|number| (*number).to_owned()).collect();
-    Debit {
+    Transaction {
         amount: amount.into(),
-        quotes,
+        quoted_numbers: quotes,
         ..debit(on, COMPANY, "")
     }
 }
 
 /// What is left of each debt.
-fn left(papers: &[Document], debits: &[Debit], joins: &Joins) -> Vec<i64> {
-    let debts = group(papers.to_vec(), joins);
+fn left(papers: &[Document], debits: &[Transaction], joins: &Joins) -> Vec<i64> {
+    let debts = group_into_debts(papers.to_vec(), joins);
     let paid = paying(debits.to_vec());
-    let verdicts = judge(&debts, &paid, &Confirmations::default());
+    let verdicts = assess_debts(&debts, &paid, &Confirmations::default());
     debts
         .iter()
         .zip(verdicts)
-        .map(|(debt, verdict)| verdict.account.left(debt).unwrap().try_into().unwrap())
+        .map(|(debt, verdict)| verdict.ledger.remaining(debt).unwrap().try_into().unwrap())
         .collect()
 }
 
@@ -55,7 +55,7 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
     let correction = later(3, 130, Some(Subtype::Correction));
     let reminder = later(40, 105, Some(Subtype::Reminder));
     let marked = Document {
-        paid_by: BY_HAND.to_owned(),
+        paid_by: PAID_BY_HAND.to_owned(),
         ..first.clone()
     };
     let copy = Document {
@@ -134,12 +134,12 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
         currency: "USD".to_owned(),
         ..first.clone()
     };
-    let converted = Debit {
+    let converted = Transaction {
         currency: "EUR".to_owned(),
         ..paid(1, 92, &[])
     };
-    let with_dollars = Debit {
-        local: Some((Decimal::ONE_HUNDRED, "USD".to_owned())),
+    let with_dollars = Transaction {
+        original_amount: Some((Decimal::ONE_HUNDRED, "USD".to_owned())),
         ..converted.clone()
     };
 
@@ -156,7 +156,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
             &first,
             vec![
                 paid(5, 100, &number),
-                Debit {
+                Transaction {
                     label: "RETOURVIR".to_owned(),
                     ..paid(8, -100, &number)
                 },
@@ -207,9 +207,9 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
     let first = invoice(0, 100);
     let mut joins = Joins::default();
     for origin in [
-        Origin::Mail("ondelle.xyz".to_owned()),
-        Origin::Unconfirmed,
-        Origin::Shop("p-1".to_owned()),
+        DocumentOrigin::Mail("ondelle.xyz".to_owned()),
+        DocumentOrigin::Unconfirmed,
+        DocumentOrigin::Shop("p-1".to_owned()),
     ] {
         for paper in [
             later(3, -100, None),
@@ -225,20 +225,24 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
             assert_eq!(left(&papers, &[], &joins)[0], 100);
             assert_eq!(left(&papers, &[paid(5, 60, &["F2027000"])], &joins)[0], 40);
             assert_eq!(
-                likely_parts(&group(papers.to_vec(), &joins), &[false, true], &joins),
+                suggest_joins(
+                    &group_into_debts(papers.to_vec(), &joins),
+                    &[false, true],
+                    &joins
+                ),
                 [None, Some(0)]
             );
         }
     }
     let file = |paper: Document| Document {
-        origin: Origin::File,
+        origin: DocumentOrigin::File,
         received: None,
         ..paper
     };
     let forged = [
         file(first.clone()),
         file(Document {
-            account: HIS.to_owned(),
+            account_list: HIS.to_owned(),
             ..later(3, 900, Some(Subtype::Correction))
         }),
     ];
@@ -250,8 +254,8 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
         ..bill("ondelle.xyz", -1, account)
     };
     let likely = |papers: [Document; 2]| {
-        likely_parts(
-            &group(papers.to_vec(), &Joins::default()),
+        suggest_joins(
+            &group_into_debts(papers.to_vec(), &Joins::default()),
             &[true, false],
             &Joins::default(),
         )
@@ -266,18 +270,18 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
     let papers = [
         first.clone(),
         Document {
-            origin: Origin::Mail("ondelle.xyz".to_owned()),
+            origin: DocumentOrigin::Mail("ondelle.xyz".to_owned()),
             ..later(3, 130, Some(Subtype::Correction))
         },
     ];
     joins.0.insert(papers[1].id.clone(), Some(first.id));
     assert_eq!(left(&papers, &[], &joins), [130]);
-    let history = paying(vec![Debit {
+    let history = paying(vec![Transaction {
         amount: 130.into(),
         ..debit(9, COMPANY, "F2027003")
     }]);
-    let verdicts = judge(
-        &group(papers.to_vec(), &joins),
+    let verdicts = assess_debts(
+        &group_into_debts(papers.to_vec(), &joins),
         &history,
         &Confirmations::default(),
     );
@@ -304,7 +308,11 @@ fn a_guessed_number_that_each_month_has_joins_no_bills() {
         40
     );
     assert_eq!(
-        likely_parts(&group(papers.to_vec(), &none), &[false; 3], &none),
+        suggest_joins(
+            &group_into_debts(papers.to_vec(), &none),
+            &[false; 3],
+            &none
+        ),
         [None; 3]
     );
 }
@@ -318,7 +326,7 @@ fn a_payment_under_another_name_is_offered_for_a_new_company_and_vouches_for_not
     }];
     let paid = paying(vec![debit(12, "company/free", "")]);
     assert_eq!(
-        settled(&bills, paid.debits.clone(), &Confirmations::default()),
+        settled(&bills, paid.transactions.clone(), &Confirmations::default()),
         ["12?"]
     );
     assert_eq!(
@@ -333,14 +341,15 @@ fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
 
     let invoice = |number: &str, total: i64| document::Document {
         id: number.to_owned(),
-        origin: document::Origin::Shop("shop".to_owned()),
+        origin: document::DocumentOrigin::Shop("shop".to_owned()),
         category: document::BILL.to_owned(),
         reference: number.to_owned(),
         amount: Some(total.into()),
         ..document::Document::default()
     };
-    let count =
-        |later| debts::group(vec![invoice("F-1", 500), later], &debts::Joins::default()).len();
+    let count = |later| {
+        debts::group_into_debts(vec![invoice("F-1", 500), later], &debts::Joins::default()).len()
+    };
     assert_eq!(count(invoice("f-1", 5)), 2);
 
     let subtype = Some(allod_api::Subtype::Correction);

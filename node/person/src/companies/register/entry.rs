@@ -17,83 +17,96 @@ use itertools::Itertools;
 
 use crate::companies::{
     payee_summary::PayeeSummary,
-    stored_record::{StoredRecord, now, remove, set},
+    stored_record::{StoredRecord, now_as_text, remove_path, set_fields},
 };
 
-/// One company.
+/// All that is known about one company or other payee, from notes, mail, payments and
+/// relationships.
 #[derive(Default)]
-pub struct Entry {
+pub struct CompanyEntry {
+    /// The name that the person sees.
     pub name: String,
     /// Its name without the person's renames. Records are written under it, so that undoing a
     /// rename loses none.
-    pub(super) first_name: String,
+    pub(super) original_name: String,
     /// Every name under which notes, mail and payments know it, as [`name_key`] makes them.
     pub keys: Vec<String>,
     /// Several only after a merge. Those that are connected come first.
     pub peers: Vec<PeerView>,
     /// The records that the person typed. There are several only after a merge, and the first wins
     /// where they differ.
-    pub typed: Vec<StoredRecord>,
+    pub typed_records: Vec<StoredRecord>,
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
+    /// Its payments, unless it got no spending and paid no salary.
     pub paid: Option<PaidJson>,
+    /// Its category and its contracts.
     pub guess: PayeeGuessJson,
     /// Set if the person renamed or merged it.
-    pub(super) joined: Option<CorrectedCompany>,
-    /// The newest first.
+    pub(super) corrected: Option<CorrectedCompany>,
+    /// The corrections that concern it, newest first.
     pub corrections: Vec<Correction>,
     /// The ids of the other entries that its name fits.
     pub namesakes: Vec<String>,
+    /// Whether its name also fits a peer or another entry.
     pub(super) is_name_shared: bool,
+    /// Whether it appears in the list of companies.
     pub is_listed: bool,
-    /// Only a correction can name it: the person took it off the list, or it got no spending and
-    /// paid no salary.
-    pub(super) is_aside: bool,
-    /// It has a peer that is neither pending nor taken off the list.
-    pub(super) is_in_sight: bool,
+    /// Whether ordinary lookups skip it, because the person took it off the list, or because it got
+    /// no spending and paid no salary. It can still be corrected.
+    pub(super) is_hidden: bool,
+    /// Whether it has a peer that is neither pending nor taken off the list.
+    pub(super) has_visible_peer: bool,
     /// The `c-` id of the peer that the person singled out.
-    pub(super) chosen: Option<String>,
+    pub(super) chosen_peer_id: Option<String>,
 }
 
-impl Entry {
-    pub fn named(name: &str) -> Self {
+impl CompanyEntry {
+    /// Creates an entry that is found by its name.
+    pub fn with_name_key(name: &str) -> Self {
         Self {
             keys: vec![name_key(name)],
-            ..Self::called(name)
+            ..Self::new(name)
         }
     }
 
-    pub(super) fn called(name: &str) -> Self {
+    /// Creates an entry without any key.
+    pub(super) fn new(name: &str) -> Self {
         Self {
             name: name.to_owned(),
-            first_name: name.to_owned(),
+            original_name: name.to_owned(),
             ..Self::default()
         }
     }
 
-    pub(super) fn add_payments(&mut self, more: &PayeeSummary) {
-        self.is_listed |= more.is_company;
-        let count = |paid: &Option<PaidJson>| paid.as_ref().map_or(0, |paid| paid.payments);
-        if self.guess.category.is_none() || count(&more.paid) > count(&self.paid) {
-            self.guess.category.clone_from(&more.guess.category);
-            self.guess.category_guessed = more.guess.category_guessed;
-        }
+    /// Adds the payments with one more payee. The payee with the most payments decides the
+    /// category.
+    pub(super) fn add_payments(&mut self, summary: &PayeeSummary) {
+        // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
+        self.is_listed |= summary.is_company;
 
-        self.guess
+        let count = |paid: &Option<PaidJson>| paid.as_ref().map_or(0, |paid| paid.payments);
+        let guess = &mut self.guess;
+        if guess.category.is_none() || count(&summary.paid) > count(&self.paid) {
+            guess.category.clone_from(&summary.guess.category);
+            guess.category_guessed = summary.guess.category_guessed;
+        }
+        guess
             .contracts
-            .extend(more.guess.contracts.iter().cloned());
-        self.guess
+            .extend(summary.guess.contracts.iter().cloned());
+        guess
             .currencies
-            .extend(more.guess.currencies.iter().cloned());
-        match (&mut self.paid, more.paid.clone()) {
-            (Some(known), Some(more)) => known.add(more),
+            .extend(summary.guess.currencies.iter().cloned());
+
+        match (&mut self.paid, summary.paid.clone()) {
+            (Some(paid), Some(more)) => paid.add(more),
             (None, more) => self.paid = more,
             (_, None) => {}
         }
     }
 
-    /// Collects its corrections, once all its keys and peers are known.
-    pub(super) fn take_corrections(&mut self, corrections: &Corrections) {
+    /// Collects and applies its corrections. All its keys and peers must be known by now.
+    pub(super) fn apply_corrections(&mut self, corrections: &Corrections) {
         if corrections.all().is_empty() {
             return;
         }
@@ -105,35 +118,46 @@ impl Entry {
             .chain(self.peer_ids())
             .collect_vec();
         self.corrections = corrections.history_of(ids.iter().map(String::as_str));
-        let all = || ids.iter().filter_map(|id| corrections.find(id));
-        self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
-        self.is_listed &= !self.is_aside;
-        if let Some(category) = all().find_map(|said| said.category) {
+
+        let corrected = ids
+            .iter()
+            .filter_map(|id| corrections.find(id))
+            .collect_vec();
+        let is_removed = corrected.iter().any(|company| company.is_removed);
+        self.is_hidden |= is_removed && !self.is_connected();
+        self.is_listed &= !self.is_hidden;
+
+        if let Some(category) = corrected.iter().find_map(|company| company.category) {
             self.guess.category = Some(category.to_owned());
             self.guess.category_guessed = false;
         }
-        self.put_in_order();
+        self.sort_merged_parts();
     }
 
-    fn put_in_order(&mut self) {
-        let Some(said) = &self.joined else { return };
-        let place = |list: &[String], wanted: String| {
+    /// Sorts the peers and the typed records in the order of the merge, with closed peers last. An
+    /// entry of peers alone takes the name of the first.
+    fn sort_merged_parts(&mut self) {
+        let Some(corrected) = &self.corrected else {
+            return;
+        };
+        let position = |list: &[String], item: &str| {
             list.iter()
-                .position(|one| *one == wanted)
+                .position(|other| other == item)
                 .unwrap_or(usize::MAX)
         };
+
         self.peers.sort_by_cached_key(|peer| {
+            let is_closed = peer.state == PeerState::Closed;
             (
-                peer.state == PeerState::Closed,
-                place(&said.peers, peer.id.long()),
+                is_closed,
+                position(&corrected.peers, &peer.id.to_full_string()),
             )
         });
-        self.typed.sort_by_cached_key(|typed| {
-            place(
-                &said.keys,
-                name_key(&typed.text("name").unwrap_or_default()),
-            )
+        self.typed_records.sort_by_cached_key(|record| {
+            let name = record.text("name").unwrap_or_default();
+            position(&corrected.keys, &name_key(&name))
         });
+
         if let Some(peer) = self.peers.first()
             && self.keys.is_empty()
         {
@@ -141,23 +165,20 @@ impl Entry {
         }
     }
 
-    /// A correction of this company, still without its id and time. It leaves out what earlier
-    /// corrections joined to the company, so that undoing one of those parts them again.
-    pub fn correction(&self, change: Change) -> Correction {
-        let is_joined = |key: &String| {
-            self.joined
-                .as_ref()
-                .is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key))
-        };
-        let keys = self
-            .keys
-            .iter()
-            .filter(|key| !is_joined(key))
-            .cloned()
-            .collect_vec();
-        let (name, peers) = match keys.is_empty() {
-            true => (String::new(), self.peer_ids().take(1).collect()),
-            false => (self.first_name.clone(), Vec::new()),
+    /// Builds a correction of this company, still without its id and time. It leaves out the names
+    /// that earlier corrections joined to the company, so that undoing those separates them again.
+    pub fn new_correction(&self, change: Change) -> Correction {
+        let mut keys = self.keys.clone();
+        if let Some(corrected) = &self.corrected {
+            let joined_keys = corrected.keys.get(1..).unwrap_or_default();
+            keys.retain(|key| !joined_keys.contains(key));
+        }
+
+        // Without a name, the correction refers to the company by its first peer.
+        let (name, peers) = if keys.is_empty() {
+            (String::new(), self.peer_ids().take(1).collect())
+        } else {
+            (self.original_name.clone(), Vec::new())
         };
 
         Correction {
@@ -171,17 +192,18 @@ impl Entry {
         }
     }
 
-    /// The correction that merges `who` into this company. Its name stays, unless a peer gave that
-    /// name to itself.
-    pub fn merge(&self, who: &Self) -> Correction {
-        let change = Change::Merge(vec![self.name.clone(), who.name.clone()]);
-        let mut merge = self.correction(change.clone());
-        let other = who.correction(change);
+    /// Builds the correction that merges `other` into this company. This one's name stays, unless a
+    /// peer gave that name to itself.
+    pub fn new_merge_correction(&self, other: &Self) -> Correction {
+        let change = Change::Merge(vec![self.name.clone(), other.name.clone()]);
+        let mut merge = self.new_correction(change.clone());
+        let other_part = other.new_correction(change);
+
         if merge.keys.is_empty() {
-            merge.name = other.name;
+            merge.name = other_part.name;
         }
-        merge.keys.extend(other.keys);
-        merge.peers.extend(other.peers);
+        merge.keys.extend(other_part.keys);
+        merge.peers.extend(other_part.peers);
         merge
     }
 
@@ -194,14 +216,16 @@ impl Entry {
     }
 
     fn peer_ids(&self) -> impl Iterator<Item = String> {
-        self.peers.iter().map(|peer| peer.id.long())
+        self.peers.iter().map(|peer| peer.id.to_full_string())
     }
 
+    /// Its own id: that of its first name key, or else that of its first peer.
     pub fn id(&self) -> String {
         self.ids().next().unwrap_or_default()
     }
 
-    /// Its name, unless that could be taken for another company.
+    /// The text by which the person can refer to it: its name, or its id if the name could be taken
+    /// for another company.
     pub fn handle(&self) -> String {
         // A sender's name can be any text, even another company's id.
         let is_like_an_id = self.name.starts_with("c-") || self.name.starts_with(ID_PREFIX);
@@ -213,25 +237,33 @@ impl Entry {
     }
 
     /// The names of the entries that the person merged, if any.
-    pub fn parts(&self) -> &[String] {
-        self.joined.as_ref().map_or(&[], |said| &said.merged_names)
+    pub fn merged_names(&self) -> &[String] {
+        self.corrected
+            .as_ref()
+            .map_or(&[], |corrected| &corrected.merged_names)
     }
 
-    /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed
-    /// an address.
-    pub fn peer(&self) -> Option<&PeerView> {
-        let gives_way =
-            |peer: &PeerView| peer.state == PeerState::Closed && self.addressed().is_some();
-        self.chosen()
-            .or_else(|| self.peers.first().filter(|peer| !gives_way(peer)))
+    /// Returns the peer that gets its requests. A closed relationship is skipped if the person
+    /// confirmed an address.
+    pub fn recipient_peer(&self) -> Option<&PeerView> {
+        if let Some(chosen) = self.chosen_peer() {
+            return Some(chosen);
+        }
+
+        let first = self.peers.first()?;
+        let prefers_letters = first.state == PeerState::Closed && self.address_record().is_some();
+        (!prefers_letters).then_some(first)
     }
 
     /// The peer that the person named by its id or its petname.
-    pub fn chosen(&self) -> Option<&PeerView> {
-        let id = self.chosen.as_ref()?;
-        self.peers.iter().find(|peer| peer.id.long() == *id)
+    pub fn chosen_peer(&self) -> Option<&PeerView> {
+        let id = self.chosen_peer_id.as_ref()?;
+        self.peers
+            .iter()
+            .find(|peer| peer.id.to_full_string() == *id)
     }
 
+    /// Whether it has a relationship that is not closed.
     pub fn is_connected(&self) -> bool {
         self.peers
             .iter()
@@ -241,96 +273,97 @@ impl Entry {
     /// Whether the person typed, renamed or merged it, so that letters or requests with values may
     /// go to it.
     pub(super) fn is_vouched_for(&self) -> bool {
-        !self.typed.is_empty() || self.joined.is_some()
+        !self.typed_records.is_empty() || self.corrected.is_some()
     }
 
-    /// The record in which the person said where its letters go.
-    pub fn addressed(&self) -> Option<&StoredRecord> {
-        self.typed.iter().find(|typed| {
+    /// The typed record that has the address for its letters.
+    pub fn address_record(&self) -> Option<&StoredRecord> {
+        self.typed_records.iter().find(|typed| {
             ["email", "address", "web"]
                 .iter()
-                .any(|way| typed.text(way).is_some())
+                .any(|field| typed.text(field).is_some())
         })
     }
 
     /// Returns the record for the person's notes. A peer's record is used only if the entry
     /// consists of peers alone.
-    pub fn noted(&self) -> Option<&StoredRecord> {
-        self.typed
+    pub fn notes_record(&self) -> Option<&StoredRecord> {
+        self.typed_records
             .first()
             .filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
     }
 
-    /// As [`StoredRecord::notes`], over all of its records.
+    /// The [`StoredRecord::notes`] of all its records. Where they differ, the first record wins.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        self.typed
+        self.typed_records
             .iter()
             .rev()
             .flat_map(StoredRecord::notes)
             .collect()
     }
 
-    /// Writes what the person typed to `typed`, or else to a new record. This lists a removed
-    /// company again.
-    pub async fn write(
+    /// Writes fields that the person typed to the record `existing`, or else to a new one. This
+    /// lists a removed company again.
+    pub async fn write_typed_fields(
         &self,
         api: &Api,
-        typed: Option<&StoredRecord>,
+        existing: Option<&StoredRecord>,
         mut fields: Vec<(&str, Value)>,
     ) -> Reply<()> {
-        for removal in self
-            .corrections
-            .iter()
-            .filter(|one| one.change == Change::NoCompany)
-        {
-            undo(api, removal).await?;
+        for correction in &self.corrections {
+            if correction.change == Change::NoCompany {
+                undo_correction(api, correction).await?;
+            }
         }
-        if let Some(typed) = typed {
-            return set(api, &typed.path, fields).await;
+        if let Some(existing) = existing {
+            return set_fields(api, &existing.path, fields).await;
         }
 
-        let (field, name, ending) = match self.keys.is_empty() {
-            true => ("relationship", self.id(), "_peer"),
-            false => ("name", self.first_name.clone(), ""),
+        // A new record says whom it is about: a peer by its id, any other company by its name.
+        let path = if self.keys.is_empty() {
+            fields.push(("relationship", Value::text(self.id())));
+            typed_record_path(&self.id(), "_peer")
+        } else {
+            fields.push(("name", Value::text(&self.original_name)));
+            typed_record_path(&self.original_name, "")
         };
-        fields.extend([
-            (field, Value::text(&name)),
-            ("added", Value::text(now(api))),
-        ]);
-        set(api, &record(&name, ending), fields).await
+        fields.push(("added", Value::text(now_as_text(api))));
+        set_fields(api, &path, fields).await
     }
 
-    /// Whether only what the person typed shows it, so that nothing would bring it back.
+    /// Whether it is known only from what the person typed, so that nothing would bring it back.
     pub fn is_only_typed(&self) -> bool {
-        !self.typed.is_empty()
+        !self.typed_records.is_empty()
             && self.paid.is_none()
             && self.peers.is_empty()
             && self.senders.is_empty()
     }
 
     /// Removes what the person typed about it, and its corrections.
-    pub async fn forget(&self, api: &Api) -> Reply<()> {
-        for typed in &self.typed {
-            remove(api, &typed.path).await?;
+    pub async fn remove_records(&self, api: &Api) -> Reply<()> {
+        for typed in &self.typed_records {
+            remove_path(api, &typed.path).await?;
         }
         for correction in &self.corrections {
-            undo(api, correction).await?;
+            undo_correction(api, correction).await?;
         }
         Ok(())
     }
 }
 
 /// Undoes a correction by removing its record.
-pub async fn undo(api: &Api, correction: &Correction) -> Reply<()> {
-    remove(api, &format!("company/{}", correction.id)).await
+pub async fn undo_correction(api: &Api, correction: &Correction) -> Reply<()> {
+    remove_path(api, &format!("company/{}", correction.id)).await
 }
 
-fn record(name: &str, ending: &str) -> String {
+/// The path of the record for what the person types about the company with this name.
+fn typed_record_path(name: &str, suffix: &str) -> String {
     let mut id = derive_record_id(name);
     let key = name_key(name);
+
     // A long name is cut short in an id, and another one may begin the same way.
-    if self::name_key(&id) != key {
+    if name_key(&id) != key {
         id = format!("{id}-{:x}", short_digest(key.as_bytes()));
     }
-    format!("company/{id}{ending}")
+    format!("company/{id}{suffix}")
 }

@@ -116,6 +116,9 @@ impl Shard {
     ///
     /// A restore moves the position beyond all earlier ones, so every home accepts the shard
     /// afterwards.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if the vault is damaged, or the shard has ended for this node.
     pub fn seize(&self, row: &ShardRow) -> Result<Option<Zeroizing<Vec<u8>>>, ShardEnd> {
         let next = row.position.max(self.status().marks.position(self.number)) + 1;
         match row.state {
@@ -128,6 +131,10 @@ impl Shard {
     }
 
     /// Ends the filling or the restore, durably.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node can no longer write the shard, for example because another has
+    /// taken over.
     pub fn mark_ready(&self) -> Result<(), ShardEnd> {
         self.commit(&Change {
             state: Some(ShardState::Ready),
@@ -136,6 +143,10 @@ impl Shard {
     }
 
     /// Replaces the vault, durably.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node can no longer write the shard, for example because another has
+    /// taken over.
     pub fn replace_vault(&self, vault: &[u8]) -> Result<(), ShardEnd> {
         self.commit(&Change {
             vault: Some(vault),
@@ -144,6 +155,10 @@ impl Shard {
     }
 
     /// Returns when this node holds the lease. It waits through a fail-over of the database.
+    ///
+    /// # Errors
+    /// A [`ShardEnd`] if this node can no longer write the shard, for example because another has
+    /// taken over.
     pub fn confirm_lease(&self) -> Result<(), ShardEnd> {
         while !self.holds_lease() {
             self.commit(&Change::default())?;

@@ -233,7 +233,7 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     };
     assert_eq!(imports(&mut ours, &[moved]).counts, counts(0, 1));
 
-    let import = first.progress.import.unwrap().long();
+    let import = first.progress.import.unwrap().to_full_string();
     let mut after = None;
     for is_last in [false, true] {
         let undo = command::UndoImport {

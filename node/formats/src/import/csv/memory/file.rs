@@ -34,6 +34,9 @@ impl TableMaps {
 
     /// Stores a map for the next table of this shape, until `import` is undone. Without a map, it
     /// records that this import used the stored one.
+    ///
+    /// # Errors
+    /// If the file of maps can't be replaced.
     pub fn remember(
         home: &Path,
         shape: &str,
@@ -76,6 +79,9 @@ impl TableMaps {
     }
 
     /// Forgets the maps by which an import was read, so that a wrong answer can be given again.
+    ///
+    /// # Errors
+    /// If the file of maps can't be replaced.
     pub fn forget(home: &Path, import: &str) -> io::Result<()> {
         Self::update(home, |Self { maps, imports }| {
             maps.retain(|shape, map| match imports.get(layout_of_shape(shape)) {

@@ -1,0 +1,242 @@
+//! Sends a new request over Allod if possible, and otherwise makes it a letter.
+
+use allod_api::{
+    AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, Text, Url, Who,
+};
+use allod_client::ClientError;
+use allod_messages::{letters::law, rights::path};
+use clap::ValueEnum;
+use maud::{Markup, html};
+
+use super::{
+    contract_notices,
+    draft::{
+        addresses, find_company, find_draft, is_for, language, new_letter, own_name, replace_draft,
+        return_address,
+    },
+    hinted_label, load,
+};
+use crate::{
+    computer::companies::disambiguation::{self, confirm},
+    framework::{
+        Field, FormData, PageContext, PageResult, Select, TextArea, as_strs, company_path,
+        load_own_details, own_detail, parse_choice, parts::*, redirect, set_own_detail_request,
+        warning_span,
+    },
+    rights::new_request::{choose_company, choose_right},
+};
+
+pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
+    if chosen.has("who") {
+        return form(&context, &chosen).await;
+    }
+    let Some(id) = chosen.non_empty("draft") else {
+        return choose_company(&context).await;
+    };
+
+    let draft = load(&context, id).await?.proceeding;
+    let contract = draft.notice.clone().unwrap_or_default();
+    let number = match draft.move_notice() {
+        Some(moving) => &moving.number,
+        // An older cancellation has its number in the user's own words.
+        None if contract.number.is_empty() => &draft.text,
+        None => &contract.number,
+    };
+    let filled = FormData::from_pairs(&[
+        ("right", draft.right.word()),
+        ("law", draft.law.word()),
+        ("draft", &draft.request),
+        ("who", &draft.addressee()),
+        ("text", &draft.text),
+        ("lang", &draft.lang),
+        (
+            "kind",
+            &draft
+                .notice
+                .as_ref()
+                .map(|notice| notice.kind.word())
+                .unwrap_or_default(),
+        ),
+        ("number", number),
+        ("reason", &contract.reason),
+        ("price", &contract.price),
+        (
+            "on",
+            &draft
+                .moving
+                .as_ref()
+                .map(|moving| String::from(moving.day))
+                .unwrap_or_default(),
+        ),
+        (
+            "notice",
+            if draft.move_notice().is_some() {
+                "yes"
+            } else {
+                ""
+            },
+        ),
+        ("return", chosen.value("return")),
+    ]);
+    form(&context, &filled).await
+}
+
+/// A form with a law or a path is for a letter, since only a letter has a law or announces a move.
+fn goes_over_allod(company: &Who, chosen: &FormData) -> bool {
+    company.peer.is_some() && !chosen.has("law") && !chosen.has("path")
+}
+
+async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
+    if is_for(chosen, RightWord::Cancel) || chosen.has("notice") {
+        return contract_notices::form(context, chosen).await;
+    }
+
+    let card = load_own_details(context).await?;
+    let found = match find_company(context, chosen.value("who")).await {
+        Ok(found) => found,
+        Err(error) => {
+            let again =
+                Url::new("/requests/new").with_optional_param("right", chosen.non_empty("right"));
+            return disambiguation::which(context, &error, |id| {
+                again.clone().with_param("who", id)
+            })
+            .await;
+        }
+    };
+    let company = found.as_ref();
+    let who = company.map_or(chosen.value("who"), |known| &known.company);
+    let direct = company.filter(|known| goes_over_allod(known, chosen));
+    let peer = if let Some(known) = direct {
+        Some(context.load_peer(known.peer.as_text()).await?)
+    } else {
+        None
+    };
+    let is_too_old = peer.as_ref().is_some_and(|peer| peer.needs_letters);
+    let peer = if is_too_old { None } else { peer };
+    let addressee = company.map_or(who, |known| {
+        known.relationship.as_ref().unwrap_or(&known.id)
+    });
+    let by_letter = html! {
+        @if is_too_old { p { (say_about("letter-too-old", who)) } }
+        @if peer.is_none() { (letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
+    };
+
+    Ok(choose_right(
+        context,
+        chosen,
+        [addressee, who],
+        peer.as_ref(),
+        &by_letter,
+    ))
+}
+
+fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup {
+    let own = |name| own_detail(card, name);
+    let law = chosen.value_or(
+        "law",
+        law::propose_law(own("country"), own("postcode"), lang()).word(),
+    );
+    let known = company.clone();
+    let known = if is_for(chosen, RightWord::Undo) {
+        known.with_contract_addresses()
+    } else {
+        known
+    };
+    let [email, address] = addresses(chosen, company, known.is_confirmed());
+    let laws = Law::value_variants()
+        .iter()
+        .map(|law| (law.word(), say(format!("letter-law-{}", law.word()))));
+
+    html! {
+        fieldset.part {
+            (legend("letter-where"))
+            (disambiguation::guesses(&known))
+            @if known.needs_country {
+                p {
+                    (say("page-register-country-why")) " "
+                    (link_to(company_path(&known.handle), "page-register-country-link"))
+                }
+            }
+            (Field { input_type: "email", ..Field::text("email", hinted_label("letter-their-email"), email) })
+            (TextArea::new("address", "letter-their-address", address))
+            (return_address(chosen, card))
+            (own_name(chosen, card))
+            (Select::new("law", "letter-where-you-live").options(laws).selected(law))
+            (language(chosen))
+        }
+    }
+}
+
+pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
+    match request(&context, &sent).await {
+        Ok(made) => Ok(redirect(path(&made.request.request))),
+        Err(error) => {
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            form(&context, &sent).await
+        }
+    }
+}
+
+async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
+    let who = sent.value("who");
+    let found = find_company(context, who).await?;
+    let company = found.as_ref();
+    let name = company.map_or(who, |known| &known.company);
+    let addressee = company
+        .and_then(|known| known.relationship.as_deref())
+        .unwrap_or(who);
+    let right = parse_choice::<RightWord>(sent.value("right"))?;
+    let text = sent.value("text");
+
+    if company.is_some_and(|known| goes_over_allod(known, sent)) {
+        match context
+            .try_call(RequestRight::new(addressee, right).text(text))
+            .await
+        {
+            Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
+                context.set_flash(say_about("letter-too-old", name));
+            }
+            other => return other,
+        }
+    }
+
+    // A guess stays a guess unless the user chose it or typed an address.
+    let [email, address] =
+        ["email", "address"].map(|name| sent.non_empty(name).map(|typed| typed.replace('\r', "")));
+    let is_new = |known: &Who| {
+        let both = [(&email, &known.email), (&address, &known.address)];
+        both.iter()
+            .any(|(typed, noted)| typed.is_some() && (typed != noted || known.guessed))
+    };
+    let addressee = if let Some(known) = company.filter(|known| !is_new(known)) {
+        confirm(context, &known.id, sent).await?;
+        addressee.to_owned()
+    } else {
+        let name = company.map_or(who, |known| &known.id);
+        context
+            .try_call(AddCompany::new(name).email(email).address(address))
+            .await?
+            .who
+            .id
+    };
+
+    if let Some(name) = sent.non_empty("name") {
+        context
+            .try_call(set_own_detail_request("name", name))
+            .await?;
+    }
+
+    let former = find_draft(context, sent.value("draft")).await?;
+    let paths = match &former {
+        Some(former) if former.right == right => as_strs(&former.paths),
+        _ if right == RightWord::Rectify => Vec::from_iter(sent.non_empty("path")),
+        _ => Vec::new(),
+    };
+    let law: Option<Law> = sent.non_empty("law").map(parse_choice).transpose()?;
+    let new = new_letter(&addressee, right, sent)
+        .text(text)
+        .paths(paths)
+        .law(law)
+        .on(sent.value("on"));
+    replace_draft(context, new, sent).await
+}

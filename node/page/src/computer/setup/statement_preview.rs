@@ -1,0 +1,160 @@
+//! Previews a bank statement, before there is a passphrase or a recovery phrase.
+//!
+//! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three
+//! of the 24 words are typed back. As always, it is parsed in a child process.
+
+use std::sync::Mutex;
+
+use allod_api::ContractJson;
+use allod_finance::Books;
+use allod_formats::import::{Hints, ImportError, confined};
+use allod_messages::insights::{contract_json, found::ContractSummary};
+use axum::{extract::Request, response::Response};
+use maud::{Markup, html};
+use tokio::task::spawn_blocking;
+
+use crate::{
+    computer::insights::detected_contracts::sections,
+    framework::{PageContext, locked, parts::*, redirect},
+    server::{Upload, first_visit::Stage},
+};
+
+const HERE: &str = "/first/try";
+
+/// The file that the person tried last.
+#[derive(Default)]
+struct Tried(Mutex<Option<(Upload, Preview)>>);
+
+/// What a file shows.
+struct Preview {
+    /// Zero if it can be read only after questions about its columns.
+    payments: usize,
+    contracts: Vec<ContractJson>,
+}
+
+/// The name that the person gave, while a trial is possible.
+fn name(context: &PageContext) -> Option<String> {
+    match &*context.page.first_visit().stage() {
+        Stage::NoHome { name, .. } if !name.is_empty() && !context.is_company() => {
+            Some(name.clone())
+        }
+        _ => None,
+    }
+}
+
+pub(super) async fn show(context: PageContext) -> Response {
+    if name(&context).is_none() {
+        return redirect("/first/name");
+    }
+
+    let tried = context.page.screen_state::<Tried>();
+    let content = match &*locked(&tried.0) {
+        Some((_, preview)) => result(&context, preview),
+        None => html! {
+            (heading("page-first-try", "page-first-try-how"))
+            (form(&context))
+            (link_line("/first/passphrase", "page-first-try-skip"))
+        },
+    };
+
+    let content = html! { (back_link("/first/name", "page-first-your-name")) (context.said_first()) (content) };
+    super::screen("page-first-try", &content)
+}
+
+fn form(context: &PageContext) -> Markup {
+    html! {
+        form.part method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) {
+            div.field {
+                label for="file" { (with_hint("page-first-try-file", "page-first-try-where")) }
+                input #file type="file" name="file" required;
+            }
+            (submit("page-first-try-see"))
+        }
+    }
+}
+
+fn result(context: &PageContext, preview: &Preview) -> Markup {
+    let count = preview.payments;
+    html! {
+        @if let Some(found) = ContractSummary::new(&locale(), &preview.contracts) {
+            div.top { h1 { (found.title()) } (lead_line(msg!("page-first-try-read", count))) }
+            (sections(&found, None))
+        } @else if count > 0 {
+            (heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
+        } @else {
+            (heading("page-first-try-unsure", "page-first-try-later"))
+        }
+        section.note {
+            (subheading("page-first-try-not-kept"))
+            (paragraph("page-first-try-keep-how"))
+            (action_row_to("/first/passphrase", "page-first-try-keep"))
+        }
+        (collapsible("page-first-try-other", html! {
+            (form(context))
+            (context.post_button("", "plain", "/first/try/drop", "page-first-try-skip"))
+        }))
+    }
+}
+
+pub(super) async fn read(context: PageContext, form: Request) -> Response {
+    let Some(name) = name(&context) else {
+        return redirect("/first/name");
+    };
+
+    let upload = Upload::read(form).await;
+    let tried = spawn_blocking(move || preview_of(&name, &upload).map(|preview| (upload, preview)))
+        .await
+        .unwrap_or_default();
+    let has_payments = tried.is_some();
+    *locked(&context.page.screen_state::<Tried>().0) = tried;
+    if has_payments {
+        redirect(HERE)
+    } else {
+        context.redirect_with_message(HERE, failure_text("page-first-try-none"))
+    }
+}
+
+pub(super) async fn drop_file(context: PageContext) -> Response {
+    *locked(&context.page.screen_state::<Tried>().0) = None;
+    redirect("/first/passphrase")
+}
+
+/// Reads the payments of an upload. Returns `None` if it has none, and no table that might.
+fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
+    let mut records = Vec::new();
+    let mut is_unsure = false;
+    for (file, _) in &upload.files {
+        match file
+            .content
+            .as_ref()
+            .map(|bytes| confined::read(bytes, Hints::new(&file.name, None, None)))
+        {
+            Ok(Ok(read)) => records.extend(read.records.iter()),
+            Ok(Err(ImportError::Unsure(_))) => is_unsure = true,
+            _ => {}
+        }
+    }
+
+    // The statements of an archive may overlap.
+    records.sort_by(|one, other| one.record.cmp(&other.record));
+    records.dedup_by(|one, other| one.record == other.record);
+    let payments = records
+        .iter()
+        .filter(|item| item.record.kind.as_str() == "transaction")
+        .count();
+    let contracts = Books::preview(name, &records)
+        .contracts
+        .iter()
+        .map(contract_json)
+        .collect();
+    (payments > 0 || is_unsure).then_some(Preview {
+        payments,
+        contracts,
+    })
+}
+
+/// Takes the file that was tried, for the new home to import.
+pub(super) fn take(context: &PageContext) -> Option<Upload> {
+    let (upload, _) = locked(&context.page.screen_state::<Tried>().0).take()?;
+    (!context.is_company()).then_some(upload)
+}

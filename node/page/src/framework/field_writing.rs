@@ -1,0 +1,148 @@
+//! Writes the values that were typed into a form.
+
+use allod_api::{SetFields, SetItemJson, Url, WrittenJson};
+use allod_client::ClientError;
+use allod_messages::{
+    fields::{self, field_label, split_path},
+    letter_format::long_date,
+    typed,
+};
+use allod_protocol::model::value::Type;
+use jiff::civil::Date;
+use maud::{Markup, Render, html};
+
+use super::{
+    context::PageContext,
+    form::Field,
+    frame::{PageError, Tab, is_refusal},
+    navigation::record_path,
+    parts::*,
+};
+
+/// Writes fields, each given as its path and the text that was typed.
+///
+/// # Errors
+/// If a value is refused, the form with the typed values, which leads to `return_path` once it is
+/// corrected.
+pub async fn write_fields(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    return_path: &str,
+) -> Result<WrittenJson, PageError> {
+    write_labelled_fields(context, fields, None, return_path).await
+}
+
+/// Works like [`write_fields`], with the label that the person typed as the name of a new field.
+pub async fn write_labelled_fields(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    label: Option<&str>,
+    return_path: &str,
+) -> Result<WrittenJson, PageError> {
+    let mut items = Vec::new();
+    for (path, text) in fields {
+        let value = normalise_input(path, text)
+            .map_err(|id| correction_screen(context, fields, path, &say_text(id), return_path))?;
+        items.push(SetItemJson {
+            label: label.map(str::to_owned),
+            ..SetItemJson::new(path, value)
+        });
+    }
+
+    match context.try_call(SetFields::new(items)).await {
+        Ok(written) => Ok(written),
+        Err(ClientError::Rejected(error)) if is_refusal(&error) => {
+            // An example of the expected type helps more than the node's own reason.
+            let example = locale().find(&format!("page-write-{}", error.fact("expected")));
+            let reason = example.unwrap_or_else(|| context.error_text(&error));
+            Err(correction_screen(
+                context,
+                fields,
+                error.fact("path"),
+                &reason,
+                return_path,
+            ))
+        }
+        Err(error) => Err(context.error_screen(&error)),
+    }
+}
+
+/// Converts what was typed for the field at `path` to the notation of the API.
+///
+/// # Errors
+/// The id of the sentence that says how to type it.
+fn normalise_input(path: &str, text: &str) -> Result<String, &'static str> {
+    match fields::type_at(path) {
+        Some(Type::Date) => Ok(typed::normalise_day_first(text).unwrap_or_else(|| text.to_owned())),
+        Some(Type::Decimal) => typed::normalise_amount(text, lang()).ok_or("page-write-decimal"),
+        Some(Type::List) if !text.starts_with('[') => {
+            let items = text
+                .split(',')
+                .map(str::trim)
+                .filter(|item| !item.is_empty());
+            let list: serde_json::Value = items.collect();
+            Ok(list.to_string())
+        }
+        _ => Ok(text.to_owned()),
+    }
+}
+
+/// Says how each date was read whose day could be taken for its month, with a link to change it.
+pub fn ambiguous_date_notes(fields: &[(String, &str)]) -> Markup {
+    html! {
+        @for (path, text) in fields {
+            @if let Some(day) = read_ambiguous_date(path, text) {
+                " " (msg!("page-date-read", typed = *text, day = long_date(day, lang())))
+                " " (link_to(record_path(path), "page-change"))
+            }
+        }
+    }
+}
+
+/// Reads `text` with the day first, if the field is a date and the text has no certain reading.
+fn read_ambiguous_date(path: &str, text: &str) -> Option<Date> {
+    let is_date = fields::type_at(path) == Some(Type::Date);
+    if !is_date || typed::normalise(Type::Date, text, lang()).is_some() {
+        return None;
+    }
+    typed::normalise_day_first(text)?.parse().ok()
+}
+
+/// Renders the form again with the typed values, and says why the field at `refused_path` was not
+/// saved.
+fn correction_screen(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    refused_path: &str,
+    reason: &str,
+    return_path: &str,
+) -> PageError {
+    let label = |path: &str| {
+        let (kind, _, field) = split_path(path);
+        field_label(&locale(), kind, field)
+    };
+    let wrong_index = fields
+        .iter()
+        .position(|(path, _)| refused_path == path)
+        .unwrap_or(0);
+    let (wrong_path, _) = &fields[wrong_index];
+    let title = say_text(msg!("page-not-kept", thing = label(wrong_path)));
+
+    let inputs = html! {
+        @for (index, (path, value)) in fields.iter().enumerate() {
+            @let field = Field::text(path, label(path).render(), value);
+            (field.render_invalid_if(index == wrong_index))
+        }
+        (submit("page-try-again"))
+    };
+    let content = html! {
+        (back_link("/data", "page-place-data"))
+        div.top { h1 { (title) } }
+        div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (reason) } } }
+        (context.part_form(Url::new("/set/again").with_param("then", return_path), inputs))
+    };
+    context
+        .question_screen(Tab::Data, &title)
+        .response(content)
+        .into()
+}

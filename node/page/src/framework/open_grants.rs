@@ -1,0 +1,214 @@
+//! The active and suspended grants, grouped by company.
+
+use std::sync::Arc;
+
+use allod_api::GrantJson;
+use allod_messages::{
+    fields::{is_only_for, split_path},
+    locale::timestamp_of,
+};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{GrantState, Mode},
+};
+use itertools::Itertools;
+
+use super::{context::PageContext, frame::PageError, overview::Overview};
+
+/// The given grants that have not ended.
+pub struct OpenGrants {
+    /// In the order of their companies' names.
+    pub grants: Vec<Arc<GrantJson>>,
+    /// A company's page has none.
+    overview: Option<Arc<Overview>>,
+}
+
+/// What one company holds, under all its open grants together.
+pub struct Holding {
+    pub peer: String,
+    pub selectors: Vec<String>,
+    /// The latest end of its grants, or `None` if one has no end.
+    pub until: Option<Timestamp>,
+}
+
+impl OpenGrants {
+    /// Loads all open grants of a person. For a company the result is empty, since it would read
+    /// all customers. Its screens must therefore never conclude from it that something is not lent.
+    pub async fn load_all(context: &PageContext) -> Result<Self, PageError> {
+        if context.is_company() {
+            return Ok(Self {
+                grants: Vec::new(),
+                overview: None,
+            });
+        }
+
+        let overview = context.load_overview().await?;
+        let grants = overview
+            .companies
+            .values()
+            .flat_map(|company| &company.grants)
+            .filter(|grant| is_grant_open(grant))
+            .cloned()
+            .collect();
+        Ok(Self {
+            grants,
+            overview: Some(overview),
+        })
+    }
+
+    /// Loads the open grants that were given to one peer.
+    pub async fn load_for_peer(context: &PageContext, peer: &str) -> Result<Self, PageError> {
+        if context.is_company() {
+            let grants = context.load_given_grants(Some(peer)).await?.into_iter();
+            return Ok(Self {
+                grants: grants.filter(is_grant_open).map(Arc::new).collect(),
+                overview: None,
+            });
+        }
+
+        let mut lent = Self::load_all(context).await?;
+        lent.grants.retain(|grant| grant.peer == peer);
+        Ok(lent)
+    }
+
+    /// Returns the grants that are kept up to date. After a change, their holders get the new
+    /// value, and the others keep the old one.
+    #[must_use]
+    pub fn following_changes(&self) -> Self {
+        let follows = |grant: &&Arc<GrantJson>| {
+            grant.state == GrantState::Active
+                && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
+        };
+        Self {
+            grants: self.grants.iter().filter(follows).cloned().collect(),
+            overview: self.overview.clone(),
+        }
+    }
+
+    /// The company for which the record at this path was filled in, if it is one for a single
+    /// company.
+    #[must_use]
+    pub fn exclusive_company(&self, path: &str) -> Option<&str> {
+        if !is_only_for(path) {
+            return None;
+        }
+
+        let (_, record_id, _) = split_path(path);
+        let companies = &self.overview.as_ref()?.companies;
+        let (name, _) = companies
+            .iter()
+            .find(|(_, company)| company.id == record_id)?;
+        Some(name)
+    }
+
+    /// Whether a selector with `*` that this peer holds can cover the record at this path. It never
+    /// covers one that was filled in for another company.
+    #[must_use]
+    pub fn may_cover(&self, peer: &str, path: &str) -> bool {
+        !is_only_for(path) || self.exclusive_company(path) == Some(peer)
+    }
+
+    /// Returns the holdings that have a selector for which `is_match` is true.
+    pub fn holdings_matching(&self, is_match: impl Fn(&str) -> bool) -> Vec<Holding> {
+        let mut holdings = self.by_company();
+        holdings.retain(|holding| holding.selectors.iter().any(|selector| is_match(selector)));
+        holdings
+    }
+
+    /// Groups the grants by company, in order of name.
+    #[must_use]
+    pub fn by_company(&self) -> Vec<Holding> {
+        self.grants
+            .chunk_by(|grant, next| grant.peer == next.peer)
+            .map(Holding::from_grants)
+            .collect()
+    }
+
+    /// The names of the recipients to whom any grant, even an ended one, lets a company pass on a
+    /// selector for which `is_match` is true.
+    pub fn recipients(&self, is_match: impl Fn(&str) -> bool) -> Vec<&String> {
+        let Some(overview) = &self.overview else {
+            return Vec::new();
+        };
+
+        overview
+            .companies
+            .values()
+            .flat_map(|company| &company.grants)
+            .flat_map(|grant| &grant.recipients)
+            .filter(|recipient| {
+                recipient
+                    .selectors
+                    .iter()
+                    .any(|selector| is_match(selector))
+            })
+            .map(|recipient| &recipient.name)
+            .unique()
+            .collect()
+    }
+
+    /// The peers that hold this field, each with the latest end of its grants.
+    #[must_use]
+    pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
+        let by_peer = self
+            .grants
+            .iter()
+            .filter(|grant| {
+                grant
+                    .selectors
+                    .iter()
+                    .any(|selector| selector_covers(selector, path))
+            })
+            .filter(|grant| self.may_cover(&grant.peer, path))
+            .chunk_by(|grant| grant.peer.as_str());
+
+        by_peer
+            .into_iter()
+            .map(|(peer, grants)| (peer, last_end(grants)))
+            .collect()
+    }
+}
+
+impl Holding {
+    /// Combines the grants of one peer, of which there must be at least one.
+    fn from_grants(grants: &[Arc<GrantJson>]) -> Self {
+        let selectors = grants.iter().flat_map(|grant| &grant.selectors);
+        Self {
+            peer: grants[0].peer.clone(),
+            selectors: selectors.unique().cloned().collect(),
+            until: last_end(grants),
+        }
+    }
+}
+
+/// The latest end of these grants, or `None` if one has no end.
+fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<Timestamp> {
+    let mut latest = None;
+    for grant in grants {
+        let end = timestamp_of(&grant.until)?;
+        latest = latest.max(Some(end));
+    }
+    latest
+}
+
+/// Whether a grant has not ended.
+pub fn is_grant_open(grant: &GrantJson) -> bool {
+    matches!(
+        grant.state.known(),
+        Some(GrantState::Active | GrantState::Suspended)
+    )
+}
+
+/// Whether a selector names the field at `path`, by itself or as part of a column.
+#[must_use]
+pub fn selector_covers(selector: &str, path: &str) -> bool {
+    if selector == path {
+        return true;
+    }
+    if !selector.contains('*') {
+        return false;
+    }
+
+    let (kind, _, field) = split_path(path);
+    split_path(selector) == (kind, "*", field)
+}

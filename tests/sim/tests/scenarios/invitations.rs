@@ -1,0 +1,230 @@
+//! A company's invitations: thousands at once, each with a customer number and an ask.
+
+use std::time::Duration;
+
+use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
+use allod_protocol::{
+    model::{codec::Coded, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose, refusal::Refusal},
+    step::{
+        command::{self, Invite, Mode, PairingAsk, PairingStage, WordsComparison},
+        effect::Channel,
+    },
+    wire::pair::{PairAnswer, PairRequest},
+};
+use allod_sim::{World, network::NodeId, rng::TestRng};
+
+const HOUR: Duration = Duration::from_secs(3_600);
+
+pub fn asking(selector: &str) -> Box<PairingAsk> {
+    Box::new(PairingAsk {
+        required: vec![selector.parse().unwrap()],
+        optional: Vec::new(),
+        purpose: Purpose::parse("delivery").unwrap(),
+        reason: None,
+        benefit: None,
+        until: None,
+        duration: None,
+        mode: Mode::Follow,
+        terms: None,
+    })
+}
+
+fn invite(customer: &str, ask: Option<Box<PairingAsk>>) -> Invite {
+    Invite {
+        lifetime: HOUR,
+        account: None,
+        customer: Some(customer.to_owned()),
+        ask,
+    }
+}
+
+#[test]
+fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
+    let mut world = World::seeded(30_100);
+    let shop = world.company("shop");
+    let alice = world.person("alice");
+    let restart = |world: &mut World| {
+        world.crash(shop);
+        world.start(shop);
+    };
+    let ask = Box::new(PairingAsk {
+        terms: Some("SD-BASE-DP".to_owned()),
+        duration: Some(24 * HOUR),
+        ..*asking("contact/me/city")
+    });
+    let (id, text, _) = world.run_ok(shop, invite("K-7", Some(ask)));
+    restart(&mut world);
+    let awaited = world.submit(
+        shop,
+        command::AwaitPairing {
+            id,
+            seen: PairingStage::Open,
+        },
+    );
+    let scanned = world.accept_invitation(alice, &text);
+    assert_eq!(
+        (&scanned.customer, &scanned.account),
+        (&None, &None),
+        "the number is never sent"
+    );
+    let allod_sim::world::CommandResult::Answer(Ok((shown, _))) = world.wait_for(awaited) else {
+        panic!("it is known")
+    };
+    assert_eq!(
+        (&shown.words, shown.customer.as_deref()),
+        (&scanned.words, Some("K-7"))
+    );
+
+    world.run_ok(
+        shop,
+        command::Confirm {
+            id,
+            words: WordsComparison::Same,
+        },
+    );
+    world.settle();
+    assert!(world.asks(shop).is_empty(), "she has not confirmed");
+    restart(&mut world);
+    world.run_ok(
+        alice,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsComparison::Same,
+        },
+    );
+    world.run_for(Duration::from_secs(400));
+    restart(&mut world);
+    world.run_for(Duration::from_secs(400));
+
+    let asks = world.asks(alice);
+    assert_eq!(asks.len(), 1, "{asks:?}");
+    assert_eq!(
+        (asks[0].terms.as_deref(), asks[0].until.is_some()),
+        (Some("SD-BASE-DP"), true)
+    );
+    let shown = world.pairing(shop, id, PairingStage::Waiting);
+    let numbered = world.run_ok(
+        shop,
+        command::Peer {
+            name: "K-7".to_owned(),
+        },
+    );
+    assert_eq!(
+        (shown.stage, shown.person),
+        (PairingStage::Paired, Some(numbered.id))
+    );
+}
+
+#[test]
+fn an_invitation_with_a_bad_ask_or_number_is_not_made() {
+    let mut world = World::seeded(30_101);
+    let shop = world.company("shop");
+    let alice = world.person("alice");
+    let city = || *asking("contact/me/city");
+    let soon = world.wall_clock(shop).after(HOUR / 2);
+    for ask in [
+        PairingAsk {
+            until: Some(soon),
+            ..city()
+        },
+        PairingAsk {
+            required: Vec::new(),
+            ..city()
+        },
+        PairingAsk {
+            mode: Mode::Give,
+            ..city()
+        },
+        PairingAsk {
+            terms: Some("unheard-of".to_owned()),
+            ..city()
+        },
+    ] {
+        assert!(
+            world
+                .try_run(shop, invite("K-7", Some(Box::new(ask.clone()))))
+                .is_err(),
+            "{ask:?}"
+        );
+    }
+    assert!(matches!(
+        world.try_run(shop, invite("everybody", None)),
+        Err(Refusal::BadAccount { .. })
+    ));
+    assert_eq!(
+        world.try_run(alice, invite("K-7", None)),
+        Err(Refusal::OnlyCompaniesHaveAccounts {})
+    );
+    assert!(world.run_ok(shop, command::Invitations {}).is_empty());
+}
+
+/// The rows that a node reads while something happens.
+fn rows_read(world: &mut World, node: NodeId, work: impl FnOnce(&mut World)) -> usize {
+    world.settle();
+    let before = world.nodes[node.0].disk.rows_read();
+    work(world);
+    world.settle();
+    world.nodes[node.0].disk.rows_read() - before
+}
+
+#[test]
+fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_is_still_found() {
+    let mut world = World::seeded(30_102);
+    let shop = world.company("shop");
+    let alice = world.person("alice");
+    let bob = world.person("bob");
+    let (_, oldest, _) = world.run_ok(shop, invite("first", None));
+    let among_few = rows_read(&mut world, shop, |world| world.pair(shop, alice));
+    for number in 2..COMPANY_INVITATIONS_MAX {
+        world.submit(shop, invite(&number.to_string(), None));
+    }
+    let among_many = rows_read(&mut world, shop, |world| world.pair(shop, bob));
+    assert!(
+        among_many < among_few * 3 / 2,
+        "{among_few} rows, and then {among_many}"
+    );
+    let (_, newest, _) = world.run_ok(shop, invite("last", None));
+    let full = Refusal::TooManyOpen {
+        most: COMPANY_INVITATIONS_MAX as u64,
+    };
+    assert_eq!(world.try_run(shop, invite("one more", None)), Err(full));
+
+    let mut rng = TestRng::stream(30_102, "scanners");
+    let mut is_begun = |world: &mut World, text: &str| {
+        let invitation = Invitation::parse(text).unwrap();
+        let (_, noise) =
+            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+        let link = world.link_from_stranger(shop);
+        let answer = world.request_from_outside(
+            shop,
+            link,
+            Channel::Pair,
+            PairRequest::First { noise }.encode(),
+        );
+        matches!(
+            answer.map(|bytes| PairAnswer::decode(&bytes)),
+            Some(Ok(PairAnswer::Second { .. }))
+        )
+    };
+    assert!(is_begun(&mut world, &oldest));
+    let for_junk = rows_read(&mut world, shop, |world| {
+        for _ in 0..40 {
+            world.inject(
+                shop,
+                Channel::Pair,
+                PairRequest::First { noise: vec![7; 80] }.encode(),
+            );
+            world.inject(
+                shop,
+                Channel::Pair,
+                PairRequest::Named {
+                    name: [7; 16],
+                    noise: vec![7; 80],
+                }
+                .encode(),
+            );
+        }
+    });
+    assert!(for_junk < 2 * COMPANY_INVITATIONS_MAX, "{for_junk} rows");
+    assert!(is_begun(&mut world, &newest));
+}

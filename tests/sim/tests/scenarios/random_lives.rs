@@ -1,0 +1,81 @@
+//! A few of the random runs of `simulate`, as ordinary tests.
+
+use allod_sim::life::Life;
+use allod_sim::theft::Theft;
+
+#[test]
+fn a_seed_lives_the_same_life_twice_to_the_last_byte() {
+    // One seed for each fault profile.
+    for seed in 0..8 {
+        let [one, other] = [(); 2].map(|()| Life::from_seed(seed).run());
+        assert!(
+            one.steps > 100 && one.digest != [0; 32],
+            "seed {seed} lives"
+        );
+        assert_eq!(one, other, "seed {seed}");
+    }
+}
+
+#[test]
+fn two_seeds_live_two_lives() {
+    assert_ne!(
+        Life::from_seed(1).run().digest,
+        Life::from_seed(9).run().digest
+    );
+}
+
+/// Each of these seeds once found a bug, in the engine or in the checks.
+#[test]
+fn lives_that_failed_once_do_not_fail_again() {
+    for seed in [
+        44,
+        78,
+        83,
+        160,
+        167,
+        218,
+        837,
+        1_823,
+        1_911,
+        2_623,
+        101_175,
+        31_000_514,
+        91_230_551,
+        900_000_254,
+        900_001_975,
+        910_000_229,
+        910_003_029,
+        940_000_041,
+        940_000_225,
+        950_005_789,
+        7_712_270_002_353,
+    ] {
+        Life::from_seed(seed).run();
+    }
+}
+
+#[test]
+fn taking_back_holds_beside_thieves_closed_phones_and_lost_markets() {
+    let reports = Vec::from_iter((0..12).map(|seed| Theft::from_seed(seed).run()));
+    for fault in [
+        "a thief uses a backup",
+        "a device stays closed",
+        "market lost its disk",
+        "a market ends",
+    ] {
+        assert!(
+            reports
+                .iter()
+                .any(|report| report.faults.contains_key(fault)),
+            "{fault}"
+        );
+    }
+    assert!(
+        reports
+            .iter()
+            .flat_map(|report| report.events.values())
+            .sum::<u64>()
+            > 0,
+        "nothing was ever confirmed"
+    );
+}

@@ -1,0 +1,157 @@
+//! The screens of a counter code: the shop makes, prints and withdraws it, and a person scans it.
+
+use allod_harness::{
+    Engine, World,
+    browser::{Browser, BrowserSetup},
+};
+
+use super::BUTTON;
+
+const SHOP: &str = "Cave Saint-Louis";
+
+#[test]
+fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
+    for habits in super::RUNS[..2].iter().copied() {
+        let world = World::new(Engine::Sled);
+        let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
+            let mut node = world.home(name, kind);
+            if browser.habits.french {
+                node.environment
+                    .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+            }
+            node.started()
+        });
+        ana.run("set 'contact/me/name=Ana Martin' 'contact/me/phone=06 39 98 12 34'");
+        ana.run("set 'contact/me/street=18 quai Perrache' contact/me/postcode=69002 contact/me/city=Lyon");
+        let enter = |node: &allod_harness::Node, path: &str| {
+            browser.go(node.run("open")["url"].as_str().unwrap());
+            browser.go(path);
+        };
+        enter(&shop, "/code");
+        browser.run_script("document.querySelector('#purpose').value = 'DeliveryOfGoods'");
+        browser.follow(BUTTON);
+        browser.find(".note.bad");
+        browser.audit_screen("code-new");
+        browser.fill("#reason", "Pour vous livrer votre vin.");
+        browser.click("#name_needed");
+        browser.click("#address_needed");
+        browser.click("#phone_optional");
+        browser.follow(BUTTON);
+        browser.wait_for_text(
+            ".note.bad",
+            if browser.habits.french {
+                "cet ordinateur"
+            } else {
+                "this computer"
+            },
+        );
+        browser.audit_screen("code");
+        browser.follow("main a.button[href^='/code/q-']");
+        browser.audit_screen("code-sheet");
+        let text = browser.texts(".letter .code").remove(0);
+        let picture = world.directory().join("sheet.jpg");
+        browser.run_script("document.querySelector('.qr').scrollIntoView({ block: 'center' })");
+        browser.save_screenshot(&picture);
+
+        enter(&ana, "/connect");
+        browser.clicks.set(0);
+        browser.choose_file(&picture);
+        browser.wait_for_text(".lead", SHOP);
+        browser.audit_screen("code-connect");
+        assert_eq!(
+            browser.run_script("return document.querySelector('.words')"),
+            serde_json::Value::Null
+        );
+        browser.follow("[value=yes]");
+        browser.wait_for_text(".asked mark", "18 quai Perrache");
+        browser.audit_screen("code-ask");
+        browser.with_phone_size(lend_on_one_screen);
+        assert_eq!(browser.clicks.get(), 2);
+        shop.wait_for_value("contact/me/street", "ana", "18 quai Perrache");
+        shop.wait_for_refusal("contact/me/phone", "ana", "no_grant");
+        assert_eq!(
+            serde_json::json!(browser.texts(".words li")),
+            shop.run("peers show ana")["words"]
+        );
+        browser.audit_screen("code-company");
+        let scan = || {
+            browser.go(&format!("/connect?text={text}"));
+            browser.follow(BUTTON);
+        };
+        scan();
+        browser.wait_for_text(
+            "#said",
+            if browser.habits.french {
+                "déjà"
+            } else {
+                "already"
+            },
+        );
+
+        ana.run(&format!("forget '{SHOP}' --yes"));
+        enter(&shop, "/code");
+        browser.follow("a[href$='/withdraw']");
+        browser.audit_screen("code-withdraw");
+        browser.follow(BUTTON);
+        enter(&ana, "/");
+        scan();
+        browser.wait_for_text(
+            ".note.bad",
+            if browser.habits.french {
+                "retiré"
+            } else {
+                "withdrawn"
+            },
+        );
+        browser.audit_screen("code-withdrawn");
+
+        // Her consent to the shop's market is the third click.
+        let (_market, url) = crate::counter_codes::market_of(&world, &shop);
+        let picture = world.directory().join("market.png");
+        shop.run(&format!(
+            "code add --ask contact/me/street --purpose delivery --png {}",
+            picture.display()
+        ));
+        browser.go("/connect");
+        browser.clicks.set(0);
+        browser.choose_file(&picture);
+        browser.wait_for_text(".terms", &url);
+        browser.follow(BUTTON);
+        browser.follow("[value=yes]");
+        browser.follow("button.counts");
+        browser.find("#said mark");
+        assert_eq!(browser.clicks.get(), 3);
+    }
+}
+
+/// Checks that the request fits a phone's screen, with the button below all that she has to see,
+/// and lends.
+fn lend_on_one_screen(browser: &Browser) {
+    let size = browser.run_script(
+        "const page = document.documentElement; return [page.scrollWidth, page.scrollHeight]",
+    );
+    assert_eq!(size, serde_json::json!([390, 844]));
+
+    let hidden_or_below = browser.run_script(
+        "const box = selector => document.querySelector(selector).getBoundingClientRect();
+         return ['h1', '.request .soft', '.asked', '#until', '#follow', 'form .note']
+           .filter(one => !box(one).height || box(one).bottom > box('button.counts').top)",
+    );
+    assert_eq!(hidden_or_below, serde_json::json!([]));
+
+    let second_tap_lends = browser.run_script(
+        "const no = document.querySelector('#no'), box = no.getBoundingClientRect();
+         no.open = true;
+         const hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+         no.open = false;
+         return hit.matches('.counts')",
+    );
+    assert_eq!(
+        second_tap_lends, false,
+        "a double tap on the refusal must not lend"
+    );
+    browser.follow("button.counts");
+}

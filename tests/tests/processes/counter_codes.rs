@@ -1,0 +1,367 @@
+//! Tests of counter codes and of invitations with a request, on real nodes.
+
+use allod_harness::{
+    BackgroundCommand, Engine, Node, World, control::request, free_port, raw_store, until,
+};
+use allod_protocol::step::table::Key;
+use allod_tests::real::clock::Clock;
+use serde_json::json;
+
+use crate::{
+    backup::restored,
+    insights::{enter, read},
+};
+
+#[test]
+fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let ana = world.person("ana");
+    let ben = world.person("ben");
+    let picture = world.directory().join("code.png").display().to_string();
+    assert_eq!(ana.expect_refusal("code add").code, "usage");
+    assert_eq!(
+        shop.expect_refusal(&format!("code --png {picture}")).code,
+        "usage"
+    );
+    assert_eq!(
+        shop.expect_refusal("code add --ask contact/me --purpose delivery")
+            .code,
+        "usage"
+    );
+    let code = shop.run(
+        "code add --ask contact/me/city --optional contact/me/phone --purpose delivery --for 30d",
+    );
+    let id = code["id"].as_str().unwrap();
+    let text = code["code"].as_str().unwrap();
+    let said = shop
+        .run_text(&format!("code --png {picture}"))
+        .expect_success()
+        .stdout_text();
+    assert!(
+        said.contains(text) && said.contains("only works on this computer"),
+        "{said}"
+    );
+    shop.kill();
+    shop.start();
+
+    let connected = ana.run(&format!("accept --image {picture} --yes"));
+    until("the request arrives", 60, || !ana.items("asks").is_empty());
+    let customer = shop.run("peers show ana");
+    assert_eq!(
+        (&customer["words"], &customer["by_code"]),
+        (&connected["words"], &true.into())
+    );
+    assert!(customer["account"].is_null() && ana.items("asks")[0]["until"].is_string());
+    assert_eq!(
+        ana.expect_refusal(&format!("accept {text} --yes")).code,
+        "already_exists"
+    );
+
+    shop.run(&format!("code remove {}", &id[..10]));
+    assert_eq!(
+        shop.expect_refusal(&format!("code remove {id}")).code,
+        "not_found"
+    );
+    let said = ben.expect_refusal(&format!("accept {text} --yes")).message;
+    assert!(
+        said.contains("The company has withdrawn this code."),
+        "{said}"
+    );
+
+    let mut inviting =
+        shop.spawn("invite --customer K-7 --ask contact/me/email --purpose care --yes --json");
+    ben.run(&format!(
+        "accept {} --yes",
+        inviting.next_json()["invitation"].as_str().unwrap()
+    ));
+    until("the request arrives", 60, || !ben.items("asks").is_empty());
+    let invited = shop.run("peers show K-7");
+    assert!(
+        invited["peer"] == "ben" && invited["words"].is_null(),
+        "{invited}"
+    );
+}
+
+#[test]
+fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ana = world.person("ana");
+    let old = shop.run("code add --ask contact/me/city --purpose delivery");
+    assert_eq!(
+        shop.expect_refusal("code replace").exit,
+        2,
+        "it needs a yes"
+    );
+
+    let new = shop.items("code replace --yes").remove(0);
+    assert_eq!(
+        (&new["replaces"], &new["ask"], &new["addresses"]),
+        (&old["id"], &old["ask"], &old["addresses"])
+    );
+    let said = ana
+        .expect_refusal(&format!("accept {} --yes", old["code"].as_str().unwrap()))
+        .message;
+    assert!(
+        said.contains("The company has withdrawn this code."),
+        "{said}"
+    );
+
+    let tab = crate::rights_answers::Tab::of(&shop);
+    assert!(tab.get("/code/replace").contains("Replace all codes?"));
+    tab.post("/code/replace", "");
+    let [newest] = &shop.items("code")[..] else {
+        panic!("one code is in use")
+    };
+    assert_ne!(newest["id"], new["id"]);
+    ana.run(&format!(
+        "accept {} --yes",
+        newest["code"].as_str().unwrap()
+    ));
+    until("the request arrives", 60, || !ana.items("asks").is_empty());
+}
+
+#[test]
+fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let ana = world.person("ana");
+    let ben = world.person("ben");
+    let picture = world.directory().join("code.png").display().to_string();
+    for line in ["code add", "invite --yes"] {
+        assert_eq!(
+            shop.expect_refusal(&format!("{line} --app http://app.example"))
+                .code,
+            "usage"
+        );
+    }
+    assert!(shop.items("code").is_empty() && shop.items("invitations").is_empty());
+    let code = shop.run("code add --app App.example/get");
+    let link = format!("https://app.example/get#{}", code["code"].as_str().unwrap());
+    shop.kill_and_restart();
+    let said = shop
+        .run_text(&format!("code --png {picture}"))
+        .expect_success()
+        .stdout_text();
+    assert!(
+        said.contains(&link) && said.contains("Phones can’t use"),
+        "{said}"
+    );
+    let sheet = read(
+        &mut enter(&shop),
+        &format!("/code/{}", code["id"].as_str().unwrap()),
+    );
+    assert!(
+        sheet.contains("Get it at app.example/get") && sheet.contains("Phones can’t use"),
+        "{sheet}"
+    );
+    ana.run(&format!("accept --image {picture} --yes"));
+
+    let mut inviting = shop.spawn("invite --app app.example --yes --json");
+    ben.run(&format!(
+        "accept '{}' --yes",
+        inviting.next_json()["link"].as_str().unwrap()
+    ));
+}
+
+#[test]
+fn a_shop_learns_that_its_own_market_allows_more_customers() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let address = format!("127.0.0.1:{}", free_port());
+    let serve = format!("market serve --url http://{address} --listen {address} --json --scale");
+    assert_eq!(
+        world
+            .uninitialised_node("greedy")
+            .run_text(&format!("{serve} 17"))
+            .exit,
+        2
+    );
+
+    let mut market = world
+        .uninitialised_node("market")
+        .spawn(&format!("{serve} 4"));
+    market.next_json();
+    shop.run(&format!("market add http://{address} --yes"));
+    assert!(
+        !shop
+            .run_text("code add")
+            .expect_success()
+            .stdout_text()
+            .contains("Phones")
+    );
+
+    until("the shop has stored the limit", 60, || {
+        shop.stop();
+        let stored = raw_store::open(&shop, Engine::Sled)
+            .get(Key::meta("boxes-a-day").as_bytes())
+            .unwrap();
+        shop.start();
+        shop.run("markets");
+        stored.is_some()
+    });
+}
+
+#[test]
+fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_ended() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let mut ana = world.home("ana", "person");
+    let (clock, environment) = Clock::beside(&ana.home);
+    ana.environment = environment;
+    // The story ends at the true time, at which the shop runs.
+    clock.set("-4d");
+    ana.start();
+    ana.run("set contact/me/city=Lyon contact/me/name=Ana");
+    let add = "code add --ask contact/me/city --ask contact/me/name --purpose delivery";
+    let [good, withdrawn] = [(); 2].map(|()| shop.run(add));
+    shop.run(&format!(
+        "code remove {}",
+        withdrawn["id"].as_str().unwrap()
+    ));
+    let [good, withdrawn] = [&good, &withdrawn].map(|code| code["code"].as_str().unwrap());
+    shop.stop();
+
+    let scan = format!(
+        "--part\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\n{good}\r\n--part--\r\n"
+    );
+    let asked = enter(&ana).submit("/connect", "/connect", &scan).body;
+    assert!(
+        ["keep trying", "stick one over", "IP address"]
+            .iter()
+            .all(|part| asked.contains(part)),
+        "{asked}"
+    );
+    assert!(
+        !today(&ana).contains("trying"),
+        "nothing is tried without her yes"
+    );
+    keep_trying(&ana, good);
+    clock.set("-1h");
+    assert!(today(&ana).contains("within three days"));
+
+    keep_trying(&ana, good);
+    let backup = world.directory().join("backup");
+    ana.run(&format!("backup {}", backup.display()));
+    let id = request(&ana, "GET", "/v1/retries", "").json()["items"][0]["id"].take();
+    let stop = format!("/connect/retries/{}/stop", id.as_str().unwrap());
+    crate::page::presses(&ana, "/", &stop);
+    assert!(!today(&ana).contains("trying"));
+    let back = world.uninitialised_node("back");
+    restored(&back, &backup, &ana.phrase, Engine::Sled)
+        .json()
+        .unwrap();
+    assert!(today(&back.started()).contains("stopped trying when you restored"));
+
+    shop.start();
+    keep_trying(&ana, good);
+    let by_hand = request(
+        &ana,
+        "POST",
+        "/v1/accept",
+        &json!({ "text": good }).to_string(),
+    )
+    .json();
+    request(
+        &ana,
+        "POST",
+        &format!("/v1/pairings/{}/confirm", by_hand["id"].as_str().unwrap()),
+        r#"{"same":false}"#,
+    );
+    assert!(
+        !today(&ana).contains("trying"),
+        "an earlier scan does not overrule her no"
+    );
+
+    keep_trying(&ana, withdrawn);
+    keep_trying(&ana, good);
+    ana.kill_and_restart();
+    ana.run("lock");
+    clock.set("+0");
+    ana.run("unlock");
+    until("the request arrives", 60, || !ana.items("asks").is_empty());
+    let told = today(&ana);
+    assert!(
+        ["has withdrawn", "now connected", "nobody has checked"]
+            .iter()
+            .all(|part| told.contains(part)),
+        "{told}"
+    );
+    assert!(ana.items("grants").is_empty());
+
+    let mut page = enter(&ana);
+    let ask = format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap());
+    for day in ["", "2001-01-01"] {
+        let again = page
+            .submit(
+                &ask,
+                &ask,
+                &format!("lend=contact/me/city&until=day&day={day}"),
+            )
+            .body;
+        assert!(
+            again.contains(r#"city" checked>"#) && again.contains(r#"value="contact/me/name">"#),
+            "{again}"
+        );
+    }
+    page.submit(&ask, &ask, "lend=contact/me/city");
+    shop.wait_for_value("contact/me/city", "ana", "Lyon");
+    assert!(!today(&ana).contains("now connected"));
+}
+
+#[test]
+fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_market() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ana = world.person("ana");
+    let retry = |body: serde_json::Value| request(&ana, "POST", "/v1/retries", &body.to_string());
+    let invited = request(&shop, "POST", "/v1/invitations", "{}").json();
+    assert_eq!(
+        retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status,
+        400
+    );
+
+    let (_market, url) = market_of(&world, &shop);
+    let code = shop.run("code add");
+    assert_eq!(
+        retry(json!({ "text": code["code"] })).json()["error"]["id"],
+        "node-markets-not-agreed"
+    );
+    assert_eq!(
+        retry(json!({ "text": code["code"], "markets": [url] })).status,
+        200
+    );
+}
+
+/// Starts a market, adds it to the shop's, and returns it with its address.
+pub fn market_of(world: &World, shop: &Node) -> (BackgroundCommand, String) {
+    let listen = format!("127.0.0.1:{}", free_port());
+    let url = format!("http://{listen}");
+    let mut market = world.uninitialised_node("market").spawn(&format!(
+        "market serve --json --url {url} --listen {listen}"
+    ));
+    market.next_json();
+    shop.run(&format!("market add {url} --yes"));
+    (market, url)
+}
+
+fn keep_trying(node: &Node, code: &str) {
+    let text = String::from_iter(code.bytes().map(|byte| format!("%{byte:02x}")));
+    enter(node).submit("/connect", "/connect/retries", &format!("text={text}"));
+    assert!(today(node).contains("Stop trying"));
+}
+
+/// Today with all its news. A jump of the clock closes the page, so it is opened first.
+fn today(node: &Node) -> String {
+    let mut page = enter(node);
+    let mut shown = String::new();
+    if page.get("/").status != 200 {
+        page.submit("/open", "/open", "");
+    }
+    until("Today is complete", 60, || {
+        shown = page.get("/").body;
+        !shown.is_empty() && !shown.contains("there may be more")
+    });
+    shown
+}

@@ -1,0 +1,77 @@
+//! Tests that the page takes dates, numbers and labels as people type them.
+
+use allod_harness::{Engine, World, pair, until};
+
+use crate::insights::{enter, read};
+
+const MINE: &str = "/data/contact/me";
+
+#[test]
+fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let shop = world.company("shop");
+    let mut page = enter(&alice);
+    let refused = page
+        .submit("/first/details", "/me", "country=France&birthday=17/03/84")
+        .body;
+    assert!(
+        ["value=\"France\"", "value=\"17/03/84\"", "full year"]
+            .iter()
+            .all(|part| refused.contains(part))
+    );
+    page.submit(
+        "/first/details",
+        "/me",
+        "country=France&birthday=03/04/1984",
+    );
+    assert!(page.get(MINE).body.contains("was saved as 3 April 1984"));
+    page.submit(
+        MINE,
+        "/set",
+        "record=contact/me&what=Date+of+birth&is=17+mars+1984",
+    );
+    assert_eq!(alice.get("contact/me/birthday"), "1984-03-17");
+    page.submit(MINE, "/add", "kind=document&title=Lamp&amount=1+234,56+€");
+    assert_eq!(alice.get("document/lamp/amount"), "1234.56");
+
+    page.submit(MINE, "/set", "record=contact/me&what=Thé+préféré&is=Oolong");
+    assert!(read(&mut page, MINE).contains("Thé préféréOolong"));
+    alice.run("remove contact/me/the_prefere --yes");
+    alice.run("set contact/me/the_prefere=Sencha");
+    assert!(
+        !read(&mut page, MINE).contains("préféré"),
+        "a label goes with its last value"
+    );
+
+    pair(&alice, &shop);
+    let list = world.directory().join("list.csv");
+    std::fs::write(
+        &list,
+        "Name;Email;Vin préféré;Impayés\nAna;a@example.org;Morgon;\nBob;b@example.org;;oui\n",
+    )
+    .unwrap();
+    shop.run(&format!("import {} --kind contact", list.display()));
+    assert!(read(&mut enter(&shop), "/data/contact/ana").contains("Vin préféréMorgon"));
+    shop.run("set contact/ana/city=Lyon --about alice");
+    let id = alice.run("rights request shop access --yes")["request"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    until("the request is there", 20, || {
+        !shop.items("rights --in").is_empty()
+    });
+    shop.run(&format!("rights answer {id} done --yes"));
+    until("she reads the label", 20, || {
+        page.get(&format!("/requests/{id}"))
+            .body
+            .contains("Vin préféré")
+    });
+    assert!(
+        read(&mut page, &format!("/requests/{id}")).contains("Tell me what data you hold about me")
+    );
+    assert!(
+        alice.items("search Impayés").is_empty(),
+        "she gets only the labels of her own values"
+    );
+}
