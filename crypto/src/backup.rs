@@ -113,6 +113,7 @@ impl BackupSealer {
 
         let aad = part_aad(&self.id, self.next_index, position);
         self.next_index += 1;
+        // Four bytes are reserved for the length, which is filled in below.
         let mut part = seal_with_prefix(
             &[0; 4],
             &self.key,
@@ -158,6 +159,7 @@ impl BackupHeader {
             return Err(BackupError::Newer { version });
         }
 
+        // The magic (8 bytes) and the version (2) are followed by the id (16) and the seal.
         let sealed = content[26..].first_chunk().ok_or(BackupError::Damaged)?;
         let id = content[10..].first_chunk().ok_or(BackupError::Damaged)?;
         Ok(BackupHeader {
@@ -222,6 +224,8 @@ fn header_aad(id: &[u8; 16]) -> Vec<u8> {
     Aad::new(b"backup-header").id(id).finish()
 }
 
+/// The AAD that binds a part to its backup, its index and whether it is the last, so that no part
+/// can be moved or dropped unnoticed.
 fn part_aad(id: &[u8; 16], index: u64, position: PartPosition) -> Vec<u8> {
     Aad::new(b"backup-part")
         .id(id)

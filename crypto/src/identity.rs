@@ -94,6 +94,7 @@ impl VerifyKey {
         self.verify_raw(&with_domain_prefix(domain, bytes), signature)
     }
 
+    /// Verifies a signature over exactly these bytes, without adding a domain separator.
     fn verify_raw(&self, signed: &[u8], signature: &[u8; 64]) -> Result<(), BadSignature> {
         VerifyingKey::from_bytes(&self.0)
             .and_then(|key| key.verify_strict(signed, &Signature::from_bytes(signature)))
@@ -141,12 +142,14 @@ impl AgreementIdentity {
 
 opaque_debug!(SigningIdentity, VerifyKey, AgreementIdentity);
 
-/// Whether an X25519 public key contributes to a shared secret. Trying one scalar suffices, since
-/// every clamped scalar is a multiple of the cofactor.
+/// Whether an X25519 public key is not of small order, so that the shared secret depends on our own
+/// key. Trying one scalar suffices, since every clamped scalar is a multiple of the cofactor.
 pub(crate) fn is_contributory(public: &[u8; 32]) -> bool {
     x25519_dalek::x25519([1; 32], *public) != [0; 32]
 }
 
+/// The bytes that are really signed: `u8 length of domain ‖ domain ‖ bytes`. The prefix keeps a
+/// signature from being valid for another purpose.
 fn with_domain_prefix(domain: &'static str, bytes: &[u8]) -> Vec<u8> {
     let length =
         u8::try_from(domain.len()).expect("signature domains are short words in the source");

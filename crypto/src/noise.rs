@@ -73,6 +73,8 @@ impl Handshake {
         )
     }
 
+    /// Sets up `snow`'s handshake with our static key `private`, and the psk at position 0. Its
+    /// ephemeral key is generated from `seed`.
     fn build(
         pattern: &'static str,
         role: NoiseRole,
@@ -103,6 +105,8 @@ impl Handshake {
 
     /// Returns our next handshake message, which carries `payload`.
     pub(crate) fn write_message(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeError> {
+        // A message has at most two keys (ephemeral and static) and two tags (static key and
+        // payload).
         let mut message = vec![0; payload.len() + 2 * (DH_BYTES + TAG_BYTES)];
         let length = self
             .0
@@ -161,6 +165,8 @@ pub(crate) struct Split {
     pub(crate) hash: [u8; 32],
 }
 
+/// Derives the seed of a handshake's ephemeral key. It mixes fresh randomness with our static key,
+/// so that a weak generator alone does not reveal it.
 fn ephemeral_seed(private: &[u8; 32], rng: &mut dyn CryptoRng) -> SecretKey {
     let fresh = SecretKey::random(rng);
     SecretKey::from_hkdf(
@@ -171,6 +177,7 @@ fn ephemeral_seed(private: &[u8; 32], rng: &mut dyn CryptoRng) -> SecretKey {
 }
 
 struct Resolver {
+    /// The seed of the random stream from which `snow` generates its ephemeral key.
     seed: SecretKey,
 }
 
@@ -235,6 +242,7 @@ impl Dh for X25519 {
         DH_BYTES
     }
 
+    /// Sets the private key, and computes its public key.
     fn set(&mut self, privkey: &[u8]) {
         self.private.copy_from_slice(privkey);
         self.public = AgreementIdentity::from_bytes(&self.private).public();
@@ -255,6 +263,8 @@ impl Dh for X25519 {
         self.private.as_slice()
     }
 
+    /// Writes the Diffie-Hellman secret to the start of `out`. Fails if the peer's key has small
+    /// order.
     fn dh(&self, pubkey: &[u8], out: &mut [u8]) -> Result<(), snow::Error> {
         // `snow` passes a buffer that is longer than the key.
         let peer_public = pubkey.first_chunk().ok_or(snow::Error::Dh)?;

@@ -56,6 +56,7 @@ impl Phrase {
         Phrase(SecretKey::from_bytes(*root))
     }
 
+    /// The 32-byte root secret that the words encode.
     pub(crate) fn root(&self) -> &SecretKey {
         &self.0
     }
@@ -108,7 +109,8 @@ impl Phrase {
         self.0.derive(b"allod/root/backup/1")
     }
 
-    /// The key of the vault's recovery slot.
+    /// The key that seals a copy of the vault key in the vault file, so that the phrase can open
+    /// the vault.
     pub(crate) fn slot_key(&self) -> SecretKey {
         self.0.derive(b"allod/root/vault-slot/1")
     }

@@ -46,9 +46,11 @@ pub enum Domain {
     VaultSlot,
     /// The vault's content, under the vault key.
     VaultContent,
-    /// A data key at rest, under the key of its bucket.
+    /// A data key at rest, under the key of its bucket. Nothing but the test vectors uses this
+    /// domain.
     BucketKeys,
-    /// One stored row, under its data key.
+    /// One stored row under the key of its bucket, or a part of a stored file under that file's
+    /// key.
     Row,
     /// An entry's body, which is kept, under its body key.
     EntryBody,
@@ -260,6 +262,7 @@ pub fn seal_with_prefix(
         Suite::Whole => {
             let start = sealed.len();
             push_padded(&mut sealed, plaintext, padding, body_bytes);
+            // The cipher's nonce is zero, since its key is derived for this one value.
             let tag = encrypt(&cipher, &Nonce::default(), &aad_hash, &mut sealed[start..]);
             sealed.extend_from_slice(&tag);
         }
@@ -390,6 +393,7 @@ impl Suite {
         }
     }
 
+    /// The number that identifies the suite in a sealed value's header.
     fn number(self) -> u16 {
         match self {
             Suite::Whole => 2,
@@ -426,13 +430,16 @@ impl ChunkPosition {
         ChunkPosition { index, is_last }
     }
 
-    /// All chunks of one body are encrypted with one key, so their nonces must differ.
+    /// The cipher's nonce for this chunk, which holds its index. All chunks of one body are
+    /// encrypted with one key, so their nonces must differ.
     fn nonce(&self) -> Nonce {
         let mut nonce = Nonce::default();
         nonce[..4].copy_from_slice(&self.index.to_le_bytes());
         nonce
     }
 
+    /// The AAD of this chunk: the hash of the caller's AAD, the chunk's index, and whether it is
+    /// the last. So chunks can't be reordered or cut off unnoticed.
     fn aad(&self, aad_hash: &[u8; 32]) -> [u8; 37] {
         let mut aad = [0; 37];
         aad[..32].copy_from_slice(aad_hash);
@@ -493,12 +500,14 @@ fn committed_cipher(
     (cipher, commitment)
 }
 
+/// Encrypts `buffer` in place, and returns the authentication tag.
 fn encrypt(cipher: &ChaCha20Poly1305, nonce: &Nonce, aad: &[u8], buffer: &mut [u8]) -> Tag {
     cipher
         .encrypt_inout_detached(nonce, aad, buffer.into())
         .expect("ChaCha20 takes up to 256 GiB, and a body is shorter than 4 GiB")
 }
 
+/// Verifies `tag`, and decrypts `buffer` in place.
 fn decrypt(
     cipher: &ChaCha20Poly1305,
     nonce: &Nonce,
@@ -512,6 +521,8 @@ fn decrypt(
         .map_err(|_| OpenError)
 }
 
+/// Decrypts a body that was sealed in one piece, and leaves its padding on. A body above the size
+/// of one chunk is refused, since it would have been split.
 fn open_whole(
     cipher: &ChaCha20Poly1305,
     aad_hash: &[u8; 32],
@@ -527,6 +538,7 @@ fn open_whole(
     Ok(body)
 }
 
+/// Decrypts a body that was sealed in chunks, each with its own tag, and leaves its padding on.
 fn open_chunks(
     cipher: &ChaCha20Poly1305,
     aad_hash: &[u8; 32],
@@ -578,7 +590,8 @@ fn push_padded(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes
     out.resize(end, 0);
 }
 
-/// Takes the padding off, and refuses any that this kind of padding does not allow.
+/// Returns the plaintext inside `length ‖ plaintext ‖ zeros`. Padding that is not all zeros is
+/// refused, and so is Padmé padding of the wrong size.
 fn strip_padding(
     mut body: Zeroizing<Vec<u8>>,
     padding: Padding,

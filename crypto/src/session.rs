@@ -35,6 +35,7 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
+    /// The byte that identifies the kind in a message's AAD.
     fn byte(self) -> u8 {
         match self {
             MessageKind::Request => 1,
@@ -130,6 +131,8 @@ pub struct SessionKeys {
 }
 
 impl SessionKeys {
+    /// Derives a key for each direction from the result of a Noise handshake. Our `role` decides
+    /// which of them is for sending.
     fn new(split: Split, role: NoiseRole) -> SessionKeys {
         let from_initiator = direction_key(&split.from_initiator, &split.hash);
         let from_responder = direction_key(&split.from_responder, &split.hash);
@@ -197,6 +200,8 @@ impl SessionKeys {
 
 opaque_debug!(SessionKeys);
 
+/// Derives the key that seals one direction of a session, from Noise's key for that direction and
+/// the handshake's hash.
 fn direction_key(split: &SecretKey, hash: &[u8; 32]) -> SecretKey {
     split.derive_parts(&[b"allod/session/1", hash])
 }
@@ -242,21 +247,27 @@ impl ReplayWindow {
         true
     }
 
+    /// Locates a counter in the ring of bits `seen`. Returns the index of its word, and the mask of
+    /// its bit.
     fn word_and_bit(counter: u64) -> (usize, u64) {
         let slot = counter % REPLAY_WINDOW_MESSAGES;
         ((slot / 64) as usize, 1 << (slot % 64))
     }
 
+    /// Whether the bit that records this counter as seen is set. That is meaningful only inside the
+    /// window.
     fn is_marked(&self, counter: u64) -> bool {
         let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] & bit != 0
     }
 
+    /// Records a counter as seen.
     fn mark(&mut self, counter: u64) {
         let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] |= bit;
     }
 
+    /// Clears this counter's bit, which an older counter may have set.
     fn unmark(&mut self, counter: u64) {
         let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] &= !bit;

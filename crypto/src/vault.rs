@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! passphrase ─Argon2id─┐
-//!                      ├─ slot ─> vault key ─> root, index key, 256 bucket keys ─> data keys (in the store) ─> rows
+//!                      ├─ slot ─> vault key ─> root, index key, 256 bucket keys ─> rows
 //! phrase (root) ─HKDF──┘
 //! ```
 //!
@@ -12,9 +12,10 @@
 //! passphrase also changes the vault key, or the old passphrase and an old file would open the
 //! current vault.
 //!
-//! Removing data rotates its bucket's key. [`Vault::begin_rotation`] generates the new key and
-//! keeps the old one while the data keys are rewrapped. [`Vault::finish_rotation`] drops the old
-//! key and generates a new vault key. The vault is saved between the two, so a crash loses nothing.
+//! Each stored row belongs to one of 256 buckets, and is sealed under that bucket's key. Removing
+//! data rotates the key. [`Vault::begin_rotation`] generates the new key and keeps the old one
+//! while the rows are resealed. [`Vault::finish_rotation`] drops the old key and generates a new
+//! vault key. The vault is saved between the two, so a crash loses nothing.
 //!
 //! Nothing here touches a file. The caller writes the bytes to disk.
 
@@ -35,7 +36,7 @@ use crate::{
     seal::{Domain, OpenError, Padding, open, seal},
 };
 
-/// The number of buckets. Removing data rewraps only the data keys of one of them.
+/// The number of buckets. Removing data reseals only the rows of one of them.
 pub const BUCKETS: usize = 256;
 
 /// How many expanded signing keys an open vault caches.
@@ -90,8 +91,8 @@ pub enum UnlockError {
     },
 }
 
-/// A rotation of this bucket is in progress. Starting another would lose the data keys under the
-/// older bucket key.
+/// A rotation of this bucket is in progress. Starting another would lose the rows that are still
+/// sealed under the older bucket key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("bucket {bucket} is being rotated already")]
 pub struct RotationInProgress {
@@ -99,7 +100,7 @@ pub struct RotationInProgress {
     pub bucket: u8,
 }
 
-/// The wrapping keys for one 256th of all data keys.
+/// The key that seals one 256th of all stored rows, and the previous key while it is being rotated.
 pub struct Bucket {
     generation: u32,
     key: SecretKey,
@@ -115,12 +116,12 @@ impl Bucket {
         }
     }
 
-    /// How often the key has been rotated. It is stored beside each wrapped data key.
+    /// How often the key has been rotated. It is stored in front of each sealed row.
     pub fn generation(&self) -> u32 {
         self.generation
     }
 
-    /// The key under which data keys are wrapped.
+    /// The current key, under which this bucket's rows are sealed.
     pub fn key(&self) -> &SecretKey {
         &self.key
     }
@@ -132,7 +133,8 @@ impl Bucket {
             .map(|(generation, key)| (*generation, key))
     }
 
-    /// The wrapping key of this generation, if the bucket still has it.
+    /// The bucket's key of this generation: the current one, or the previous one during a rotation.
+    /// `None` for any other.
     pub fn key_of(&self, generation: u32) -> Option<&SecretKey> {
         if generation == self.generation {
             return Some(&self.key);
@@ -167,6 +169,8 @@ impl Vault {
         (vault, phrase)
     }
 
+    /// Creates a vault with fresh keys, which `phrase` can recover. `cost` has the Argon2
+    /// parameters for its passphrase.
     fn create_at_cost(
         protection: Protection<'_>,
         phrase: &Phrase,
@@ -252,17 +256,18 @@ impl Vault {
         }
     }
 
-    /// The wrapping keys of the bucket with this number.
+    /// The keys that seal the rows of the bucket with this number.
     pub fn bucket(&self, bucket: u8) -> &Bucket {
         &self.buckets[usize::from(bucket)]
     }
 
-    /// The key that blinds names in the store.
+    /// The HMAC key with which names are hashed before they become part of a store key.
     pub fn index_key(&self) -> &SecretKey {
         &self.index_key
     }
 
-    /// Signs with the identity of a seed, as [`SigningIdentity::sign`].
+    /// Signs with the Ed25519 key of `seed`, as [`SigningIdentity::sign`] does. The most recently
+    /// used keys are cached, since expanding a seed costs as much as a signature.
     pub fn sign(&self, seed: &[u8; 32], domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         let mut signers = self.signers.borrow_mut();
         let position = signers
@@ -289,6 +294,8 @@ impl Vault {
 
     /// The bytes of the vault file. The caller must replace the old file atomically and durably.
     pub fn to_bytes(&self, rng: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
+        // The vault key is stored twice: for the passphrase (or in the clear), and for the recovery
+        // phrase.
         let vault_key = self.vault_key.expose();
         let open_slot = match &self.passphrase {
             None => UnlockSlot::Clear(self.vault_key.duplicate()),
@@ -376,6 +383,8 @@ impl LockedVault {
         )
     }
 
+    /// Opens the vault through one of its slots. A slot, `sealed`, is a copy of the vault key under
+    /// a `key` that comes from the passphrase or the recovery phrase.
     fn unlock_slot(
         &self,
         key: &SecretKey,
@@ -387,6 +396,8 @@ impl LockedVault {
         self.unlock_content(SecretKey::from_slice(&vault_key).ok_or(UnlockError::Damaged)?)
     }
 
+    /// Decrypts the vault's content with the vault key, and returns the open vault. Any failure
+    /// means damage, since the key came from the file itself.
     fn unlock_content(&self, vault_key: SecretKey) -> Result<Vault, UnlockError> {
         let aad = file::content_aad(self.protection());
         let content = open(
@@ -423,6 +434,8 @@ impl LockedVault {
 
 opaque_debug!(Vault, LockedVault);
 
+/// Derives the key of a new passphrase with Argon2id and a fresh salt. `None` if the vault is to
+/// have no passphrase.
 fn new_passphrase_key(
     protection: Protection<'_>,
     cost: Cost,

@@ -96,6 +96,7 @@ pub fn is_usable(public: &[u8; PUBLIC_BYTES]) -> bool {
     parse_public_key(public).is_ok()
 }
 
+/// Parses an X-Wing public key, and refuses one whose X25519 half has small order.
 fn parse_public_key(public: &[u8; PUBLIC_BYTES]) -> Result<EncapsulationKey, BadXWing> {
     let (_, agreement) = public
         .split_last_chunk::<AGREEMENT_BYTES>()

@@ -124,6 +124,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     ]
 }
 
+/// Handles `ShowOpenApi`: returns the OpenAPI document.
 async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
     blocking(|| Ok(openapi())).await
 }
@@ -146,6 +147,7 @@ async fn no_method(uri: Uri) -> allod_app::server::ApiError {
 struct WeakShards(Weak<Shards>);
 
 impl allod_page::server::Shards for WeakShards {
+    /// The number of this node's shard, and the numbers of all shards of the company.
     fn numbers(&self) -> Option<(u8, Vec<u8>)> {
         let shards = self.0.upgrade()?;
         let members = shards.members();

@@ -134,6 +134,7 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
     Ok(daemon)
 }
 
+/// The link that opens the page of one actor's node in the demo.
 async fn page_link(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
     let (_, daemon) = daemons
         .iter()
@@ -157,6 +158,7 @@ fn end_with_stdin(ending: watch::Sender<bool>) {
     });
 }
 
+/// Ends the demo when a stop signal comes.
 fn end_with_signal(mut signals: Signals, ending: watch::Sender<bool>) {
     tokio::spawn(async move {
         signals.next().await;

@@ -89,6 +89,8 @@ impl Fence {
     }
 }
 
+/// Middleware that refuses the operations in [`REFUSED`], and accepting an invitation that leads
+/// outside the demo.
 async fn enforce_fence(
     State(fence): State<Fence>,
     request: Request,

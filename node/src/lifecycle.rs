@@ -56,9 +56,12 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `ShowStatus`. It also answers while the node is locked or does not hold its shard's
+/// lease, but then without the counts.
 async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
     let node = api.node();
     let is_brief = request.brief;
+    // The engine of a shard may hang on its database, so the wait ends when the lease lapses.
     let engine_status = tokio::select! {
         biased;
         _ = node.lease.wait_until_lapsed() => None,
@@ -82,6 +85,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
     } else {
         VaultState::Sealed
     };
+    // This is the time since which the database has not answered, if it is down.
     let awaited = node
         .lease
         .database_outage()
@@ -218,6 +222,8 @@ async fn last_peer_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
     }))
 }
 
+/// Makes the node listen on all interfaces, so that other machines can reach it. Returns the listen
+/// addresses.
 async fn let_others_reach(api: Api, _: LetOthersReach) -> Reply<ListeningJson> {
     let listen = api
         .node()
@@ -253,7 +259,8 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     })
 }
 
-/// The key to the vault that a request offers: a passphrase, the 24 words, or nothing.
+/// The key to the vault that a request offers: a passphrase, the recovery phrase of 24 words, or
+/// nothing. Both at once are refused.
 fn parse_key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<VaultSecret, Failure> {
     match (passphrase, phrase) {
         (Some(passphrase), None) => Ok(VaultSecret::Passphrase(passphrase.into_zeroizing())),
@@ -266,6 +273,9 @@ fn parse_key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Vault
     }
 }
 
+/// Opens the vault with a passphrase or the recovery phrase, and wakes the background tasks that
+/// rest while it is locked. `inside` is set if the request comes from this process, as the page's
+/// do.
 async fn unlock(
     api: Api,
     inside: Option<Extension<InternalRequest>>,
@@ -299,6 +309,8 @@ async fn unlock(
     })
 }
 
+/// Changes the vault's passphrase, or removes it if the request has no new one. If the page keeps
+/// the passphrase in the system's keyring, that copy is updated.
 async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
     let old = parse_key(request.old, request.phrase)?;
     let new = request.next.map(Secret::into_zeroizing);
@@ -313,7 +325,8 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
         .run_to_completion(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
-                // An assistant can write that choice into `page.toml` itself.
+                // While an assistant is connected, the passphrase is not stored: an assistant could
+                // have turned the keyring on in `page.toml` itself.
                 let stored = if node.gate.is_closed() { None } else { new };
                 page.set_keyring(stored).await;
             }
@@ -325,11 +338,14 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
     })
 }
 
+/// Creates a link that opens the node's page in a browser.
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
     let url = page_of(&api).create_link().await?;
     Ok(OpenedJson { url })
 }
 
+/// Runs the doctor's checks. Those of the features are skipped while the node does not hold its
+/// shard's lease.
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
     let defences = allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences()));
@@ -352,8 +368,9 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     Ok(report(checks))
 }
 
-/// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly,
-/// and miss that.
+/// Returns a failed check if the rows that a company's shards share are damaged, which it finds out
+/// by running a small command through the API. Such a shard serves nobody, and the other checks
+/// miss that because they ask the engine directly.
 async fn check_shared_rows(api: &Api) -> Option<Check> {
     const TIMEOUT: Duration = Duration::from_secs(1);
     // Only a shard has shared rows.
@@ -372,7 +389,7 @@ fn page_of(api: &Api) -> Page {
     api.state::<OnceLock<Page>>()
         .get()
         .cloned()
-        .expect("`control::router` sets it before any route runs")
+        .expect("`control::build_router` sets it before any route runs")
 }
 
 #[cfg(test)]

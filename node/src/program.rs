@@ -146,6 +146,7 @@ fn print_error(error: &CliError) {
     }
 }
 
+/// Parses the command line. Returns the typed arguments, and clap's raw matches too.
 fn parse(
     command: &mut Command,
     typed: &[OsString],
@@ -275,7 +276,9 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
     outcome
 }
 
-/// Runs a command, with the steps for assistants, shards and waiting asks around it.
+/// Runs a command with the steps around it. Before, it asks for the passphrase if an assistant
+/// makes that necessary, and selects the shard. Afterwards, it prints notes about shards and
+/// reminds of open asks.
 async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
     let name = matches.subcommand_name().unwrap_or_default();
     assistants::prompt_for_passphrase_if_needed(session, name).await?;
@@ -334,6 +337,7 @@ async fn wait_for_stop_signal() -> CliError {
     };
     match signals.next().await {
         StopSignal::Interrupt => CliError::Interrupted,
+        // By convention, the exit code is 128 plus the signal's number.
         StopSignal::Terminate => CliError::Terminated(143),
         StopSignal::HangUp => CliError::Terminated(129),
     }
@@ -409,8 +413,8 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     options
 }
 
-/// Prints the warning about an older copy for the person, since the log is in English and names
-/// nobody.
+/// Warns on stderr that this home is older than a state which these peers have seen. The log says
+/// so too, but in English and without names.
 fn warn_of_older_copy(peers: &[String]) {
     eprint_line(&join_with_hint(
         Messages::of(lang()).two_lines(msg!("doctor-peers-older", peers = peers.join(", "))),

@@ -425,7 +425,8 @@ async fn bind_gateway(
     Ok(Listener::bind(&gateway, dir).await?)
 }
 
-/// Starts the gateway's server. Returns its URL and its task.
+/// Starts the gateway's server, and stores its URL for `status`. Returns the URL and the server's
+/// task.
 fn spawn_gateway(listener: Listener, api: Api, router: Router) -> (String, JoinHandle<()>) {
     let gateway_url = api.state::<GatewayUrl>();
     let url = gateway_url
@@ -601,6 +602,8 @@ fn print_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> 
     out.flush()
 }
 
+/// The JSON line that tells the starting program that the node is ready, with its addresses, its
+/// socket and its role.
 fn ready_json(daemon: &Daemon) -> serde_json::Value {
     let listen = daemon.node.bound_addresses();
     let mut line =
@@ -667,6 +670,7 @@ async fn stop_engine(node: &Node, takeover: Option<&Takeover>) -> bool {
     true
 }
 
+/// The exit that is assumed when the engine's thread has ended without reporting one.
 fn thread_gone() -> ThreadExit {
     ThreadExit::Engine("its thread is gone".to_owned())
 }

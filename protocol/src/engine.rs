@@ -163,7 +163,8 @@ pub struct Engine {
     state: EngineState,
 }
 
-/// The engine's state that is not stored.
+/// The engine's in-memory state. [`Engine::open`] creates it at each start, and none of it is
+/// stored.
 struct EngineState {
     settings: Settings,
     sessions: Sessions,
@@ -175,13 +176,15 @@ struct EngineState {
     replies: PendingReplies,
     delayed_reads: DelayedReads,
     cache: ReadCache,
-    /// What this step has to pass on to the commands that wait.
+    /// The events that the current step has produced for waiting commands. They are cleared after
+    /// each step.
     wait_events: Vec<WaitEvent>,
     uses: UseCounter,
     audit: AuditBuffer,
     hints: Hints,
     probes: Probes,
-    /// Keyed by the outbound id of the dial, and later by that of the hello.
+    /// The running searches for peers that have moved. Each is keyed by the outbound id of its
+    /// dial, and later by that of its hello.
     searches: BTreeMap<OutboundId, Search>,
     listen_addresses: Vec<String>,
     /// When to tell peers about a change of our listening addresses.
@@ -193,8 +196,9 @@ struct EngineState {
     protected_links: BTreeSet<Link>,
     /// The links that we opened, and the peers to which we sent a hello over each.
     outbound_links: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// The links that came through a mailbox of ours, and whom each serves.
+    /// The links that came in through one of our boxes at a market, each with whom that box is for.
     mailbox_links: BTreeMap<Link, BoxAudience>,
+    /// The running pass that updates the market boxes of all relationships. `None` once it is done.
     mailbox_review: Option<MailboxReview>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
@@ -205,6 +209,7 @@ struct EngineState {
     may_have_jobs: bool,
     /// The job that ran most recently.
     last_job: Option<Key>,
+    /// Whether the tags by which we recognise gossip hints still have to be computed for this hour.
     are_hints_stale: bool,
     /// The cursor of the search for peers that know an outdated address of ours. `None` once the
     /// search is done.
@@ -226,7 +231,8 @@ struct EngineState {
     next_reseal: Option<Duration>,
     /// No session is dismissed before this time, because the candidates were busy.
     dismissals_resume_at: Duration,
-    /// What each peer has made us send in sessions through markets.
+    /// The bytes that each peer has made us send in sessions through markets, which are
+    /// rate-limited.
     frame_shares: Shares,
     /// When each of our limits was last reached, and by whom.
     reached_limits: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,
@@ -428,8 +434,9 @@ impl Engine {
         &mut self.vault
     }
 
-    /// Begins or ends the rotation of a bucket's key if that is due. Such a step writes nothing and
-    /// does no other work.
+    /// Begins or ends the rotation of a storage bucket's key, if the next job needs that. It then
+    /// returns a step that only tells the driver to rewrite the vault file. `None` means that the
+    /// event is to be handled as usual.
     fn rotate_key_if_due(
         &mut self,
         event: &Event,
@@ -476,10 +483,13 @@ impl Engine {
 }
 
 impl EngineState {
-    /// Resumes the work of an earlier run. A company's waiting peers are read later, by the
-    /// dialler.
+    /// Resumes the work of an earlier run when the engine opens: background jobs, recalls, market
+    /// boxes and invitations. A person's peers are scheduled for dialling here. A company reads the
+    /// peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         crate::operations::layout::require_current(tx)?;
+        // Records whether this home lends as a company or as a person. If that has changed, the
+        // grants with a `*` are suspended.
         reassign::adopt_rule(tx, self.settings.kind)?;
         self.settings.platform.save(tx)?;
         if self.settings.kind == NodeKind::Company {
@@ -500,8 +510,9 @@ impl EngineState {
         Ok(self.pairings.load_stored(tx)?)
     }
 
-    /// Erases the pairings of a person that were never confirmed, and plans a dial to every other
-    /// peer that has an address, unless its relationship is settled.
+    /// Goes through a person's relationships at the start. It erases those that were not confirmed
+    /// in time, and schedules a dial to every other peer that can be dialled, unless the
+    /// relationship is closed and nothing is left to exchange.
     fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for relationship in Relationship::load_all(tx)? {
             if erase_unconfirmed(tx, &relationship, tx.now)? {
@@ -525,9 +536,10 @@ impl EngineState {
         Ok(())
     }
 
-    /// Passes an event to its handler. The outbound id tells whether a dial or a request belongs to
-    /// a probe, a search or a recall, so those arms come before the general ones.
+    /// Passes an event to its handler.
     fn route_event(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
+        // The outbound id shows whether a dial or a request belongs to a probe of a peer's former
+        // home, a search for a moved peer, or a recall. Those arms come before the general ones.
         match event {
             Event::Command { ticket, command } => {
                 self.run_command_and_count_revision(tx, ticket, command)
@@ -650,13 +662,16 @@ impl EngineState {
         }
     }
 
+    /// A new id for a dial, a request or a post, by which the event with its result is matched to
+    /// it.
     fn new_outbound_id(&mut self) -> OutboundId {
         self.next_outbound_id += 1;
         OutboundId(self.next_outbound_id)
     }
 
-    /// Stores the uses that were counted in memory, and reports them to their lenders: at once in a
-    /// session, or else in a kept message.
+    /// Stores the uses of lent values that were counted in memory, and reports them to their
+    /// lenders. A connected lender gets the report at once, unless it has had too many lately. For
+    /// an offline one, a post to its market boxes is scheduled.
     fn flush_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.flush(tx)? {
             if self.sessions.admit_report(id)
@@ -672,8 +687,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Subscribes to all hint topics or to none, since any other set would identify this node. A
-    /// person dials every peer anyway and needs none.
+    /// Records that the network is up. The first time, a company or a gossip carrier also
+    /// subscribes to all topics of gossip hints, since any subset would identify the node. A person
+    /// dials every peer anyway and needs no hints.
     fn subscribe_to_hints(&mut self, tx: &mut Tx<'_>) {
         let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Company;
         let was_network_up = std::mem::replace(&mut self.is_network_up, true);
@@ -684,8 +700,9 @@ impl EngineState {
         }
     }
 
-    /// Ends a step. It sends new entries to connected peers, and dials the others and publishes
-    /// hints for them.
+    /// Does the follow-up work that any event may have caused. It drops the in-memory state of
+    /// erased relationships, answers waiting commands, closes unused links, notifies each peer for
+    /// which there is something new, and updates the feed and the counts.
     fn finish_step(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.apply_notes(tx)?;
         for id in tx.take_erased() {
@@ -701,6 +718,7 @@ impl EngineState {
         }
 
         self.redial_counters(tx);
+        // Values that this step took into our own records, such as gifts, go on to their holders.
         let received = std::mem::take(&mut tx.received_fields);
         if !received.is_empty() {
             self.deliver_changes(tx, &received, &[])?;
@@ -723,8 +741,9 @@ impl EngineState {
         Ok(self.update_census(tx)?)
     }
 
-    /// Gets a step's changes to a peer: over its session if it is connected, and otherwise by a
-    /// kept message, a dial and a hint.
+    /// Gets a step's changes to a peer. A connected peer gets them over its session. For any other,
+    /// this schedules a post to its market boxes and a dial, and publishes a gossip hint that asks
+    /// it to call.
     fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if let Some(session) = self.sessions.newest(id) {
             self.sessions.request_sync(session);

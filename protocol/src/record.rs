@@ -133,11 +133,12 @@ pub struct VersionedValue {
     pub at: Timestamp,
 }
 
-/// The counts of the store.
+/// Loads the stored number of our records and fields.
 pub fn load_counts(tx: &Tx<'_>) -> StoreResult<Counts> {
     Ok(tx.get(&Key::meta("counts"))?.unwrap_or_default())
 }
 
+/// Returns the store key of a record's row, and the record's tag, which is its blinded path.
 fn key_and_tag(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
     let tag = tx.record_tag(record);
     (Key::record(tx.kind_tag(&record.kind), tag), tag)
@@ -149,7 +150,8 @@ pub(crate) fn find_row(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<R
     tx.get_packed(&key)
 }
 
-/// Whether no record had this tag when the step began, and none has it now.
+/// Whether no record has this tag (a blinded path), and none with it was removed before this step.
+/// `kind` is the tag of the record's kind.
 pub(crate) fn is_tag_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
     let was_removed = tx.had_rows(Table::Tombstones)? && tx.has(&Key::tombstone(tag))?;
     Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
@@ -166,8 +168,8 @@ fn require_row(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
     }
 }
 
-/// Notes that a record stops being about a peer. Its versions up to here were about that peer,
-/// except those just `written`.
+/// Records that a record stops being about a peer, by storing the last version that was about that
+/// peer. The fields that this step has just `written` already belong to the new subject.
 pub(crate) fn mark_subject_changed(
     tx: &mut Tx<'_>,
     record: &RecordPath,
@@ -301,6 +303,8 @@ pub fn read_field(tx: &Tx<'_>, path: &FieldPath) -> StepResult<FieldView> {
     find_field_view(tx, &row, path)?.ok_or_else(|| no_field_refusal(&row, path).into())
 }
 
+/// Returns the view of one field of a record whose row was already read, including the built-in
+/// field `id`. `None` if the record has no such field.
 fn find_field_view(
     tx: &Tx<'_>,
     row: &RecordRow,
@@ -330,6 +334,8 @@ fn find_field_view(
     }))
 }
 
+/// Builds the refusal for a field that a record lacks. It suggests the most similar name among the
+/// record's fields.
 fn no_field_refusal(row: &RecordRow, path: &FieldPath) -> Refusal {
     let name = path.field.as_str();
     let nearest = suggest::nearest_name(name, row.fields.iter().map(|field| field.name.as_str()));
@@ -397,7 +403,8 @@ fn to_record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
     })
 }
 
-/// Reads one row more than the page holds, so that the caller sees whether there is a next one.
+/// Reads the rows for a page of our records, of one kind or of all. It returns one row more than
+/// the page holds, so that the caller sees whether there is a next page.
 pub(crate) fn scan_page(
     tx: &Tx<'_>,
     kind: Option<&Kind>,
@@ -451,7 +458,10 @@ pub(crate) fn scan_kind(
     Ok(rows)
 }
 
-/// Up to `limit` values of each of these columns, from the records that a `*` covers for a peer.
+/// Reads up to `limit` values of each of `fields`, from the records of a kind that a column (`*`)
+/// covers for `peer`. Returns one list for each field, in order, without the paths that
+/// `is_left_out` accepts.
+///
 /// One scan serves all columns, since a peer chooses how many it asks for.
 pub fn read_columns(
     tx: &Tx<'_>,
@@ -540,8 +550,8 @@ pub(crate) fn field_versions(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec
     Ok(all)
 }
 
-/// A page of whole records with their values. Unless all are asked for, it ends early after
-/// [`EXPORT_PAGE_MAX_BYTES`].
+/// Returns a page of whole records with their values. The page ends early after
+/// [`EXPORT_PAGE_MAX_BYTES`], unless its limit is `usize::MAX`.
 pub fn export(
     tx: &Tx<'_>,
     kind: Option<&Kind>,
@@ -610,8 +620,12 @@ pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     }
 }
 
-/// The records of a kind that a `*` covers for a peer, after this one. Without a peer, those that
-/// anybody may have.
+/// Reads up to `limit` records of a kind that a column (`*`) covers for `peer`, continuing after
+/// the record `after`.
+///
+/// In a person's home those are all records of the kind. In a company's they are the records about
+/// that peer or about everybody. Of the kind `only_for`, a peer gets only the record that has its
+/// id.
 pub(crate) fn scan_covered(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,

@@ -145,6 +145,7 @@ pub fn first_message_is_genuine(invitation: &Invitation, first: &[u8]) -> bool {
     let prologue = prologue(&invitation.hash());
     Handshake::read_only_responder(PATTERN, &invitation.psk(), &prologue)
         .and_then(|mut handshake| handshake.read_message(first))
+        // The payload of message 1 is the scanner's commitment, a SHA-256 hash.
         .is_ok_and(|commitment| commitment.len() == 32)
 }
 
@@ -507,7 +508,9 @@ struct Transcript {
 }
 
 impl Transcript {
-    /// Derives the relationship secret, the transcript hash and the short authentication string.
+    /// Derives the relationship secret, the transcript hash, and the short authentication string
+    /// that both people compare. The first two arguments are the X-Wing secrets that were
+    /// encapsulated to each side.
     fn derive_outcome(
         &self,
         secret_for_inviter: &SecretKey,
@@ -552,6 +555,7 @@ impl Transcript {
         }
     }
 
+    /// Seals message 4 if `sender` is the inviter, and message 5 if it is the scanner.
     fn seal(&self, sender: Role, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let (key, aad) = self.message_key_and_aad(sender);
         seal(
@@ -564,13 +568,15 @@ impl Transcript {
         )
     }
 
+    /// Opens message 4 if `sender` is the inviter, and message 5 if it is the scanner.
     fn open(&self, sender: Role, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
         let (key, aad) = self.message_key_and_aad(sender);
         open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
     }
 
-    /// The key and AAD of message 4 or 5. The split keys themselves go into RS_0 and encrypt
-    /// nothing.
+    /// The key and AAD of the handshake's message 4, which the inviter sends, or 5, which the
+    /// scanner sends. The key is derived from Noise's key for that direction, which itself goes
+    /// into the relationship secret and encrypts nothing.
     fn message_key_and_aad(&self, sender: Role) -> (SecretKey, Vec<u8>) {
         let (direction, message) = match sender {
             Role::Inviter => (&self.split.from_responder, 4),
@@ -605,6 +611,7 @@ impl Outcome {
         proof
     }
 
+    /// Combines the derived secret with our keys and both bundles into the result of the pairing.
     fn into_paired(
         self,
         role: Role,
@@ -659,6 +666,8 @@ fn verify_proof(
     }
 }
 
+/// The bytes that a side signs and MACs at the end of a pairing: the transcript hash and its role.
+/// The role keeps a proof from being reflected to its sender.
 fn proof_message(transcript: &[u8; 32], role: Role) -> [u8; 33] {
     let mut message = [0; 33];
     message[..32].copy_from_slice(transcript);
@@ -683,6 +692,8 @@ fn parse_peer_bundle(
     Ok(bundle)
 }
 
+/// The scanner's commitment to its nonce and bundle. It is sent in message 1, so the scanner can't
+/// choose them after seeing the inviter's.
 fn commitment(nonce: &[u8; NONCE_BYTES], bundle: &[u8; Bundle::BYTES]) -> [u8; 32] {
     sha256(&[b"allod/sas/1", nonce, bundle])
 }
@@ -692,6 +703,8 @@ fn role_bytes() -> [u8; 2] {
     [Role::Inviter.byte(), Role::Scanner.byte()]
 }
 
+/// The Noise prologue: the invitation's hash and the two roles. The handshake fails unless both
+/// sides have the same invitation.
 fn prologue(invitation_hash: &[u8; 32]) -> [u8; 34] {
     let mut prologue = [0; 34];
     prologue[..32].copy_from_slice(invitation_hash);

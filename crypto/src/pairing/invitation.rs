@@ -178,8 +178,9 @@ impl Invitation {
         )
     }
 
-    /// Like [`Invitation::new`], but it tells its scanner to send its [`Invitation::name`] with the
-    /// first message.
+    /// Like [`Invitation::new`], but the invitation is marked so that its scanner sends its
+    /// [`Invitation::name`] with the first message. The inviter can then look it up among
+    /// thousands.
     ///
     /// The mark is a checksum in the last four bytes of the secret, so older programs read it as
     /// any other invitation.
@@ -201,6 +202,8 @@ impl Invitation {
         )
     }
 
+    /// Encodes an invitation with this secret. It uses version 1, which older programs read, unless
+    /// there is a box, there are too many addresses, or all of them are host names.
     fn with_secret(
         secret: SecretKey,
         bundle_hash: [u8; 32],
@@ -215,6 +218,8 @@ impl Invitation {
             && ways.boxes.is_empty();
         let version = if fits_version_1 { 1 } else { VERSION };
         let encoded = ways.encode(version)?;
+        // These are the version, the secret, the bundle's hash, the expiry, the ways and the
+        // checksum.
         let size_bytes = 1 + 32 + 32 + 8 + encoded.len() + CHECKSUM_BYTES;
         if size_bytes > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
@@ -331,6 +336,8 @@ impl Invitation {
         self.expires_unix_s
     }
 
+    /// The pre-shared key of the pairing's Noise handshake, which is derived from the invitation's
+    /// secret.
     pub(super) fn psk(&self) -> SecretKey {
         self.secret.derive(b"allod/pair/psk/1")
     }
@@ -351,6 +358,8 @@ impl DialAddress {
         }
     }
 
+    /// Appends the address as `host ‖ transport ‖ port`. The host starts with its type: 4 for IPv4,
+    /// 6 for IPv6, or 1 for a name. The address must have passed [`Self::check`].
     fn encode_into(&self, raw: &mut Vec<u8>) {
         match &self.host {
             Host::Ip4(ip) => {
@@ -392,6 +401,8 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
+/// Whether a market's URL fits in an invitation: 1 to 255 printable ASCII characters. Its syntax is
+/// not checked.
 fn is_market_url(url: &[u8]) -> bool {
     (1..=255).contains(&url.len()) && url.iter().all(u8::is_ascii_graphic)
 }
@@ -443,7 +454,8 @@ impl Ways {
     }
 }
 
-/// Appends one way. Version 1 has only addresses, and writes neither kind nor length.
+/// Appends one way to reach the inviter, which is an address or a box, as `kind ‖ length ‖ body`.
+/// Version 1 has only addresses, and writes neither kind nor length.
 fn push_way(encoded: &mut Vec<u8>, version: u8, kind: u8, body: &[u8]) {
     if version > 1 {
         let length = u16::try_from(body.len()).expect("a checked way has 271 bytes at most");
@@ -486,7 +498,8 @@ fn truncate_hash<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
         .expect("no caller takes more than half of a hash")
 }
 
-/// The checksum that ends the secret of a named invitation.
+/// The checksum of a secret's first 28 bytes. A secret that ends in it marks an invitation whose
+/// scanner has to send the invitation's name.
 fn named_mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
     truncate_hash(&sha256(&[
         b"allod/pair/named/1",
@@ -503,6 +516,8 @@ fn has_valid_checksum(raw: &[u8]) -> bool {
         .is_some_and(|(bytes, last)| checksum(bytes) == *last)
 }
 
+/// The error for a text without an invitation's prefix. It quotes the start of the text, with
+/// control characters replaced.
 fn not_an_invitation(text: &str) -> InvitationError {
     let begins = text
         .chars()
@@ -521,7 +536,8 @@ enum Tail {
     LeftOver,
 }
 
-/// Decodes all whole bytes. A strict decoder could not tell a truncated text from a damaged one.
+/// Decodes all whole bytes of a Base32 text, ignoring case and white space, and reports whether
+/// bits are left over. A strict decoder could not tell a truncated text from a damaged one.
 fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationError> {
     let mut raw = Zeroizing::new(Vec::with_capacity(INVITATION_TEXT_MAX_BYTES));
     let mut pending = 0_u16;
@@ -550,7 +566,8 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 }
 
 impl Reader<'_, InvitationError> {
-    /// Reads the count, the ways and the checksum, which are the end of `raw`.
+    /// Reads the end of an invitation or a counter code: the count of its ways (addresses and
+    /// boxes), the ways, and the checksum. `raw` is the whole encoding, which the checksum covers.
     fn read_ways_and_checksum(
         mut self,
         raw: &[u8],
@@ -579,13 +596,15 @@ impl Reader<'_, InvitationError> {
         if ways.check().is_err() {
             return Err(InvitationError::Damaged);
         }
+        // All ways were skipped as unknown, so only a newer program can use them.
         if count > 0 && ways.is_empty() {
             return Err(InvitationError::Newer { version });
         }
         Ok(ways)
     }
 
-    /// Reads a way of version 2, and adds it unless it is of an unknown kind or form.
+    /// Reads one way to reach the inviter, in the layout of version 2, and adds the address or box
+    /// to `ways`. A way of an unknown kind or form is skipped.
     fn read_way_into(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));

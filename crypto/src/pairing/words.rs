@@ -37,6 +37,8 @@ pub struct Sas {
 }
 
 impl Sas {
+    /// Takes the first 42 bits of `bytes`, and splits them into the indexes of seven emoji and of
+    /// six words.
     pub(super) fn from_bytes(bytes: [u8; SAS_BYTES]) -> Sas {
         let number = bytes
             .iter()
@@ -61,7 +63,7 @@ impl Sas {
 
 opaque_debug!(Sas);
 
-/// Cuts the 42 bits into groups, most significant first.
+/// Cuts the lowest 42 bits of `bits` into `N` groups of `width` bits, most significant first.
 fn split_into_groups<const N: usize>(bits: u64, width: u32) -> [u8; N] {
     let mut groups = [0; N];
     for (group, index) in groups.iter_mut().zip(0_u32..) {

@@ -56,6 +56,8 @@ pub(super) struct VaultContent {
     pub(super) buckets: Vec<Bucket>,
 }
 
+/// The AAD of the copy of the vault key that the passphrase opens. It binds Argon2's cost and salt,
+/// and the 1 distinguishes this slot from the recovery phrase's.
 pub(super) fn passphrase_slot_aad(cost: Cost, salt: &[u8; 32]) -> Vec<u8> {
     Aad::new(b"vault-slot")
         .u8(1)
@@ -66,10 +68,14 @@ pub(super) fn passphrase_slot_aad(cost: Cost, salt: &[u8; 32]) -> Vec<u8> {
         .finish()
 }
 
+/// The AAD of the copy of the vault key that the recovery phrase opens. The 2 distinguishes this
+/// slot from the passphrase's.
 pub(super) fn root_slot_aad() -> Vec<u8> {
     Aad::new(b"vault-slot").u8(2).finish()
 }
 
+/// The AAD of the vault's sealed content. It binds the file's version, and whether the vault has a
+/// passphrase.
 pub(super) fn content_aad(protection: ProtectionKind) -> Vec<u8> {
     Aad::new(b"vault-content")
         .u16(VERSION)
@@ -92,7 +98,10 @@ impl VaultFile {
         }
     }
 
+    /// The bytes of the vault file, which end in a checksum.
     pub(super) fn encode(&self) -> Zeroizing<Vec<u8>> {
+        // The 64 leave room for the magic, the version, the cost and the length. The buffer must
+        // not grow, since it may hold the vault key in the clear.
         let slots_bytes = 64 + KEY_BYTES + 2 * SEALED_KEY_BYTES;
         let mut bytes = Zeroizing::new(Vec::with_capacity(
             slots_bytes + self.content.len() + CHECKSUM_BYTES,
@@ -120,6 +129,7 @@ impl VaultFile {
         bytes
     }
 
+    /// Parses a vault file after checking its checksum. It decrypts nothing.
     pub(super) fn decode(bytes: &[u8]) -> Result<VaultFile, VaultError> {
         let (hashed, checksum) = bytes
             .split_last_chunk::<CHECKSUM_BYTES>()
@@ -146,6 +156,8 @@ impl VaultFile {
     }
 }
 
+/// Encodes the vault's keys as the plaintext of the file's content, which the caller seals under
+/// the vault key.
 pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
     let mut bytes = Zeroizing::new(Vec::with_capacity(CONTENT_BYTES));
     bytes.extend_from_slice(vault.root.root().expose());
@@ -178,6 +190,7 @@ fn push_optional_key(bytes: &mut Vec<u8>, key: Option<&SecretKey>, before: &[u8]
     bytes.extend_from_slice(key.map_or(&absent, SecretKey::expose).as_slice());
 }
 
+/// Parses the decrypted content of a vault file, as [`encode_content`] wrote it.
 pub(super) fn decode_content(bytes: &[u8]) -> Result<VaultContent, VaultError> {
     let mut reader = Reader {
         rest: bytes,
@@ -204,7 +217,10 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<VaultContent, VaultError> {
 }
 
 impl Reader<'_, VaultError> {
+    /// Reads the rest of a vault file after its version: the vault key for the passphrase or in the
+    /// clear, its copy for the recovery phrase, and the sealed content.
     fn slots_and_content(&mut self) -> Result<VaultFile, VaultError> {
+        // The flag says whether the vault has a passphrase.
         let open_slot = if self.flag()? {
             let memory_kib = self.u32()?;
             let passes = self.u32()?;
@@ -230,6 +246,8 @@ impl Reader<'_, VaultError> {
         })
     }
 
+    /// Reads one bucket's generation and key, and the previous ones if it is being rotated. Those
+    /// take their space even when absent.
     fn bucket(&mut self) -> Result<Bucket, VaultError> {
         let generation = self.u32()?;
         let key = self.key()?;

@@ -28,6 +28,7 @@ impl Cost {
 
     /// A cost as read from a file, unless it is out of bounds.
     pub(super) fn checked(memory_kib: u32, passes: u32, lanes: u32) -> Option<Cost> {
+        // Argon2 needs at least 8 KiB for each lane.
         let is_within_bounds = memory_kib <= PASSPHRASE_MEMORY_MAX_KIB
             && (1..=PASSPHRASE_PASSES_MAX).contains(&passes)
             && (1..=PASSPHRASE_LANES_MAX).contains(&lanes)

@@ -14,11 +14,13 @@ use crate::{
 #[derive(Default)]
 struct BuildLock(tokio::sync::Mutex<()>);
 
-/// Returns the books as of now. Searches and listings go on while they are built.
+/// Returns the books, which are the user's payments prepared for sums and reports. They are built
+/// first if the records have changed. Searches and listings go on in the meantime.
 pub async fn books(api: &Api) -> Reply<Arc<Books>> {
     api.run_to_completion(build_unless_cached).await
 }
 
+/// Returns the books that the index has cached, or else builds them on a thread that may block.
 async fn build_unless_cached(api: Api) -> Reply<Arc<Books>> {
     let lock = api.state::<BuildLock>();
     let _guard = lock.0.lock().await;
@@ -41,7 +43,8 @@ async fn build_unless_cached(api: Api) -> Reply<Arc<Books>> {
 /// Brings the index and the books up to date ahead of their next use. A locked node has neither.
 pub async fn warm_up(api: Api) {
     let _ = books(&api).await;
-    // A crash may have come between a removal and that of its label. Only the index can tell.
+    // A crash may have come between removing a record and removing the labels of its fields. Only
+    // the index shows which labels are unused.
     let _ = labels::forget_unused(&api, None).await;
 }
 

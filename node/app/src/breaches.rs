@@ -20,7 +20,8 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Handles `POST /v1/breaches`.
+/// Handles `POST /v1/breaches`. All shards notify their own customers at the same time, and their
+/// results are joined.
 async fn report_breach(
     api: Api,
     others: OtherShards,
@@ -39,7 +40,9 @@ async fn report_breach(
     Ok(total)
 }
 
-/// Notifies the customers of this shard whom the breach affects, a page at a time.
+/// Notifies the customers of this shard whom the breach affects, a page at a time. In the result,
+/// `told` has the delivery status of each notice, and `untold` names the affected customers for
+/// whom none was written.
 async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
     let since = parse_optional_timestamp(&request.since)?;
     let mut command = NotifyBreach {

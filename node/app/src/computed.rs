@@ -1,7 +1,8 @@
 //! Puts computed answers beside the node's own fields, for the routes that read and lend them.
 //!
-//! An answer that was disclosed this month is fixed, and comes from the engine. Any other is
-//! computed when it is needed and is not stored.
+//! A computed answer is a value that the node derives from the person's records, such as her yearly
+//! use of electricity. Once it is disclosed, it is "fixed": the engine stores it, and it can't
+//! change for the rest of that month. Any other is computed when it is needed and is not stored.
 
 use allod_api::{YEARLY_KWH, YEARLY_KWH_RANGE};
 use allod_core::failure::NodeRefusal;
@@ -44,7 +45,9 @@ pub fn current_month(api: &Api) -> AsOf {
     AsOf::month_containing(api.now(), api.system().zone())
 }
 
-/// Looks up or computes these answers, in their order. This fixes none of them.
+/// Returns the value that each of these computed answers would be disclosed with, in their order:
+/// the stored one if it was already disclosed in the month `as_of`, or else a fresh one. It stores
+/// nothing.
 ///
 /// # Errors
 /// The node is a company's, whose records are about other people.
@@ -83,8 +86,9 @@ pub async fn evaluate(
     .await
 }
 
-/// Computes an answer. A typed yearly usage stands in for missing readings, and is rounded as they
-/// are.
+/// Computes an answer from the records in `index`. If meter readings for the yearly energy use are
+/// missing, the figure that the user typed replaces them. It is rounded to the nearest
+/// [`YEARLY_STEP_KWH`] and capped, as a computed one is.
 fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, MissingData> {
     let missing_input = match computed::compute(index, answer, as_of) {
         Err(missing_input) if answer == ComputedAnswer::EnergyYearly => missing_input,
@@ -157,7 +161,8 @@ async fn evaluate_selectors(
     Ok(values)
 }
 
-/// Adds the answers among these selectors to the engine's preview of the others.
+/// Adds the computed answers that `selectors` name to `views`, which is the engine's preview of the
+/// stored fields. `missing` says whether an answer without a value is skipped or refused.
 pub async fn add_to_preview(
     api: &Api,
     selectors: &[Selector],
@@ -182,8 +187,8 @@ pub async fn add_to_preview(
     Ok(())
 }
 
-/// Replaces each answer of a preview by the value that this peer holds, which may be that of an
-/// earlier month.
+/// Replaces each computed answer in the preview `views` by the value that was lent to `peer`, which
+/// may be that of an earlier month. An answer that the peer never got is left as it is.
 pub async fn replace_with_lent_values(
     api: &Api,
     peer: String,
@@ -206,7 +211,8 @@ pub async fn replace_with_lent_values(
     let grants = api.output(list_grants).await?.items;
 
     for answer in answers {
-        // The newest active grant counts, or else the newest one.
+        // The peer holds the last value that was stored up to the start of its newest active grant,
+        // or else of its newest grant.
         let lent_at = grants
             .iter()
             .filter(|grant| grant.selectors.contains(&answer.selector()))
@@ -227,8 +233,9 @@ pub async fn replace_with_lent_values(
     Ok(())
 }
 
-/// Reads own paths, if some of them are answers. A record such as `answer/age` gives its answers
-/// that have a value.
+/// Reads paths of the node's own data, of which some name computed answers. A record such as
+/// `answer/age` gives its answers that have a value. Returns `None` if no path names an answer, and
+/// the caller then asks the engine.
 pub async fn read_paths(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
     if !paths.iter().any(|path| record_of(path).kind.is_computed()) {
         return Ok(None);
@@ -288,7 +295,8 @@ async fn read_path(api: &Api, month: &AsOf, path: &Path) -> Reply<Vec<FieldView>
         .collect())
 }
 
-/// The values that were disclosed, newest first, if this is the path of an answer.
+/// Lists the values with which the computed answer at `path` was disclosed, newest first. Returns
+/// `None` if `path` names no computed answer.
 pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
     let Some(answer) = ComputedAnswer::parse(path) else {
         return Ok(None);
@@ -307,7 +315,7 @@ pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
     Ok(Some(views))
 }
 
-/// A fixed answer as a field, dated to the start of its month.
+/// Presents a stored, already disclosed answer as a field, dated to the start of its month.
 fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
     let first_day = Date::new(fixed.month.year, fixed.month.month, 1).unwrap_or_default();
     answer_view(
@@ -317,6 +325,7 @@ fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
     )
 }
 
+/// Presents a computed answer as a field with version 1, written at `at`.
 fn answer_view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
     FieldView::new(
         answer.as_str().to_owned(),
@@ -327,8 +336,8 @@ fn answer_view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldVie
     )
 }
 
-/// Each answer with the value that would be disclosed now, or `None` if its inputs are missing.
-/// This fixes none of them.
+/// Returns each computed answer with the value that would be disclosed now, or `None` if its inputs
+/// are missing. A company's node has no values. It stores nothing.
 pub async fn current_values(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
     if api.is_company() {
         return Ok(ComputedAnswer::iter()

@@ -26,7 +26,8 @@ pub async fn renumber(api: &Api, peer: String, label: Label) -> Reply<Relationsh
     Ok(id)
 }
 
-/// Links the records about nobody that carry one of these numbers.
+/// Links each record that has no subject yet, and carries one of these customer numbers, to the
+/// customer with that number.
 pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
     if numbers.is_empty() {
         return Ok(());
@@ -38,7 +39,8 @@ pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
     link_records(api, paths).await
 }
 
-/// Links those of these records that are about nobody, and whose number exactly one customer has.
+/// Links each of these records that has no subject yet to the customer whose number it carries, if
+/// exactly one customer has that number.
 pub(crate) async fn link_records(api: &Api, records: Vec<RecordPath>) -> Reply<()> {
     for batch in records.chunks(LINKS_PER_STEP) {
         api.run(LinkByNumber(batch.to_vec())).await?;

@@ -59,8 +59,9 @@ pub(crate) fn is_device_pairing(api: &Api, pairing: InvitationId) -> bool {
     locked(&api.state::<DevicePairings>().0).contains(&pairing)
 }
 
-/// Marks the peer of a pairing whose words the person has just found equal. If it can't be a
-/// device, the pairing ends.
+/// Marks `peer` as one of the person's own devices, after she has found the six words of the
+/// pairing `id` equal. If the engine refuses, the pairing is ended as if the words had differed,
+/// and the refusal is returned.
 pub(crate) async fn mark_as_device(api: &Api, id: InvitationId, peer: String) -> Reply<()> {
     let marked = api.output(MarkDevice(peer)).await;
     if marked.is_err() {
@@ -81,7 +82,8 @@ async fn find_device(api: &Api, name: &str) -> Reply<DeviceView> {
     })?)
 }
 
-/// Handles `POST /v1/devices/{name}/block`.
+/// Handles `POST /v1/devices/{name}/block`, which ends the relationship with a linked device.
+/// Blocking a device twice is not an error.
 async fn block_device(api: Api, BlockDevice { name }: BlockDevice) -> Reply<DeviceJson> {
     let device = find_device(&api, &name).await?;
 
@@ -121,6 +123,7 @@ pub async fn sync_devices_forever(api: Api) {
     let syncing = async {
         while !api.is_company() {
             // A locked node does nothing, and is woken when it is unlocked.
+            // Syncing returns the devices whose link a restore or a conflict has ended.
             for ended in api.output(SyncDevices).await.unwrap_or_default() {
                 let _ = api
                     .output(command::Forget {

@@ -21,7 +21,8 @@ pub fn routes() -> Routes {
     routes!("gifts", [list_gifts, one_gift, accept_gift, refuse_gift])
 }
 
-/// Handles `GET /v1/gifts`.
+/// Handles `GET /v1/gifts`. It lists, for each giver and kind of record, the person's decision and
+/// the number of records that were given.
 async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
     let given = with_index(&api, |index| index.gift_counts())
         .await?
@@ -42,7 +43,8 @@ async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
     Ok(Items::single_page(gifts))
 }
 
-/// Handles `GET /v1/gifts/{name}`.
+/// Handles `GET /v1/gifts/{name}`. It returns the person's decision on one giver's gifts of one
+/// kind, with the paths of the newest few.
 async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<GiftJson> {
     let decision = api
         .output(GetDecision {
@@ -86,12 +88,15 @@ async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> R
     .await
 }
 
-/// Stores a decision. Unwanted gifts are given back even if the caller disconnects.
+/// Accepts or refuses all gifts of one kind from one giver. Refused gifts are given back even if
+/// the caller disconnects.
 async fn decide(api: &Api, command: Decide) -> Reply<GiftJson> {
     api.run_to_completion(|api| decide_and_give_back(api, command))
         .await
 }
 
+/// Stores the decision on a giver's gifts of one kind, and ends the active grants that a refusal
+/// makes unwanted. The result's `told` is the delivery status of the last of these endings.
 async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
     let (decision, unwanted_grants) = api.output(command).await?;
 

@@ -92,7 +92,8 @@ async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
     .await
 }
 
-/// Handles `POST /v1/preview`.
+/// Handles `POST /v1/preview`, which shows the values that a grant of these selectors would
+/// disclose. With `as_lent`, computed answers have the value that the peer already holds.
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let PreviewGrant {
         peer,
@@ -153,7 +154,8 @@ async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<Gra
     })
 }
 
-/// Handles `POST /v1/grants/{id}/give-back`.
+/// Handles `POST /v1/grants/{id}/give-back`, which ends a grant that we hold. With `remove`, the
+/// values of a gift are deleted too.
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
     let grant = api.output(view::ReadGrant(id.clone())).await?;
     let removes_values = remove && grant.mode == Mode::Give;
@@ -200,7 +202,8 @@ async fn remove_given_values(api: &Api, grant: &str) -> Reply<u64> {
     Ok(total)
 }
 
-/// Handles `GET /v1/used`.
+/// Handles `GET /v1/used`, which lists the holders' reports of how they used what we lend. It runs
+/// steps until the page is full, and sorts the page by time.
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
     let since = parse_optional_timestamp(&request.since)?;
@@ -233,7 +236,8 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     }
 }
 
-/// Handles `GET /v1/access`.
+/// Handles `GET /v1/access`. It lists the grants under which the field `path` is or was lent, or
+/// else all grants with `peer` in both directions.
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
     match (request.path, request.peer) {
         #[cfg(not(target_arch = "wasm32"))]

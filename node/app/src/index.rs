@@ -8,7 +8,8 @@ use crate::server::{Api, Reply, Routes, internal_failure};
 /// The most results in one answer.
 pub(crate) const FOUND_MAX: usize = 1_000;
 
-/// It is `None` while the node is locked.
+/// The node's search index. It is `None` until it is first used, and after it was wiped or its
+/// update failed.
 type SharedIndex = tokio::sync::Mutex<Option<Index>>;
 
 pub(crate) fn routes() -> Routes {
@@ -26,6 +27,8 @@ pub async fn with_index<T: Send + 'static>(
         .await
 }
 
+/// Takes the index out of its slot, brings it up to date or builds it, runs `work` on a thread that
+/// may block, and puts it back. After a failure the slot stays empty.
 async fn refresh_and_run<T: Send + 'static>(
     api: Api,
     work: impl FnOnce(&mut Index) -> T + Send + 'static,
@@ -53,7 +56,8 @@ pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
         .map(read)
 }
 
-/// Wipes the index.
+/// Drops the index, so that the values that it holds in the clear leave memory. Its next use builds
+/// it again.
 pub async fn wipe(api: &Api) {
     *api.state::<SharedIndex>().lock().await = None;
 }

@@ -50,7 +50,9 @@ pub(crate) async fn collect_all<L: Stepwise>(api: &Api, listing: L) -> Reply<Vec
     Ok(items)
 }
 
-/// A page of a listing: oldest first, or customer by customer in a large company.
+/// Reads a page of one of a company's listings. The items are sorted oldest first, unless the
+/// company has more than [`BY_TIME_MAX`] customers: then they come customer by customer. A cursor
+/// that begins with a customer's id continues that second order.
 pub(crate) async fn read_page<T: Output, L: Stepwise<Item = Dated<T>>>(
     api: &Api,
     listing: L,
@@ -75,8 +77,8 @@ pub(crate) async fn read_page<T: Output, L: Stepwise<Item = Dated<T>>>(
     })
 }
 
-/// Here a cursor is the customer's id, a dot, and the item's own cursor. `from` is the customer of
-/// the page's cursor.
+/// Reads a page of a listing in the order of the customers' ids. A cursor here is a customer's id,
+/// a dot, and the item's own cursor. `from` is the customer in the cursor of `page`.
 async fn read_page_by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
     api: &Api,
     listing: L,
@@ -116,7 +118,8 @@ fn preceding_id(id: RelationshipId) -> Option<RelationshipId> {
     Some(RelationshipId::from_bytes(number.to_be_bytes()))
 }
 
-/// The newest entries of all logs.
+/// Returns the newest entries of a company's logs with all its customers, newest first: `limit` of
+/// them after the first `skip`.
 pub(crate) async fn latest(api: &Api, skip: usize, limit: usize) -> Reply<Listing<EntryView>> {
     let needed = skip.saturating_add(limit);
     let mut newest = Vec::<EntryView>::new();
@@ -133,7 +136,8 @@ pub(crate) async fn latest(api: &Api, skip: usize, limit: usize) -> Reply<Listin
     })
 }
 
-/// Checks all logs, and the count of records.
+/// Verifies a company's logs a few customers at a time, and then its stored count of records.
+/// Returns the combined result.
 pub(crate) async fn verify(api: &Api) -> Reply<VerifiedView> {
     let mut total = VerifiedView {
         ok: true,

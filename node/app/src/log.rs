@@ -21,7 +21,8 @@ pub fn routes() -> Routes {
     routes!("log", [log, latest, recent, verify])
 }
 
-/// Returns a message's English text, and its id and facts.
+/// Renders a message id with its facts, such as an entry's summary. Returns the English text, and
+/// the id and facts as JSON, from which a client can write it in another language.
 fn render_line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
     let mut message_facts = Facts::none();
     let mut json = Map::new();
@@ -88,7 +89,8 @@ async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
     ))
 }
 
-/// Handles `GET /v1/latest`.
+/// Handles `GET /v1/latest`, which lists the entries of one peer or of all, newest first and
+/// without routine ones.
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     let peer = request.peer;
     let skip = request.skip.unwrap_or(0);
@@ -106,7 +108,8 @@ async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     ))
 }
 
-/// Handles `GET /v1/recent`.
+/// Handles `GET /v1/recent`. It is a cheaper `GET /v1/latest` that may miss older entries, except
+/// across all of a company's customers, where the two are the same.
 async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items<EntryJson>> {
     let limit = parse_page(limit, None)?.limit;
     #[cfg(not(target_arch = "wasm32"))]

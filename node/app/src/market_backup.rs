@@ -70,7 +70,9 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Handles `GET /v1/backups/market`.
+/// Handles `GET /v1/backups/market`, from what is stored and cached, without contacting a market.
+/// It reports the market whose backup is in the worst state. `also` lists the other markets whose
+/// backup is current, and `deleting` those where one is still to be deleted.
 pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJson> {
     let plan = BackupPlan::load(&api).await?;
     let targets = load_targets(&api, &plan).await?;
@@ -116,6 +118,7 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
         }
     }
 
+    // The time of our last upload is shown only while the market may still have that upload.
     let is_gone = matches!(
         work.remote_state(worst_market),
         Some(RemoteState::Missing | RemoteState::Newer)
@@ -130,7 +133,10 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
     Ok(answer)
 }
 
-/// The state of the backup at one market, or `None` if that market keeps no backups.
+/// Derives the state of the backup at one market from our record of it (`replica`), the market's
+/// last answer (`finding`, which is `None` until it was asked), and the home's present `marks`. The
+/// backup is current if the market has our last upload and the marks have not changed since.
+/// Returns `None` if that market keeps no backups.
 fn state_at_market(
     replica: Option<&Replica>,
     finding: Option<RemoteState>,
@@ -177,8 +183,9 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
     market_backup(api, ShowMarketBackup::new()).await
 }
 
-/// Takes over the backup at these markets. Nothing changes unless all answer, and the first takes
-/// the backup.
+/// Turns backups on at the `chosen` markets, of which there is at least one, and makes this device
+/// the one that renews them. Unless all of them answer and the first stores a backup, the former
+/// choice stays in force.
 async fn choose_markets(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     let work = api.state::<RenewalState>();
     let _guard = work.lock.lock().await;
@@ -225,7 +232,9 @@ async fn choose_markets(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     outcome
 }
 
-/// Checks that a market stores backups, and raises our version above the one that it has.
+/// Checks that a market stores backups, and raises the version in `plan` above the one that the
+/// market has, so that our next upload replaces even another device's backup. It also forgets our
+/// last upload there. The caller saves `plan`.
 async fn begin_era(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let slot = BackupSlot::open(api, market).await?;
     let about = slot
@@ -248,8 +257,8 @@ async fn begin_era(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Repl
     Ok(())
 }
 
-/// Like a renewal, but it is also an error if the market has a newer backup, or the home is too
-/// large.
+/// Uploads a backup to a market that was just chosen. Unlike a routine renewal, it also fails if
+/// the market has a newer backup from another device, or if the home is too large.
 async fn upload_first_backup(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let outcome = renewal::renew(api, plan, market).await;
 
@@ -299,8 +308,8 @@ async fn stop(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// Has the markets asked again whether they still have the backup. A phone calls it whenever its
-/// app is opened.
+/// Forgets what the markets last answered and wakes [`renew_forever`], which asks them again
+/// whether they have the backup. A phone calls this whenever its app is opened.
 pub fn check_again(api: &Api) {
     api.state::<RenewalState>().clear_remote_states();
     api.event_buffer().changes.wake_own_data();
@@ -337,8 +346,9 @@ pub async fn renew_forever(api: Api) {
     api.until_stopped(renewing).await;
 }
 
-/// Renews or deletes what is due at every market. One that fails does not hold up the others. The
-/// caller holds [`RenewalState::lock`].
+/// Renews the backup at each market where that is due, and deletes the backups that are no longer
+/// wanted. A market that fails does not hold up the others, and one of the failures is returned.
+/// The caller holds [`RenewalState::lock`].
 async fn renew_all(api: &Api) -> Reply<()> {
     // A locked node can't read its row, and is woken when it is unlocked.
     let Ok(mut plan) = BackupPlan::load(api).await else {

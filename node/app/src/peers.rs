@@ -56,7 +56,9 @@ pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     }
 }
 
-/// Whether calls to this peer fail, and only a market that we do not use could help.
+/// Whether we must reach this peer but can't, and only a market that we don't use for it yet could
+/// help. The peer's `other_markets` are those that it has named, and that our user has not agreed
+/// to contact.
 ///
 /// `is_local` says that the peer gives out only this machine's own addresses. It then runs here, or
 /// never wanted to be called.
@@ -89,8 +91,10 @@ pub enum DialAbility {
     OnlyMarkets,
 }
 
-/// Whether a person is offered the other markets of a company. She is asked while the old way still
-/// works, since a phone may be closed when it ends.
+/// Whether the person should be offered the markets that a company has named and that she has not
+/// agreed to yet. That is so if she still needs to reach the company, and does not reach it
+/// directly. She is asked while the old route still works, since a phone's app may be closed when
+/// that ends.
 #[must_use]
 pub fn offers_markets(peer: &PeerView, dials: DialAbility) -> bool {
     let is_needed = match peer.state {
@@ -118,13 +122,14 @@ pub fn domain_json(standing: Standing) -> DomainJson {
     }
 }
 
-/// A peer, with the fields that `From` leaves empty.
+/// Converts a peer to JSON, and adds what the plain `From` conversion leaves empty: its domain, its
+/// last problem, whether it needs a market, and the markets to offer for it.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let only_here = api.host.hooks.are_addresses_local;
     let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
     let needs_market = needs_market(&peer, is_local);
 
-    // Only a node that calls addresses has that hook.
+    // A phone, which can't dial addresses, does not set the hook `are_addresses_local`.
     let dials = if only_here.is_some() {
         DialAbility::Addresses
     } else {
@@ -181,7 +186,8 @@ async fn load_page_of_peers(
     Ok((page, next))
 }
 
-/// Handles `GET /v1/untold`.
+/// Handles `GET /v1/untold`, which lists the peers that have not yet received one of our
+/// revocations or removals.
 async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
     let peers = match api.host.kind {
         #[cfg(not(target_arch = "wasm32"))]
@@ -202,7 +208,8 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
         .collect())
 }
 
-/// Handles `GET /v1/changes`.
+/// Handles `GET /v1/changes`. It returns the current revision, and the ids of the peers that
+/// changed since the revision `after`. Without that list, the caller must reload everything.
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
     let (revision, changed) = api.event_buffer().changes.changed_since(request.after);
     Ok(ChangesJson {
@@ -235,7 +242,8 @@ async fn peer_customer(
     peer(api, ShowPeer::new(id.to_full_string())).await
 }
 
-/// Handles `POST /v1/peers/{name}/markets`.
+/// Handles `POST /v1/peers/{name}/markets`, by which the user agrees to reach one peer through
+/// markets that the peer has named. The peer is then tried at once.
 async fn follow_markets(
     api: Api,
     FollowMarkets { name, markets }: FollowMarkets,
@@ -270,8 +278,9 @@ async fn follow_markets(
     peer(api, ShowPeer::new(name)).await
 }
 
-/// Those of the first markets that this node may contact. Only a call shows that, since a name may
-/// have a private address. A market that is merely down stays.
+/// Returns the markets that this node may contact, among the first [`MARKETS_MAX`] of `markets`.
+/// Each is called to find out, since its name may resolve to a private address. A market that is
+/// merely down stays in the list.
 ///
 /// # Errors
 /// [`NodeRefusal::MarketNotAllowed`] if it may contact none of them.

@@ -117,7 +117,8 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
     Ok(DoneJson::done())
 }
 
-/// Handles `GET /v1/rules/candidates`.
+/// Handles `GET /v1/rules/candidates`, which lists the companies to which a rule could lend, each
+/// with the selectors that it would get.
 async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
     let companies = api.output(rules::ListLendable).await?.into_iter();
     Ok(companies
@@ -128,7 +129,8 @@ async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCan
         .collect())
 }
 
-/// Handles `GET /v1/rules/loans`.
+/// Handles `GET /v1/rules/loans`, which lists the grants that rules made automatically and that the
+/// person has not reviewed yet.
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
     let (_, outcomes) = api.output(rules::ListRules).await?;
     let now = api.now();
@@ -151,7 +153,8 @@ async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
     Ok(Items::single_page(grants))
 }
 
-/// Handles `POST /v1/grants/{id}/keep`.
+/// Handles `POST /v1/grants/{id}/keep`, which records that the person has reviewed and accepted a
+/// grant that a rule made.
 async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {
     api.run(rules::MarkReviewed(id)).await?;
     Ok(DoneJson::done())

@@ -32,7 +32,8 @@ fn found_json(hit: SearchHit) -> FoundJson {
     }
 }
 
-/// Handles `GET /v1/search`.
+/// Handles `GET /v1/search`. It searches our own values in the index, or with `from` the values
+/// that this peer lends us. The cursor is the number of hits to skip.
 async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let text = request.q;
     let kind = request.kind.as_deref().map(parse_kind).transpose()?;

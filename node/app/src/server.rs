@@ -97,8 +97,8 @@ pub struct Api {
     feature_states: Arc<Mutex<Extensions>>,
     /// The employee or the key whose request it serves.
     actor: Option<Actor>,
-    /// What each of its changes also writes. It is weak, since work that the request starts may
-    /// outlast it.
+    /// Extra writes that are committed together with each change of this request. The reference is
+    /// weak, since work that the request starts may outlast it.
     rider: Option<Weak<dyn Rider>>,
 }
 
@@ -112,13 +112,15 @@ impl Api {
         }
     }
 
-    /// Runs a command in the engine. Returns its output, and who has received what it wrote.
+    /// Runs a command in the engine. Returns its output, and the delivery status for each peer to
+    /// whom it wrote entries.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         let command = self.attribute(command.into_any());
         downcast_answer(self.system().run_erased(command).await?)
     }
 
-    /// Adds who gives the command, and what its changes also write.
+    /// Attaches to a command the employee or key that gives it, and the request's [`Rider`], whose
+    /// writes are committed together with the command's.
     fn attribute(&self, mut command: AnyCommand) -> AnyCommand {
         if let Some(actor) = &self.actor {
             command = command.with_actor(actor.clone());
@@ -239,8 +241,9 @@ impl Api {
 impl FromRequestParts<Self> for Api {
     type Rejection = ApiError;
 
-    /// The gateway puts the actor among the extensions of each call, so a program's header never
-    /// counts.
+    /// Makes the `Api` for one request, with its actor and rider. The actor is the one that the
+    /// gateway put among the extensions, or else the employee whom the login header names. So a
+    /// program that calls the gateway can't pose as an employee.
     async fn from_request_parts(parts: &mut Parts, api: &Self) -> Result<Self, ApiError> {
         let mut actor = parts.extensions.get::<Actor>().cloned();
         if actor.is_none()

@@ -92,7 +92,8 @@ impl OtherShards {
         self.missing.all()
     }
 
-    /// Passes the request on to each shard as it came, and returns the answers.
+    /// Repeats this request at each other shard, without its paging parameters. Returns each answer
+    /// with its shard's number. A shard that fails is left out, and recorded as missing.
     pub async fn forward_request<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
         let method = self.method.as_str();
         let body = if self.method != Method::GET {
@@ -104,7 +105,9 @@ impl OtherShards {
             .await
     }
 
-    /// Sends a request to each shard for which there is one, and returns the answers.
+    /// Sends each other shard the request that `request` returns for its number, if any. Returns
+    /// each answer with its shard's number. A shard that fails is left out, and recorded as
+    /// missing.
     pub async fn call_each<R: JsonRequest>(
         &self,
         request: impl Fn(u8) -> Option<R>,
@@ -132,7 +135,8 @@ impl OtherShards {
         client.call_within(request, IMPORT_DEADLINE).await
     }
 
-    /// The part of a merged listing's page that this node's shard has to list.
+    /// Converts a page of a listing over all shards into the page that this node's shard must list:
+    /// the same limit, and this shard's own position from the [`MergedCursor`].
     pub fn own_page(&self, page: &Page) -> Page {
         if self.is_empty() {
             return page.clone();
@@ -145,8 +149,10 @@ impl OtherShards {
         }
     }
 
-    /// Merges a listing whose cursor is the id of its last item. `own` lists
-    /// [`OtherShards::own_page`].
+    /// Returns one page of a listing over all shards, sorted by `order`. `own` is this shard's
+    /// result for [`OtherShards::own_page`], and the other shards' pages are fetched here. Each
+    /// shard's cursor must be the id of its last item, and the result's cursor is a
+    /// [`MergedCursor`].
     pub async fn merge_pages<T: MergeableItem, K: Ord>(
         &self,
         page: &Page,

@@ -13,8 +13,12 @@ use futures::FutureExt;
 
 use crate::server::{Api, Reply};
 
-/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again:
-/// a company that accepts them in advance has signed by the time it acknowledges them.
+/// Runs the command from `make_command`, which makes the grant `loan`, together with the values of
+/// any computed answers among `selectors`.
+///
+/// If the engine refuses because the terms are not signed, this proposes them to the peer and runs
+/// the command once more. A company that accepts them in advance has signed by the time it
+/// acknowledges the proposal.
 pub async fn lend_under_terms<C: Command>(
     api: &Api,
     loan: PlannedGrant,

@@ -62,7 +62,8 @@ impl MergeableItem for ThreadJson {
     }
 }
 
-/// Handles `GET /v1/peers/{name}/messages`.
+/// Handles `GET /v1/peers/{name}/messages`. Its pages go back in time, so the cursor `after` is the
+/// number of the message before which a page ends.
 pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
     let Page { limit, after } = parse_page(request.limit, request.after)?;
     let before = after.map(|after| after.parse::<u64>()).transpose();
@@ -76,7 +77,8 @@ pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
     Ok(api.output(show).await?.into())
 }
 
-/// Handles `POST /v1/peers/{name}/messages`.
+/// Handles `POST /v1/peers/{name}/messages`. It sends a message, and reads it back to return it
+/// with its current status.
 pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
     let number = api
         .output(WriteMessage {

@@ -6,11 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::SingletonRow};
 
-/// This is enough for years of use. Beyond it the oldest mark goes, which can only bring an item
-/// back.
+/// The most hidden items, which is enough for years of use. Beyond it the oldest is dropped, which
+/// only makes that item appear again.
 const HIDDEN_MAX: usize = 1_000;
 
-/// The digest of each item, with the day on which it comes back. The newest is first.
+/// The news items that the user has hidden from Today, newest first. Each is the item's digest,
+/// with the day on which it comes back, or `None` if it is hidden for good.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct HiddenItems(Vec<(u64, Option<String>)>);
 
@@ -25,9 +26,11 @@ impl HiddenItems {
         self.0.retain(|(known, _)| *known != item);
     }
 
+    /// Hides the news item with the digest `item` until that day, or for good. It also drops the
+    /// entries whose day is past.
     fn add(&mut self, item: u64, until: Option<Day>, today: Day) {
         self.remove(item);
-        // A mark is dropped once its item is back.
+        // An entry is not needed once its item is shown again.
         self.0.retain(|(_, until)| {
             until
                 .as_deref()
@@ -56,7 +59,8 @@ async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenIt
         .collect())
 }
 
-/// Handles `POST /v1/today/hidden/{id}`.
+/// Handles `POST /v1/today/hidden/{id}`, which hides a news item until a day or for good. With
+/// `undo` it shows the item again.
 async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<DoneJson> {
     let item = u64::from_str_radix(&id, 16)
         .map_err(|_| bad_parameter("id", "is not the id of an item"))?;

@@ -353,6 +353,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     // The node gets the invitation without the message around it.
     let text = match parse_scanned(&text) {
         Ok(scanned) => scanned.to_text(),
+        // A bad invitation is reported before the missing `--yes`. Otherwise the node reports it.
         Err(refusal) if consent.is_missing() => return Err(refusal.into()),
         Err(_) => text,
     };

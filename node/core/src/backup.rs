@@ -114,6 +114,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Self::begin_with_file(out, metadata, vault, &vault_file, rng)
     }
 
+    /// Like [`Self::begin`], with the bytes of the vault's file as they go into the backup.
     fn begin_with_file(
         mut out: W,
         metadata: &BackupMetadata,
@@ -121,6 +122,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         vault_file: &[u8],
         mut rng: R,
     ) -> io::Result<Self> {
+        // A vault is not `Clone`, so it is copied by serialising it and unlocking the result.
         let snapshot = Vault::read(&vault.to_bytes(&mut rng))
             .ok()
             .and_then(|file| file.unlock_phrase(vault.phrase()).ok())
@@ -503,6 +505,8 @@ impl<R: Read> RowReader<R> {
         Ok(())
     }
 
+    /// Reads and decrypts the next sealed part of the backup into `part`. Needing another part
+    /// after the last one means that the backup is damaged.
     fn open_next_part(&mut self) -> Result<(), ReadError> {
         if self.part_position == PartPosition::Last {
             return Err(ReadError::Damaged);

@@ -38,7 +38,8 @@ const OWN_TABLES: [Table; 7] = [
 /// receipts.
 const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Recalls];
 
-/// The relationships and records that changed last.
+/// What the last commits changed, and the channels that wake tasks after them. It is in memory
+/// only, and its revisions begin at 0 with each start.
 #[derive(Default)]
 pub struct Changes {
     log: Mutex<ChangeLog>,
@@ -71,6 +72,8 @@ struct RecentRelationships {
 }
 
 impl RecentRelationships {
+    /// Records a change to this relationship under a new revision, and evicts the oldest entry if
+    /// there are too many.
     fn add(&mut self, id: RelationshipId) {
         self.revision += 1;
         self.relationships.retain(|(_, other)| *other != id);
@@ -82,6 +85,8 @@ impl RecentRelationships {
         }
     }
 
+    /// Returns the current revision, and the relationships that changed after `revision`. The list
+    /// is `None` if `revision` is missing, or is outside the remembered history.
     fn changed_since(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
         let history = self.evicted_revision..=self.revision;
         let Some(revision) = revision.filter(|revision| history.contains(revision)) else {
@@ -120,6 +125,9 @@ impl Changes {
         }
     }
 
+    /// Records which relationships a committed batch has changed, or has only touched by contact
+    /// with the peer. In the tables that matter, a key is the table's byte followed by the
+    /// relationship's id.
     fn record_relationships(&self, batch: &Batch) {
         // A log's row is also written after mere contact with a peer, so it counts only with new
         // entries.
@@ -203,7 +211,8 @@ impl Changes {
         records.take_if(|known| known.len() > RECORDS_MAX);
     }
 
-    /// Drops the changes of records, since they hold paths in the clear.
+    /// Forgets which records changed, since their paths are in the clear and a locked node must not
+    /// hold them. Any record then counts as changed.
     pub fn clear_record_changes(&self) {
         locked(&self.log).records = None;
     }

@@ -35,9 +35,9 @@ impl DiskSpace {
         })
     }
 
-    /// Whether a file fits into a directory. On the home's own disk the reserve must stay free,
-    /// because a node stops when its disk is full. Many network file systems report no size, and
-    /// there only the write can fail.
+    /// Whether a file of `size_bytes` fits into `directory`. On the disk of `home` the owner's
+    /// reserve must stay free too, because a node stops when its disk is full. A file system that
+    /// reports no size, as many network ones do, counts as having room.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn has_room_for(directory: &Path, size_bytes: u64, home: &Path) -> bool {
@@ -76,7 +76,8 @@ impl DiskSpace {
         self.free_bytes < FULL_BELOW_BYTES.min(self.total_bytes / 8)
     }
 
-    /// The size of a complete reserve file on this disk.
+    /// The full size of the reserve file, which holds space so that the owner can still revoke on a
+    /// full disk. It takes at most a quarter of a small disk.
     #[must_use]
     pub fn reserve_file_bytes(self) -> u64 {
         RESERVE_MAX_BYTES.min(self.total_bytes / 4)

@@ -35,8 +35,9 @@ impl Check {
         }
     }
 
-    /// The result of verifying this many entries of the logs. `gaps` are the message ids of what
-    /// was found.
+    /// The check for a verification of this many log entries. `gaps` are the message ids of the
+    /// problems that were found. If they only show that a peer has seen a newer copy of this home,
+    /// that is reported apart from damage.
     pub fn from_log_verification(entries: u64, gaps: &[&str]) -> Self {
         let damaged = gaps
             .iter()

@@ -69,8 +69,8 @@ pub async fn fetch(
     (found, listed)
 }
 
-/// Like [`fetch`], with the keys of the restores that the file names, in the form of
-/// [`format_key`].
+/// Fetches the domain's file. Returns whether it names the claimed key, the addresses that it
+/// lists, and the keys that it publishes for restores from a backup, in the form of [`format_key`].
 pub async fn fetch_with_restores(
     environment: &dyn Environment,
     claim: &DomainClaim,
@@ -102,10 +102,11 @@ pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<
         .collect()
 }
 
-/// Returns the text of a file that names this key and these keys of restores, and what it lists.
+/// Writes the JSON file that a company publishes at its domain, with its `key`, the keys of its
+/// `restores`, and its addresses. Returns the text, and the part of `listed` that fitted into it.
 ///
-/// A file that is too large would deny the claim. So the shards of a very large company get fewer
-/// addresses each, and the last ones none.
+/// Peers treat a file that is too large as not naming the key. So the shards of a very large
+/// company get fewer addresses each, and the last ones none.
 #[must_use]
 pub fn render(
     key: &[u8; 32],
@@ -149,7 +150,8 @@ fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> Str
     serde_json::to_string(&file).expect("it is plain data")
 }
 
-/// Whether a published file lists all the addresses and mailboxes of `required`.
+/// Whether a domain's `published` file lists all the addresses in `required`, for the company and
+/// for each shard, and all its counter's boxes at markets.
 #[must_use]
 pub fn covers(published: &ListedAddresses, required: &ListedAddresses) -> bool {
     let has_mailboxes = required
@@ -212,6 +214,7 @@ async fn fetch_file(environment: &dyn Environment, domain: &str) -> Option<Value
     }
 }
 
+/// Returns the keys that a domain's file names. A file of an unknown format names none.
 fn parse_keys(file: &Value) -> Vec<String> {
     if file["format"] == 1 {
         parse_strings(&file["keys"])
@@ -220,7 +223,8 @@ fn parse_keys(file: &Value) -> Vec<String> {
     }
 }
 
-/// The keys of restores are listed apart from `keys`, whose secret halves are in every backup.
+/// Returns the keys that a domain's file publishes for restores from a backup. They are listed
+/// apart from `keys`, whose secret halves are in every backup.
 fn parse_restores(file: &Value) -> Vec<String> {
     if file["format"] == 1 {
         parse_strings(&file["restores"])

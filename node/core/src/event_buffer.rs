@@ -83,7 +83,8 @@ fn event_to_json(event: &WatchEvent) -> serde_json::Value {
 }
 
 impl EventBuffer {
-    /// Creates an empty buffer. `run` must differ at each start.
+    /// Creates an empty buffer. `run_id` prefixes the ids of its events, and must differ at each
+    /// start.
     #[must_use]
     pub fn new(run_id: String) -> Self {
         Self {
@@ -139,7 +140,9 @@ impl EventBuffer {
         }
     }
 
-    /// The number after which a watcher resumes, given the last id that it saw.
+    /// Returns the number of the event after which a watcher resumes, given the last id
+    /// (`RUN.NUMBER`) that it saw. Without an id it starts at the newest event. An id of another
+    /// run gives `u64::MAX`.
     fn resume_position(&self, last_id: Option<&str>) -> u64 {
         let Some(id) = last_id else {
             return self.newest_number();
@@ -152,7 +155,8 @@ impl EventBuffer {
             .unwrap_or(u64::MAX)
     }
 
-    /// The event after this number, with its own number. Fails if that event was evicted.
+    /// Returns the event that follows number `after`, with its own number, or `None` if there is
+    /// none yet. Fails if that event was evicted, or if `after` is beyond the newest event.
     fn event_after(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, MissedEvents> {
         let recent = locked(&self.recent);
         if after < recent.dropped || after > recent.dropped + recent.events.len() as u64 {

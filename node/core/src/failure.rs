@@ -237,8 +237,8 @@ allod_protocol::refusals! {
     SilentAtMarkets { markets: Text } = "node-markets-inviter-silent", Unreachable;
     /// A replaced code names boxes that are closed, so its company can't say that it is withdrawn.
     CodeSilentAtMarkets { markets: Text } = "node-markets-code-silent", Unreachable;
-    /// With this and the next, nobody answered, and the code names neither a public address nor a
-    /// market.
+    /// With this and `CodeNeedsMarket`, nobody answered, and the invitation or code names neither a
+    /// public address nor a market.
     InviterNeedsMarket { } = "node-markets-inviter-needs", Unreachable;
     /// A phone was given a code that names no market.
     CodeNotForPhones { } = "node-markets-code-not-for-phones", Unreachable;

@@ -38,7 +38,7 @@ impl Gate {
         Ok(())
     }
 
-    /// Whether an assistant is connected.
+    /// Whether callers must give the passphrase, which is so while an assistant is connected.
     pub fn is_closed(&self) -> bool {
         !self.agents.borrow().is_empty()
     }

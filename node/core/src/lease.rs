@@ -121,8 +121,9 @@ impl Lease {
         Err(refusal.into())
     }
 
-    /// Waits for the takeover, and through an outage of the database. Returns `false` if the lease
-    /// will never be held.
+    /// Waits until this node holds its shard's lease, through its time as a standby or an outage of
+    /// the database, and then returns `true`. Returns `false` if the lease will never be held. A
+    /// node with a local store gets `true` at once.
     pub async fn wait_until_held(&self) -> bool {
         let Some(shared) = &self.0 else { return true };
         let mut stage = shared.stage.subscribe();
@@ -142,7 +143,8 @@ impl Lease {
         }
     }
 
-    /// Returns the refusal of [`Lease::confirm`], as soon as there is one.
+    /// Waits until this node may no longer answer, and returns the refusal of [`Lease::confirm`].
+    /// It never returns for a local store.
     pub async fn wait_until_lapsed(&self) -> Failure {
         let Some(shared) = &self.0 else {
             return std::future::pending().await;
@@ -161,8 +163,8 @@ impl Lease {
         }
     }
 
-    /// Holds back a release until the guard is dropped, so that a durable change can still be
-    /// acknowledged.
+    /// Makes [`Lease::release`] wait, up to its timeout, until the returned guard is dropped, so
+    /// that a durable change can still be acknowledged. A local store needs no guard.
     pub async fn delay_release(&self) -> Option<RwLockReadGuard<'_, ()>> {
         Some(self.0.as_ref()?.pending_changes.read().await)
     }
@@ -191,8 +193,8 @@ impl Lease {
         }
     }
 
-    /// The time since a writer's last confirmed commit began, or since the database last answered a
-    /// standby.
+    /// How long the database has not confirmed this node: the time since a writer's last confirmed
+    /// commit began, or since the database last answered a standby. It is `None` for a local store.
     #[must_use]
     pub fn database_silence(&self) -> Option<Duration> {
         let shared = self.0.as_ref()?;
@@ -203,7 +205,8 @@ impl Lease {
             .or_else(|| self.is_standby().then(watched))
     }
 
-    /// [`Self::database_silence`], if it is at least as long as a lease.
+    /// How long the database has been silent, if that is at least the length of a lease. A shorter
+    /// silence is no outage.
     #[must_use]
     pub fn database_outage(&self) -> Option<Duration> {
         let length = self.0.as_ref()?.shard.lease_length();

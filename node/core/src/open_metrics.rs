@@ -44,7 +44,7 @@ impl Metrics {
             .register(name, help, ConstGauge::new(saturating_i64(value)));
     }
 
-    /// Adds such a number for each value of a label.
+    /// Adds a gauge, which is a number that may rise and fall, for each value of `label`.
     pub fn add_gauges(
         &mut self,
         name: &'static str,
@@ -61,7 +61,7 @@ impl Metrics {
         self.0.register(name, help, family);
     }
 
-    /// Adds such a number for each shard.
+    /// Adds a gauge for each shard, labelled with the shard's number.
     pub fn add_shard_gauges(
         &mut self,
         name: &'static str,
@@ -99,12 +99,12 @@ impl Metrics {
         self.0.register(name, help, family);
     }
 
-    /// Adds a metric that is kept between answers.
+    /// Registers a metric that the caller maintains between requests.
     pub fn add(&mut self, name: &'static str, help: &'static str, metric: impl Metric) {
         self.0.register(name, help, metric);
     }
 
-    /// The whole answer.
+    /// Returns all metrics in the OpenMetrics text format, ending with `# EOF`.
     #[must_use]
     pub fn encode(&self) -> String {
         let mut encoded = String::new();
@@ -112,7 +112,8 @@ impl Metrics {
         encoded
     }
 
-    /// The whole answer, with these counts before those of another one.
+    /// Returns these metrics followed by `other`, which is a complete OpenMetrics text, with only
+    /// its `# EOF` at the end.
     #[must_use]
     pub fn encode_before(&self, other: &str) -> String {
         [self.encode().trim_end_matches("# EOF\n"), other].concat()

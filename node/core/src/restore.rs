@@ -119,8 +119,9 @@ impl<R: Read> UnlockedBackup<R> {
         })
     }
 
-    /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a
-    /// company has to review. After a failure the store must be discarded.
+    /// Copies the backup's rows into an empty `store`, begins a new log with each peer, pauses the
+    /// grants, and deletes the `DROPPED_ROWS`. Returns what a company has to review. After a
+    /// failure the store must be discarded.
     ///
     /// # Errors
     /// If the backup's rows are unreadable, damaged or of an earlier layout, or if the store fails.

@@ -23,6 +23,8 @@ pub fn routes() -> Routes {
     routes!("node", [backup])
 }
 
+/// Makes a backup and streams it to the caller. A company records the export in its audit log. The
+/// time of the backup is saved as that of the last one when its final piece has been read.
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let permit = schedule::acquire_permit(&api)?;
     if api.is_company() {

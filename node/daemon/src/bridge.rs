@@ -61,13 +61,15 @@ impl NodeAddresses {
         }
     }
 
-    /// Changes what is announced, and returns whether it differs now.
+    /// Applies `change` to the announced addresses, and returns whether they changed. If so, it
+    /// wakes the receivers of `changes`.
     pub(crate) fn update_announced(&self, change: impl FnOnce(&mut Announced)) -> bool {
         let has_changed = self.announced.send_if_modified(|announced| {
             let before = announced.clone();
             change(announced);
             *announced != before
         });
+        // The receivers watch `bound`, so it is flagged as modified although its value stays.
         self.bound.send_if_modified(|_| has_changed)
     }
 
@@ -96,7 +98,8 @@ impl NodeAddresses {
         }
     }
 
-    /// Wakes its holder when the listen addresses or the announced ones change.
+    /// Returns a receiver of the listen addresses, which also wakes when the announced addresses
+    /// change.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<Vec<String>> {
         self.bound.subscribe()
@@ -110,14 +113,15 @@ impl NodeAddresses {
     }
 }
 
-/// A sequence of events that must reach the engine in the order of their arrival.
+/// A sequence of events that must reach the engine in the order of their arrival. Events of
+/// different lanes may overtake each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lane {
     Link(Link),
-    /// The kept messages in one peer's box.
+    /// The posts that were collected from one peer's box at a market.
     Posts(RelationshipId),
-    /// Failed dials. They let the engine serve lent values, so they must not overtake a kept
-    /// message that may revoke those.
+    /// Failed dials. After one, the engine serves lent values without the lender, so it must not
+    /// overtake a post that may revoke those values.
     AfterPosts,
     Other,
 }
@@ -136,7 +140,7 @@ pub struct Bridge {
     courier: Option<Courier>,
     listening: NodeAddresses,
     links: HashSet<Link>,
-    /// The links that others began through a market, until they have proved themselves.
+    /// The links that others opened through a market, until the caller proves to be a peer.
     market_callers: HashSet<Link>,
     /// The link of each request of ours that has no outcome yet.
     requests: HashMap<OutboundId, Link>,
@@ -211,6 +215,8 @@ impl Bridge {
         Arrival { lane, size_bytes }
     }
 
+    /// The lane of the link on which a request of ours was sent, or `Lane::Other` if the request is
+    /// unknown.
     fn lane_of(&self, request: OutboundId) -> Lane {
         self.requests
             .get(&request)
@@ -351,7 +357,8 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
-    /// Hands an errand to the courier, and the direct addresses of a dial to the network.
+    /// Hands the engine's `errand` at a market to the courier, which is started if none runs. If
+    /// the errand is a dial with direct addresses, the network dials those too.
     pub(crate) fn dispatch_errand(&mut self, errand: MarketAction) {
         if let MarketAction::Dial {
             outbound_id,
@@ -413,7 +420,8 @@ impl Bridge {
         Some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
-    /// Sends a command to the carrier of its link.
+    /// Sends a command to the courier if its link or exchange goes through a market, and otherwise
+    /// to the network.
     pub fn send(&mut self, command: NetworkCommand) {
         let command = match command {
             NetworkCommand::Request {
@@ -441,6 +449,7 @@ impl Bridge {
                 LinkCommand::Close { link }
             }
             NetworkCommand::Protect { link } if link.is_through_market() => {
+                // `Protect` means that the other side has proved to be a paired peer.
                 if self.market_callers.remove(&link) {
                     self.listening.called_by_market.send_replace(());
                 }
@@ -451,9 +460,9 @@ impl Bridge {
         self.send_to_courier(Order::Command(command));
     }
 
-    /// Tags the outbound id for the current engine. It may block while the swarm is behind, which
-    /// is safe because the swarm never waits for us. Errors are ignored, since the event channel
-    /// closes too when the swarm ends.
+    /// Sends a command to the network, with its outbound id tagged for the current engine. It may
+    /// block while the swarm is behind, which is safe because the swarm never waits for us. Errors
+    /// are ignored, since the event channel closes too when the swarm ends.
     fn send_direct(&mut self, mut command: NetworkCommand) {
         if let NetworkCommand::Dial { outbound_id, .. }
         | NetworkCommand::Request { outbound_id, .. } = &mut command

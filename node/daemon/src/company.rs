@@ -1,10 +1,13 @@
-//! Makes several shards one company: what one changes of the shared items, all others adopt.
+//! Keeps the items that a company's shards share in sync: when one shard changes an item, all
+//! others adopt the change.
 //!
 //! ```text
 //! command ─▶ this shard's store, with a mark ─▶ table `company` ─▶ each other shard's store ─▶ the answer
 //! ```
 //!
-//! One task does all publishing and adopting. A command asks it for a round, and waits for that.
+//! One task does all publishing (writing our changes to the table) and adopting (applying those of
+//! other shards). One pass of both is a round. A command asks the task for a round, and waits for
+//! it.
 
 mod rounds;
 
@@ -51,7 +54,7 @@ pub struct Company {
 struct Progress {
     /// How many rounds had been requested when the last finished round began.
     requests_served: u64,
-    /// The company's version at the end of that round.
+    /// The company's version at the end of that round: the sum of the versions of its shared rows.
     version: i64,
     /// Whether the first shard has yet to publish what the company had before it was moved.
     awaits_first_shard: bool,
@@ -59,20 +62,21 @@ struct Progress {
     conflict_count: u64,
     /// For each item that lost a conflict, the count of conflicts after its last loss.
     last_conflicts: BTreeMap<String, u64>,
-    /// Why no round ends, if waiting won't help.
+    /// The failure that stops every round, if the rows are damaged and retrying won't help.
     damage: Option<Failure>,
 }
 
 impl Company {
-    /// Publishes and adopts until the node stops.
+    /// Publishes this shard's changes to the shared items, and adopts those of other shards, until
+    /// the node stops. It returns at once on a local store.
     pub async fn run_sync(self: Arc<Self>, node: Arc<Node>) {
         let Some(shard) = &node.shard else { return };
         run_until_flag(node.stopping(), rounds::run(&self, &node, shard)).await;
     }
 
-    /// Runs a command, once this shard has what the company shares. If the command changes some of
-    /// that, this returns when every shard that serves has the change. Price lists that come in
-    /// bulk don't wait for the other shards.
+    /// Runs a command, once this shard has the latest shared items. If the command changes a shared
+    /// item, this returns when every serving shard has the change. Bulk changes (prices given to
+    /// everybody, imports and their undoing) don't wait for the other shards.
     ///
     /// # Errors
     /// Those of the command. Also if another shard changed the same item first, which undoes our
@@ -138,8 +142,9 @@ impl Company {
         Ok(answer)
     }
 
-    /// Waits until this shard has what the company shares, also through a takeover or a fail-over
-    /// of the database.
+    /// Waits until this shard has the latest shared items, also through a takeover or a fail-over
+    /// of the database. It fails if the node stops, the rows are damaged, or shard 0 has not
+    /// published the company's items in time.
     async fn wait_until_current(&self, node: &Node, shard: &Shard) -> Result<(), Failure> {
         let began = Instant::now();
         while !shard.is_current() {
@@ -159,7 +164,8 @@ impl Company {
         Ok(())
     }
 
-    /// Waits for a round that begins from now on. Returns the company's version after it.
+    /// Requests a sync of the shared items, and waits for the end of a round that begins after this
+    /// call. Returns the company's version after that round, or `None` on a timeout.
     async fn request_round(&self) -> Option<i64> {
         let mut request_number = 0;
         let mut progress = self.progress.subscribe();
@@ -176,8 +182,8 @@ impl Company {
     }
 }
 
-/// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does,
-/// whatever it has reported.
+/// Waits until every other shard with a writer reports at least this `version` of the shared items.
+/// It gives up after [`CURRENT_FOR`], since a shard that has not caught up by then stops serving.
 async fn wait_for_other_shards(shard: &Arc<Shard>, version: i64) {
     // A writer that seems down may get its lease back at once, and still rely on what it read
     // before this version.

@@ -69,7 +69,8 @@ async fn examine_shard(node: &Node) -> Vec<Check> {
     checks
 }
 
-/// Runs the checks of a shard that holds its lease, on a sample if it has many customers.
+/// Runs the checks of a shard that holds its lease, and returns them with `storage_checks`. With
+/// many customers it examines only a sample of them, and skips reading the whole store.
 async fn examine_writer(node: &Node, mut storage_checks: Vec<Check>) -> Vec<Check> {
     let first_peers = command::SomePeers {
         after: None,
@@ -105,7 +106,8 @@ async fn examine_serving(
     let (reach, mut silent_markets) = node.reach().await;
     let reachability = check_reachability(node, known_peers, bound, reach, &silent_markets);
 
-    // A company's silent markets are among the checks that it shares with Today and the metrics.
+    // A company's markets that don't answer are reported by the checks that it shares with Today
+    // and the metrics, so they are left out here.
     if node.settings.kind == ConfiguredKind::Company {
         silent_markets.clear();
     }
@@ -157,8 +159,8 @@ fn check_reachability(
         }
     };
 
-    // These two findings mean that no market of ours answers, so any other was named by an
-    // invitation.
+    // The findings `here` and `nearby` mean that no market of ours answers. If we share another
+    // market with a peer, an invitation named it, and that peer can reach us through it.
     let shares_other_market = peers
         .iter()
         .flat_map(|peer| &peer.markets)
@@ -167,7 +169,7 @@ fn check_reachability(
         finding = Check::passed("reachability", "doctor-listen-named");
     }
 
-    // Customers who know only an old address replace a finding that passes.
+    // If some customers know only an old address of ours, that problem replaces a passing finding.
     let moved = if kind == ConfiguredKind::Company {
         check_moved(peers, &[bound, node.announced()].concat())
     } else {
@@ -184,7 +186,8 @@ fn check_reachability(
     checks
 }
 
-/// Adds what a company knows about calls from outside to the finding about its addresses.
+/// Returns the checks of reachability: the `finding` about our addresses, and for a company
+/// (`outside` is set) any problem with its router and when a customer last called from outside.
 fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Check> {
     const NAME: &str = "reachability";
     let Some(outside) = outside else {
@@ -219,7 +222,9 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
     checks
 }
 
-/// Adds the concerns about single peers to a check. They replace a check that passed.
+/// Returns `check` with a failed check for each concern about a single peer that belongs to the
+/// same topic (clock, peers or disk). If there are such concerns and `check` passed, it is left
+/// out.
 fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     /// A company whose own clock is wrong would otherwise list all its customers.
     const NAMED_MAX: usize = 10;
@@ -304,7 +309,9 @@ async fn check_logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     Check::from_log_verification(entries, &gaps)
 }
 
-/// Checks that the addresses suit this kind of node. `port` is the one that the advice names.
+/// Checks that this node can be reached from as far away as its kind requires: a company needs a
+/// public address, and a person does not. `bound` are the listen addresses, and `announced` those
+/// that peers get instead. `port` is the port that the advice suggests.
 fn check_addresses(
     bound: &[String],
     announced: &[String],
@@ -339,7 +346,8 @@ fn check_addresses(
     }
 }
 
-/// Reports offline customers who know none of the `present` addresses.
+/// Reports the offline customers who know none of our `present` addresses, and so can't dial us.
+/// Returns `None` if there are none.
 fn check_moved(peers: &[PeerView], present: &[String]) -> Option<Check> {
     // Those who share a market with us need no address.
     let outdated: Vec<&String> = peers
@@ -353,8 +361,9 @@ fn check_moved(peers: &[PeerView], present: &[String]) -> Option<Check> {
     Some(check.with_number("count", outdated.len() as u64))
 }
 
-/// The first address that a peer has for us, if it knows none of the `present` ones.
+/// The first address that we announced to a peer, if it knows none of our `present` addresses.
 fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a String> {
+    // A multiaddress begins `/ip4/HOST/`, so the host follows the second slash.
     let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
     let first = peer.announced_addresses.first()?;
 
@@ -369,8 +378,9 @@ fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a St
     if knows_present { None } else { Some(first) }
 }
 
-/// Reports our markets that do not answer, the first peer that only a market could reach, and up to
-/// ten in all whose market we know.
+/// Reports each of our markets that does not answer (`silent`), and up to ten peers that only a
+/// shared market could reach. After the first such peer, only those who have named a market of
+/// their own are listed.
 fn check_markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
     const NAME: &str = "markets";
     const PEERS_MAX: usize = 10;
@@ -428,8 +438,10 @@ fn check_peers(peers: Option<&[PeerView]>) -> Check {
         .with_number("online", online as u64)
 }
 
-/// Looks for each kind of problem, from the most serious to the least.
+/// Returns a failed check for the most serious kind of problem that any peer has, or `None` if all
+/// are fine.
 fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
+    // A pause after a restore, and our data being older than the peer has seen, rank lower.
     let is_serious_doubt = |id: &str| !id.ends_with("paused") && id != "doubt-we-are-older";
     let is_frozen = |peer: &PeerView| peer.state == PeerState::Frozen;
     let is_ahead_of_us = |peer: &PeerView| is_frozen(peer) && peer.knows_newer;
@@ -468,6 +480,8 @@ fn report_peers(
     Some(Check::problem("peers", id).with_text("peers", names))
 }
 
+/// A failed check that names the peers whose loans are paused since our restore from a backup, if
+/// there are any. The first of them is named in the advice.
 fn report_restored(peers: &[PeerView]) -> Option<Check> {
     let is_restored = |peer: &PeerView| peer.state == PeerState::Restored;
     let first = peers.iter().find(|peer| is_restored(peer))?;
@@ -475,6 +489,8 @@ fn report_restored(peers: &[PeerView]) -> Option<Check> {
     Some(check.with_text("peer", &first.peer))
 }
 
+/// A failed check for the first peer that says it does not know us, unless that relationship is
+/// closed.
 fn report_unrecognised(peers: &[PeerView]) -> Option<Check> {
     let first = peers
         .iter()
@@ -482,7 +498,8 @@ fn report_unrecognised(peers: &[PeerView]) -> Option<Check> {
     Some(Check::problem("peers", "unrecognised-check").with_text("peer", &first.peer))
 }
 
-/// A phone has no address, and is closed most of the time. What is sent to it waits at a market.
+/// Whether a peer seems to be a person's phone, which has no address and is reached only through a
+/// market. A phone is offline most of the time, so that is no problem to report.
 fn is_phone(peer: &PeerView) -> bool {
     peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Company)
 }
@@ -494,6 +511,7 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
         let Some(untold) = &peer.undelivered_revocations else {
             return false;
         };
+        // `Kept` means that the revocation waits at a market, where the phone will collect it.
         let awaits_phone = is_phone(peer) && untold.delivery == Delivery::Kept;
         !peer.online && !awaits_phone && now < untold.readable_until
     };
@@ -523,6 +541,7 @@ fn report_doubt(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Optio
     })
 }
 
+/// Reports whether the process's memory is locked against swapping.
 fn check_memory() -> Check {
     // Swapping is a small risk that depends on a system limit, so it is reported but passes.
     let id = if process::is_memory_locked() {

@@ -18,8 +18,8 @@
 //!
 //! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and
 //! before each message leaves. A process can be frozen at any of these points, and most reads come
-//! from a cache. While the shard lacks what its company shares, the thread takes orders alone, so
-//! no job runs and no customer is heard.
+//! from a cache. While the shard lacks the latest of its company's shared items, the thread takes
+//! only orders, so no job runs and no customer's message is handled.
 
 mod exit;
 mod fair_queue;
@@ -164,10 +164,12 @@ impl Driver {
 
 /// The state of the running thread.
 struct EngineThread {
+    /// The engine. It is `None` while the node is locked.
     machine: Option<Box<dyn Machine>>,
     driver: Driver,
     orders: mpsc::Receiver<Order>,
     runtime: Handle,
+    /// The callers that wait for the engine's answer, by the ticket of their command.
     tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
     /// Which of orders, network and courier was asked last. They take turns, so that none starves
@@ -177,10 +179,11 @@ struct EngineThread {
     counted: CheckProgress,
     /// When the last input came, on the monotonic clock.
     last_input_at: Duration,
-    /// How often freed memory was returned since then.
+    /// How often freed memory was returned to the system since the last input.
     memory_trims: usize,
-    /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of
-    /// a large `None` would carry what was on the stack past a lock.
+    /// An input that arrived just as the shard fell behind its company, and waits until it has
+    /// caught up. It is boxed, since the unused bytes of a large `None` would keep stale stack
+    /// contents after the node is locked.
     deferred: Option<Box<Input>>,
     network_queue: FairQueue<NetworkEvent>,
     courier_queue: FairQueue<Event>,
@@ -251,6 +254,7 @@ impl EngineThread {
             event_count += 1;
             let previous_step_at =
                 std::mem::replace(&mut last_step_at, self.driver.clock.now().running);
+            // The step's time is charged to its sender, so that costly peers wait longer next time.
             if let Some(arrival) = network_arrival {
                 self.network_queue
                     .charge(arrival, last_step_at - previous_step_at);
@@ -383,6 +387,8 @@ impl EngineThread {
         self.perform_all(effects)
     }
 
+    /// Performs the effects of a committed batch in order, and waits for the shard's lease in
+    /// between.
     fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), ThreadExit> {
         let mut effects = effects.into_iter().peekable();
         while let Some(effect) = effects.next() {
@@ -404,6 +410,8 @@ impl EngineThread {
         Ok(())
     }
 
+    /// Performs one effect of a committed step: it answers a caller, publishes an event, passes a
+    /// command to the network or the courier, or rewrites the vault's file.
     fn perform(&mut self, effect: Effect) -> Result<(), ThreadExit> {
         tracing::trace!(effect = %trace::Effect(&effect));
         match effect {
@@ -465,6 +473,8 @@ impl EngineThread {
         Ok(())
     }
 
+    /// Writes the engine's vault over the vault's file, with space from the disk reserve if needed.
+    /// It does nothing while the node is locked.
     fn replace_vault(&mut self) -> Result<(), ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(());
@@ -476,7 +486,8 @@ impl EngineThread {
             .map_err(ThreadExit::Vault)
     }
 
-    /// Encodes a message from what is durable, and confirms the lease before it may leave.
+    /// Encodes a message from what is durable, and confirms the lease before it may leave. Returns
+    /// `None` if no engine runs, or nothing is left to send.
     fn encode_message(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(None);
@@ -549,7 +560,8 @@ impl EngineThread {
         Ok(())
     }
 
-    /// Drops the engine, and fails all that waits for it.
+    /// Locks the node: drops the engine with its keys, closes all links, and refuses the waiting
+    /// commands and backups as locked.
     fn lock(&mut self) -> Result<(), ThreadExit> {
         // A backup that is under way holds its key, and may still hold the vault.
         for Snapshot {
@@ -624,7 +636,8 @@ impl EngineThread {
         })
     }
 
-    /// Fails all waiting commands.
+    /// Fails all waiting commands when the thread ends. A command that the engine has handled may
+    /// have been committed, so it gets a different failure than one that was still queued.
     fn refuse_everyone(&mut self, exit: &ThreadExit) {
         for (_, reply) in self.tickets.drain() {
             let _ = reply.send(Err(exit.failure_after_handling()));
@@ -643,7 +656,8 @@ impl EngineThread {
     }
 }
 
-/// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
+/// Sends the outcome of an order to its caller. The inner error of `outcome` concerns only that
+/// caller. The outer one ends the thread, so it is also returned.
 fn send_outcome<T>(
     reply: Reply<T>,
     outcome: Result<Result<T, Failure>, ThreadExit>,

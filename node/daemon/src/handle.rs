@@ -97,6 +97,8 @@ impl EngineHandle {
         Ok(self.run(command).await?.0)
     }
 
+    /// Runs a command of any type, and waits for the shard's lease before and after it. If the
+    /// queue is full, the command is refused as busy.
     pub(super) async fn run_erased(
         &self,
         command: AnyCommand,
@@ -170,8 +172,8 @@ impl EngineHandle {
     /// If the node is locked or stops before the end, if the store or the file fails, or if the
     /// shard's lease is lost.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<BackupFile, Failure> {
-        // The first count of a large company takes seconds. Others are served meanwhile only if it
-        // is awaited here.
+        // The header needs the count of records, which at first takes a large company seconds.
+        // Waiting for it here lets the engine's thread serve others meanwhile.
         self.run(Status {}).await?;
         let backup = self
             .try_request(|reply| Order::Backup {
@@ -197,6 +199,8 @@ impl EngineHandle {
         }
     }
 
+    /// Sends an order to the engine's thread, and waits for its result. It fails with
+    /// `NodeRefusal::Stopping` if the thread is gone.
     async fn try_request<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
         self.request(order)
             .await

@@ -41,6 +41,8 @@ pub fn harden() -> Result<(), Failure> {
     Ok(())
 }
 
+/// The panic hook, which logs where the panic happened. If the clock is before 1970, it ends the
+/// process instead.
 fn log_panic(panic: &panic::PanicHookInfo<'_>) {
     if let Err(failure) = clock::require_after_1970() {
         // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
@@ -60,6 +62,8 @@ fn log_panic(panic: &panic::PanicHookInfo<'_>) {
     tracing::error!(place = location.as_str(), "a step of this program failed");
 }
 
+/// Refuses to run if the variable `SSLKEYLOGFILE` is set, since TLS secrets would be written to a
+/// file.
 fn refuse_key_log(is_set: bool) -> Result<(), Failure> {
     if is_set {
         Err(NodeRefusal::SecretsWouldBeLogged {}.into())

@@ -28,7 +28,9 @@ pub struct HomeWatch {
 }
 
 impl HomeWatch {
-    /// Returns when the home or the store has been moved, or the clock is before 1970.
+    /// Watches the node's files, and returns the reason to stop once the home or the store has been
+    /// moved, or the clock is before 1970. Meanwhile it has a deleted socket or vault file
+    /// recreated.
     pub async fn wait_until_lost(&self) -> Failure {
         loop {
             let mut pinned = [self.home.directory()].into_iter().chain(&self.store);

@@ -141,6 +141,7 @@ impl Node {
         self.gate
             .vault_fingerprint
             .get_or_init(|| vault_fingerprint);
+        // This drops no client. It only tells the pool's subscribers that the node is unlocked.
         self.markets.retain(|_| true);
         Ok(())
     }
@@ -178,6 +179,7 @@ impl Node {
         let _guard = self.vault_lock.lock().await;
         let new = new.map(passphrase::validate).transpose()?;
         let mut vault = self.open_vault(old).await?;
+        // `is_closed` means that an assistant is connected.
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
@@ -317,7 +319,8 @@ impl Node {
         }
     }
 
-    /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked
+    /// Checks that the store that this start created has not replaced a lost one, and records in
+    /// the vault that a store exists. Only the vault knows whether one existed before, so a locked
     /// start can't check it.
     async fn accept_new_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
         if vault.store_created() {

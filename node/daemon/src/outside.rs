@@ -1,5 +1,5 @@
-//! Makes a company reachable from outside its network, and notes when a customer really came from
-//! there.
+//! Makes a company reachable from outside its network, and records when a customer really called
+//! from there.
 //!
 //! The owner types a public address or has the router forward the port, and either choice replaces
 //! the other. No third party tests an address. The only evidence is a caller from outside who
@@ -38,7 +38,7 @@ use crate::{HasNode, Node, bridge::Announced};
 /// A router forgets its ports when it restarts, so they are renewed long before their hour is over.
 const RENEWED_EVERY: Duration = Duration::from_secs(300);
 const RETRIED_AFTER: Duration = Duration::from_secs(30);
-/// The listen addresses come one by one, and the routes after them.
+/// The pause before a renewal, since listen addresses appear one by one, and routes after them.
 const SETTLED_AFTER: Duration = Duration::from_secs(1);
 /// However many customers call, their time is written no more often than this.
 const RECORDED_EVERY: Duration = Duration::from_secs(600);
@@ -48,6 +48,8 @@ pub fn routes() -> Routes {
     routes!("node", [set_reach])
 }
 
+/// Sets how a company is reached from outside: at a typed address, through its router's port
+/// forwarding, or by neither. It finishes even if the caller disconnects.
 async fn set_reach(api: Api, request: SetReach) -> Reply<ReachJson> {
     if !api.is_company() {
         return Err(Refusal::OnlyCompanies {}.into());
@@ -65,7 +67,8 @@ async fn set_reach(api: Api, request: SetReach) -> Reply<ReachJson> {
         .await
 }
 
-/// Renews the router's port and notes calls from outside, until the node stops.
+/// Renews a company's port forwarding, and records calls from outside, until the node stops. It
+/// returns at once for a person.
 pub async fn maintain_reachability(node: Arc<Node>) {
     if node.settings.kind == ConfiguredKind::Company {
         run_until_flag(node.stopping(), async {
@@ -76,7 +79,8 @@ pub async fn maintain_reachability(node: Arc<Node>) {
 }
 
 impl Node {
-    /// What is known about calls from outside. `None` for a person.
+    /// When a peer last called this company from outside its network, and the state of the router's
+    /// port forwarding. `None` for a person.
     #[must_use]
     pub fn outside_status(&self, reach: NodeReach) -> Option<OutsideJson> {
         let file = self.outside.file();
@@ -137,6 +141,7 @@ impl Node {
         *locked(&self.outside.problem) = None;
         self.announce(|announced| *announced = chosen).await;
 
+        // A forwarding that is not wanted any more is closed. The caller learns if that fails.
         let left_open = !request.router
             && !former_forwarded.is_empty()
             && !router::close(&former_forwarded).await;
@@ -146,6 +151,8 @@ impl Node {
         })
     }
 
+    /// Saves the chosen addresses for the next start: the typed ones in the settings, and the
+    /// forwarded ones in `outside.toml`.
     async fn save_reach(&self, chosen: &Announced) -> Result<(), Failure> {
         let _guard = self.vault_lock.lock().await;
         let home = self.home.clone();
@@ -185,7 +192,9 @@ impl Node {
         }
     }
 
-    /// Returns whether the router forwards the port, or `None` if the owner has not asked for that.
+    /// Asks the router to forward our port again, and announces the resulting addresses. Returns
+    /// whether that succeeded, or `None` if forwarding is off. `has_failed` says whether the
+    /// previous renewal failed.
     async fn renew_forwarding(&self, has_failed: bool) -> Option<bool> {
         let _guard = self.outside.router_lock.lock().await;
         if self.outside.file().forwarded.is_empty() {
@@ -236,6 +245,8 @@ impl Node {
         }
     }
 
+    /// Saves the current time as that of a peer's last call through a market, at most once in
+    /// `RECORDED_EVERY`.
     async fn record_market_call(&self) {
         let now_ms = self.clock.now().wall.as_millis();
         if is_record_due(self.outside.file().reached_by_market_ms, now_ms) {
@@ -270,6 +281,8 @@ impl Node {
     }
 }
 
+/// Whether the time of a call should be saved: none is saved yet, or the saved time is at least
+/// `RECORDED_EVERY` away from now, in either direction.
 fn is_record_due(recorded_ms: Option<u64>, now_ms: u64) -> bool {
     recorded_ms.is_none_or(|at| Duration::from_millis(now_ms.abs_diff(at)) >= RECORDED_EVERY)
 }
@@ -306,8 +319,8 @@ fn router_state(error: RouterError) -> RouterState {
     }
 }
 
-/// The addresses for QUIC and TCP at what the owner typed: a host, with a port unless that is our
-/// own.
+/// Turns the `host` or `host:port` that the owner typed into multiaddresses for QUIC and TCP. The
+/// port defaults to `own_port`. An address that is not public is refused.
 fn parse_typed_address(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, NodeRefusal> {
     let text = typed.trim();
     let refusal = || NodeRefusal::NoPublicAddress {

@@ -42,7 +42,8 @@ impl OutsideState {
         locked(&self.file).clone()
     }
 
-    /// Changes the file. Nobody sees the change before it is durable.
+    /// Applies `change` to `outside.toml`, and saves the file if it differs. Nobody sees the change
+    /// before it is durable.
     pub(crate) async fn change(
         &self,
         change: impl FnOnce(&mut OutsideFile),

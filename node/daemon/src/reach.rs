@@ -64,7 +64,8 @@ impl Node {
         )
     }
 
-    /// Our markets that have refused us lately, for one of their limits.
+    /// Our markets that have refused a request within the last hour because we had reached one of
+    /// their limits.
     pub async fn limited_markets(&self) -> Vec<MarketUrl> {
         let own_markets = self
             .engine
@@ -84,8 +85,9 @@ impl Node {
     }
 }
 
-/// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes
-/// before that.
+/// Decides whether others reach us directly at our `addresses`, through a working market, or not at
+/// all. A public IPv6 address alone counts as direct only without a market, since most homes have
+/// one behind a router that lets nothing in.
 fn classify_reach(addresses: &[String], has_market: bool) -> NodeReach {
     if any_is_open_to_all(addresses) || (!has_market && any_is_public(addresses)) {
         NodeReach::Direct

@@ -16,8 +16,8 @@ use itertools::Itertools;
 
 use super::Node;
 
-/// Tells the other shards this one's addresses until the node stops. It returns at once without
-/// PostgreSQL.
+/// Publishes this shard's addresses to the other shards, until the node stops. It returns at once
+/// without PostgreSQL.
 ///
 /// While the lease has lapsed it also has the network admit nobody. A writer that is cut off from
 /// the database would otherwise win the dials that are meant for its standby, and then leave them
@@ -53,11 +53,11 @@ pub async fn announce_addresses(node: Arc<Node>) {
 }
 
 impl Node {
-    /// The company's shards by their number, or none without PostgreSQL. One that is down keeps its
-    /// last addresses.
+    /// The company's shards in the order of their numbers, or none without PostgreSQL. A shard that
+    /// is still being filled is left out, and one that is down keeps its last addresses.
     ///
     /// # Errors
-    /// If the database has not said which there are.
+    /// If this shard is not among those that the database has reported.
     pub fn shards_with_addresses(&self) -> Result<Vec<Member>, Failure> {
         let Some(shard) = &self.shard else {
             return Ok(Vec::new());
@@ -78,8 +78,8 @@ impl Node {
     }
 }
 
-/// One address for each host and port. It is that of TCP, which passes more firewalls and fails at
-/// once at a standby's closed port. Besides, a dial tries QUIC first, so a list with both would
+/// Keeps one address for each host and port. It prefers TCP, which passes more firewalls and fails
+/// at once at a standby's closed port. Besides, a dial tries QUIC first, so a list with both would
 /// favour some nodes.
 #[must_use]
 pub fn one_per_endpoint(addresses: &[String]) -> Vec<String> {
@@ -94,8 +94,8 @@ pub fn one_per_endpoint(addresses: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// As many addresses as one dial takes: the first of each shard, then the second of each, and so
-/// on.
+/// Picks up to `ADDRESSES_MAX` addresses of a company's shards for one dial: the first of each
+/// shard, then the second of each, and so on.
 #[must_use]
 pub fn interleave_addresses(shards: &[Member]) -> Vec<String> {
     let per_shard: Vec<Vec<String>> = shards

@@ -46,7 +46,8 @@ const BOOKING_DELAY_MAX_DAYS: i64 = 10;
 /// The most bank rows of the same amount that a company's row is compared with.
 const COMPARED_MAX: usize = 256;
 
-/// The person's spending and consumption.
+/// The person's spending and consumption. Books are a snapshot of the records: they are never
+/// updated, only built again.
 #[derive(Default)]
 pub struct Books {
     /// The payments, oldest first.
@@ -77,6 +78,8 @@ pub struct Books {
 
 impl Books {
     /// Builds the books. `visit_records` calls its second argument for each record of a kind.
+    /// `owner_name` is used to recognise the person in bank labels, and nothing dated after `today`
+    /// is added to spending or consumption.
     pub fn build(
         owner_name: &str,
         today: Date,
@@ -166,8 +169,9 @@ impl Books {
         }
     }
 
-    /// Returns the movement's payment if it is spending. Otherwise adds it to the list for its
-    /// role, if there is one.
+    /// Returns the movement's payment if it is spending. Otherwise adds the payment to `refunds`,
+    /// `income` or `excluded`, or drops it if it belongs in none. It also records how the payee was
+    /// paid.
     fn file_unless_spending(&mut self, movement: Movement) -> Option<Payment> {
         let Movement {
             payment,
@@ -198,6 +202,8 @@ impl Books {
             Role::Own => self.exclude(payment, OWN_TRANSFER),
             Role::Repaid => self.exclude(payment, REPAID),
             Role::Repayment => {
+                // The card's own payments were not imported, so the repayment is counted in their
+                // place. Its payee is kept only if that is the card's issuer.
                 let payee = if label.is_issuer { payment.payee } else { None };
                 return Some(Payment {
                     category: CARD,
@@ -209,6 +215,7 @@ impl Books {
         None
     }
 
+    /// Lists a debit as not being spending. `reason` replaces its category.
     fn exclude(&mut self, payment: Payment, reason: &'static str) {
         self.excluded.push(Payment {
             category: reason,
@@ -261,7 +268,7 @@ fn read_owner(name: &str, visit_records: &impl Fn(&str, &mut dyn FnMut(&Row))) -
         }
     });
     visit_records("account", &mut |row| {
-        // People also note the accounts that they pay into.
+        // People also store the accounts of others, which they pay into.
         if is_held_by(&owner, row) && !row.is_given() {
             owner.add_account(row.text("iban"));
         }
@@ -269,6 +276,7 @@ fn read_owner(name: &str, visit_records: &impl Fn(&str, &mut dyn FnMut(&Row))) -
     owner
 }
 
+/// Adds the names, the IBAN and the country of the record `contact/me` to `owner`.
 fn add_own_contact(owner: &mut Owner, contact: &Row) {
     owner.add_name(contact.text("name"));
 
@@ -319,7 +327,8 @@ fn read_movements(
 /// neighbours in a set.
 type BankKey = (bool, Decimal, Date, usize);
 
-/// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
+/// Drops each movement that a company listed if a bank statement shows the same payment, so that it
+/// is counted once. Each bank row matches at most one. The movements are sorted by day.
 fn drop_duplicates_of_bank_rows(movements: &mut Vec<Movement>) {
     if movements.iter().all(|movement| movement.company.is_none()) {
         return;

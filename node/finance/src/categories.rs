@@ -37,7 +37,8 @@ pub fn parse_category(id: &str) -> Option<&'static str> {
     }
 }
 
-/// A payment's own `category`, if the person typed it. In a bank's file it is a guess.
+/// The category in a payment's record, if the person typed it. The category in a bank's file is
+/// only a guess, so it gives `None`. A word for savings gives [`OWN_TRANSFER`].
 pub(crate) fn typed_category(row: &Row) -> Option<&'static str> {
     if !row.is_typed("category") {
         return None;

@@ -108,6 +108,7 @@ impl AsOf {
             .unwrap_or_default()
     }
 
+    /// The twelve months that end just before this month.
     fn year_before(&self) -> Range<Date> {
         self.first_day.saturating_sub(Span::new().years(1))..self.first_day
     }
@@ -185,6 +186,7 @@ fn age_in_years(birthday: &str, as_of: &AsOf) -> Result<i16, MissingData> {
     Ok(years.max(0))
 }
 
+/// The lower end of the band that contains `age`.
 fn age_band(age: i16) -> i16 {
     AGE_BANDS
         .into_iter()
@@ -224,7 +226,8 @@ fn round_to_step(value: Decimal, step: i64, max: i64) -> i64 {
         * step
 }
 
-/// The mean of the days that have a reading, times 365.
+/// The yearly electricity consumption, rounded to [`YEARLY_STEP_KWH`]. It is 365 times the mean of
+/// those days of the past twelve months that have a reading.
 fn yearly_consumption_kwh(books: &Books, as_of: &AsOf) -> Result<i64, MissingData> {
     let electricity = books.usage.iter().filter(|usage| usage.is_electricity());
     let days: Vec<Decimal> = electricity
@@ -294,8 +297,9 @@ fn usage_by_day(readings: &[MeterReading], as_of: &AsOf) -> BTreeMap<Date, DayUs
     days
 }
 
-/// The mean of these amounts over the months that the person's own statements have, in their most
-/// frequent currency.
+/// The monthly mean of `amounts`, rounded to `step`, as a text such as `1250 EUR`. Only the most
+/// frequent currency is included, and only those of the past twelve months that the person's own
+/// statements cover.
 fn monthly_mean<'b>(
     books: &Books,
     amounts: impl Iterator<Item = (&'b Payment, Decimal)>,

@@ -90,6 +90,7 @@ pub(super) fn find(
 
         let latest = &positions[positions.len().saturating_sub(PAYMENTS_MAX)..];
         for series in series::find(payments, latest, evidence) {
+            // A payment is overdue only if the data goes on well past its due day.
             let known_until = if series.last().is_from_company {
                 newest.day
             } else {
@@ -107,6 +108,7 @@ pub(super) fn find(
     contracts
 }
 
+/// Describes a series as a contract. Returns `None` if its last payment has no payee.
 fn to_contract(series: &Series<'_>) -> Option<Contract> {
     let last = series.last();
     let (price, rise) = series.price_and_rise();

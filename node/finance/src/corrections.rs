@@ -129,6 +129,9 @@ impl Corrections {
         Self { all, ..replayed }
     }
 
+    /// Applies one correction to the companies that its keys and peers name, and creates those that
+    /// are new. A merge or a rename first joins them into one. `index` is the correction's position
+    /// in `all`.
     fn replay_one(&mut self, index: usize, correction: &Correction) {
         let mut companies = Vec::new();
         for key in &correction.keys {
@@ -227,6 +230,8 @@ impl Corrections {
             .map(|index| &self.companies[index])
     }
 
+    /// The index in `companies` of a payee's corrections. The payee is looked up by its name, by
+    /// its key, by its name without a suffix such as "SAS", and last among the legacy keys.
     fn index_of_payee(&self, payee: &Payee) -> Option<usize> {
         if self.all.is_empty() {
             return None;

@@ -126,6 +126,8 @@ impl Word {
     }
 }
 
+/// Splits a label into words, in lowercase and without accents. Each word records what the
+/// punctuation around it means.
 fn split_words(text: &str) -> Vec<Word> {
     let mut words = Vec::new();
     let mut rest = text;
@@ -158,8 +160,8 @@ fn split_words(text: &str) -> Vec<Word> {
     words
 }
 
-/// Returns each word of a text and each run of words that may be a phrase, ordered by where they
-/// begin.
+/// Returns every run of one to [`PHRASE_WORDS_MAX`] consecutive words of `text`, ordered by where
+/// it begins, for looking up in the word lists. The words of `text` are separated by single spaces.
 fn phrases(text: &str) -> Vec<&str> {
     let starts = std::iter::once(0).chain(text.match_indices(' ').map(|(index, _)| index + 1));
     let mut phrases = Vec::new();
@@ -237,7 +239,8 @@ fn means_named_by(phrase: &str) -> Option<Means> {
     }
 }
 
-/// Finds what identifies a card in a text: its brand, and the last four digits of each number.
+/// Extracts the tokens by which two texts can be matched to the same card: the card's brand, and
+/// the last four digits of each number.
 pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
     let mut marks = BTreeSet::new();
     for digits in text.split(|letter: char| !letter.is_ascii_digit()) {
@@ -295,6 +298,7 @@ impl Label {
         let is_relative =
             names_relative(&counterparty, owner) || names_relative(&description, owner);
 
+        // A word for savings means the owner's own savings only if the label names nobody else.
         let may_be_own_account = match &party {
             Party::Owner => true,
             _ if mentions(&lists.always_own) => true,
@@ -368,7 +372,9 @@ struct PartyWords<'w> {
 }
 
 impl<'w> PartyWords<'w> {
-    /// Finds the counterparty's name in `all`. It follows the first of `tags`, if there is one.
+    /// Finds the counterparty's name among the words of one column. `tags` are the words that
+    /// introduce it, such as `/BEN`, and the name follows the first that occurs. Returns `None` if
+    /// only the bank's boilerplate is there.
     fn find(all: &'w [Word], tags: &WordSet, column: Column) -> Option<Self> {
         let tag = all.iter().position(|word| word.is_tag && word.is_in(tags));
         let words = &all[tag.map_or(0, |tag| tag + 1)..];
@@ -394,6 +400,7 @@ impl<'w> PartyWords<'w> {
         &self.words[self.start..]
     }
 
+    /// Whether the counterparty's name begins with the name of a card issuer.
     fn is_card_issuer(&self) -> bool {
         let name = join_words(self.name());
         phrases(&name)
@@ -425,6 +432,8 @@ impl<'w> PartyWords<'w> {
         }
     }
 
+    /// Decides whom the name refers to: the owner, a bank, somebody else, or nobody. `is_french`
+    /// says that the label is a French transfer's, where "M" is a title and not an initial.
     fn classify(&self, owner: &Owner, is_french: bool) -> Party {
         // An initial may look like one of the bank's words, so the name may begin among them.
         let mut starts = self.start.saturating_sub(2)..=self.start;
@@ -446,7 +455,8 @@ impl<'w> PartyWords<'w> {
     }
 }
 
-/// Whether the owner's family name appears next to another given name.
+/// Whether the words name a relative: the owner's family name appears next to another name, and the
+/// owner's full name appears nowhere.
 fn names_relative(words: &[Word], owner: &Owner) -> bool {
     let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
     let is_name_at = |index: usize| words.get(index).is_some_and(may_be_name);

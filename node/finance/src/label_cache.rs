@@ -26,7 +26,8 @@ pub(super) struct ParsedTexts {
     pub(super) is_filed_as_savings: bool,
 }
 
-/// The labels that were parsed so far, by their pattern without dates and references.
+/// The labels that were parsed so far, by their pattern without dates and references. It lasts
+/// while the statements are read for one set of books.
 #[derive(Default)]
 pub(super) struct LabelCache {
     parsed: HashMap<Box<[u8]>, ParsedTexts>,
@@ -59,7 +60,7 @@ impl LabelCache {
             is_filed_as_savings: label::is_savings(texts.heading),
         };
 
-        // The digits of a repayment tell which card it repays.
+        // A repayment is not cached: its digits identify the card, and the pattern omits them.
         if !parsed.label.is_repayment
             && self.parsed.len() < CACHED_MAX
             && self.pattern.len() <= PATTERN_MAX_BYTES
@@ -69,7 +70,8 @@ impl LabelCache {
         parsed
     }
 
-    /// Returns the one shared payee for this key. A company replaces a payee that is none.
+    /// Returns the one shared payee for this payee's key. If the new one is known to be a company
+    /// and the stored one is not, the new one replaces it.
     fn intern_payee(&mut self, payee: Payee) -> Arc<Payee> {
         let known = self
             .payees

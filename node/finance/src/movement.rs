@@ -70,13 +70,16 @@ impl Movement {
             .map_or("", |numbers| &numbers.other_account)
     }
 
+    /// The description in the form of [`compact_reference`] if it may contain an IBAN, or else an
+    /// empty text.
     fn number_in_label(&self) -> &str {
         self.numbers
             .as_ref()
             .map_or("", |numbers| &numbers.in_label)
     }
 
-    /// Whether it names an account of the owner other than `account`, on which it is booked.
+    /// Whether the movement names one of the owner's accounts other than `account`, on which it is
+    /// booked. It is then a transfer between their accounts.
     fn names_other_own_account(&self, owner: &Owner, account: &str) -> bool {
         // A label may hold the IBAN of the account that paid, so it decides only if it names nobody
         // else.
@@ -132,7 +135,9 @@ pub(super) struct Movements {
 }
 
 impl AccountNumbers {
-    /// Returns `None` if the row names no account.
+    /// Collects the account numbers of a row: the counterparty's account, and the description if it
+    /// may be a transfer's and has enough digits for an IBAN. `reading` is the row's parsed label.
+    /// Returns `None` if there is neither.
     fn read(row: &Row, description: &str, reading: &ParsedTexts) -> Option<Box<Self>> {
         let may_name_account = matches!(reading.label.means, Means::Transfer | Means::Unknown)
             && !is_cash_or_fee(reading.category);
@@ -158,7 +163,8 @@ fn is_cash_or_fee(category: &str) -> bool {
     matches!(category, "cash" | "bank")
 }
 
-/// Classifies a row by itself, before it is compared with any other.
+/// Guesses a row's role from the row alone, before it is compared with any other. `reading` is its
+/// parsed label, and `company` is set if a company listed it.
 fn guess_role(row: &Row, reading: &ParsedTexts, is_credit: bool, company: Option<&str>) -> Role {
     // QIF marks a transfer between the owner's accounts with the other account in brackets as its
     // category.
@@ -192,7 +198,9 @@ fn guess_role(row: &Row, reading: &ParsedTexts, is_credit: bool, company: Option
 }
 
 impl Movements {
-    /// Adds a row if it has an amount and a day. `company` is set if a company listed it.
+    /// Adds a `transaction` row as a movement, and adds the account of its statement to `owner`.
+    /// `company` is set if a company listed it. Returns `None` if the row is left out, because it
+    /// has no amount, no day, or a currency beyond [`CURRENCIES_MAX`].
     pub(super) fn add(
         &mut self,
         row: &Row,
@@ -262,8 +270,9 @@ impl Movements {
         known.last().cloned()
     }
 
-    /// Returns the index of a row's ledger, which is added if it is new. `owner` gets its account,
-    /// and is `None` if a company listed the row.
+    /// Returns the index of a row's ledger (its account, or else its file), which is added if it is
+    /// new. A new account is also added to `owner`. `owner` is `None` if a company listed the row,
+    /// whose account is then ignored.
     fn find_or_add_ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
         let account_text = if owner.is_some() {
             row.short_text("account")

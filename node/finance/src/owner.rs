@@ -91,6 +91,8 @@ impl Owner {
         }
     }
 
+    /// Sets the owner's country from its code or name. It stays unknown for a country whose brands
+    /// Allod does not know.
     pub(super) fn set_country(&mut self, country: &str) {
         self.country = match key(country).as_str() {
             "fr" | "france" | "frankreich" => Some(Country::France),
@@ -139,7 +141,8 @@ impl Owner {
 }
 
 impl Name {
-    /// Returns how many of the leading words spell this name, if they do.
+    /// Returns how many of the leading `words` spell this name, in any order. Returns `None` unless
+    /// they include the family name, and the given name or its initial.
     fn match_prefix(&self, words: &[&str]) -> Option<usize> {
         let initials: String = self
             .given

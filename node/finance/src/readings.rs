@@ -127,6 +127,8 @@ impl Series {
         *to = last.max(*to);
     }
 
+    /// Reconciles the readings of each day into one total. For electricity, it also keeps the most
+    /// detailed readings with their times.
     fn into_usage(self, group: String, unit: String, zone: &TimeZone) -> Usage {
         let mut counted: BTreeMap<Date, DayCounts> = BTreeMap::new();
         for ((day, meter), readings) in self.days {
@@ -175,7 +177,7 @@ pub(super) struct Meters {
 }
 
 impl Meters {
-    /// Readings that begin after this day are left out.
+    /// Creates an empty collection that leaves out the readings that begin after `today`.
     pub(super) fn until(today: Date) -> Self {
         let names = HashMap::from([(String::new(), UNNAMED)]);
         Self {
@@ -187,6 +189,7 @@ impl Meters {
         }
     }
 
+    /// Returns the id of a meter's or a source's name, and assigns the next one to a new name.
     fn intern(&mut self, text: &str) -> NameId {
         if let Some(id) = self.names.get(text) {
             return *id;
@@ -213,7 +216,8 @@ impl Meters {
         };
         let commodity = key(row.short_text("commodity"));
 
-        // A company or an earlier import may have written a register's own name.
+        // A company or an earlier import may have written the name of a meter's register instead of
+        // a direction.
         let direction = match row.short_text("direction") {
             known @ ("" | "drawn" | "fed in" | "net") => known,
             other => direction_of(other),
@@ -240,6 +244,10 @@ impl Meters {
         }
     }
 
+    /// Stores a record's `amount` under its group and unit: as an interval if it lasts less than a
+    /// day, as a day's total, or spread evenly over its days. A record is ignored if it has no
+    /// date, lies in the future or spans more than [`DAYS_MAX`], and is counted in `skipped` if it
+    /// exceeds the limits.
     fn add_reading(
         &mut self,
         row: &Row,
@@ -292,7 +300,8 @@ impl Meters {
         }
     }
 
-    /// Counts a reading over `days` against the limits. Returns `false` if it does not fit.
+    /// Counts a reading that spans `days` against [`SHARES_MAX`] and [`SERIES_MAX`]. `quantity` is
+    /// its group and unit. Returns `false`, and counts nothing, if it does not fit.
     fn charge_budget(&mut self, row: &Row, quantity: &(String, String), days: i64) -> bool {
         let shares = if days > 1 { days } else { 0 };
         let is_new = !self.series.contains_key(quantity);

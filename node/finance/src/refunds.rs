@@ -17,8 +17,8 @@ use super::{
     movement::{Ledger, Movement, Role},
 };
 
-/// A person's credit that is labelled as a refund may come this many days after the payment. A
-/// company's has no limit, and neither has a credit to a card.
+/// A credit from a private person that is labelled as a refund may come this many days after the
+/// payment. One from a company has no limit, and neither has a credit to a card.
 const LABELLED_REFUND_MAX_DAYS: i64 = 400;
 /// Any other credit counts as a refund only within this many days of the purchase.
 const UNLABELLED_REFUND_MAX_DAYS: i64 = 120;
@@ -93,7 +93,9 @@ impl Credit<'_> {
         self.movement.label.means == Means::Transfer
     }
 
-    /// Little but a refund comes back to a card, though a marketplace may pay a seller there.
+    /// Whether the credit is a refund because it came back to a card, where little else arrives. A
+    /// marketplace may pay a seller there, so its credit needs a label that says refund. A row that
+    /// a company listed never qualifies.
     fn is_card_refund(&self) -> bool {
         let label = &self.movement.label;
         let is_to_card =
@@ -107,7 +109,8 @@ impl Credit<'_> {
         self.is_card_refund() || self.movement.is_marked_refund
     }
 
-    /// How many days before it the purchase may lie.
+    /// The most days by which the purchase may precede this credit. The surer the refund is, the
+    /// longer.
     fn delay_max_days(&self) -> i64 {
         let is_labelled = self.movement.label.is_refund;
         if self.is_certain_refund() || (is_labelled && self.payee.is_company()) {
@@ -119,8 +122,9 @@ impl Credit<'_> {
         }
     }
 
-    /// Whether it is a refund of a purchase that predates the files. Only a shop's refund counts
-    /// then, since insurers refund too.
+    /// Whether the credit is a refund although no purchase matches it, as when the purchase
+    /// predates the statements. It must come from a shop or go back to a card, since insurers call
+    /// their payouts refunds too.
     fn is_refund_without_purchase(&self) -> bool {
         if self.movement.company.is_some() {
             return false;
@@ -269,6 +273,7 @@ fn detect_card_ledgers(movements: &[Movement], ledgers: &[Ledger]) -> Vec<bool> 
     all_counts.into_iter().zip(ledgers).map(is_card).collect()
 }
 
+/// Whether a category is one of goods or services that are bought and may be refunded.
 fn is_purchase_category(category: &str) -> bool {
     !matches!(
         category,

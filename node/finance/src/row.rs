@@ -41,7 +41,7 @@ impl Row {
             .map_or("", |cell| &cell.text)
     }
 
-    /// A field's value, shortened by the function [`short_text()`].
+    /// A field's value, cut to the length of a label by [`truncate_label`].
     #[must_use]
     pub fn short_text(&self, field: &str) -> &str {
         truncate_label(self.text(field))
@@ -53,7 +53,7 @@ impl Row {
         self.id.starts_with(ID_PREFIX)
     }
 
-    /// Reads a field's label as a value. Returns `None` if it is missing or has another form.
+    /// Parses a field's text as a `T`. Returns `None` if that fails.
     pub fn parse<T: FromStr>(&self, field: &str) -> Option<T> {
         self.short_text(field).parse().ok()
     }

@@ -58,6 +58,7 @@ impl Flow {
         }
     }
 
+    /// The lists of the books whose payments make up this flow.
     const fn lists(self) -> &'static [PaymentList] {
         match self {
             Self::Spending => &[PaymentList::Refunds, PaymentList::Payments],
@@ -83,7 +84,7 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// All of a flow on these days.
+    /// Creates a filter that matches every payment of `flow` within `days`.
     #[must_use]
     pub const fn new(flow: Flow, days: RangeInclusive<Date>) -> Self {
         Self {
@@ -96,13 +97,15 @@ impl Filter {
         }
     }
 
-    /// Whether a line has the filter's category and currency.
+    /// Whether the filter covers whole calendar months and selects no payees or single payments, so
+    /// that the cached monthly sums can answer it.
     fn is_whole_months_of_all_payees(&self) -> bool {
         let last_day = *self.days.end();
         let is_whole_months = self.days.start().day() == 1 && last_day == last_day.last_of_month();
         is_whole_months && self.payees.is_none() && self.payment_indexes.is_none()
     }
 
+    /// Whether a line has the filter's category and currency.
     fn matches_line(&self, line: &Line<'_>) -> bool {
         let has_category = self
             .category
@@ -149,6 +152,7 @@ pub enum GroupBy {
 }
 
 impl GroupBy {
+    /// The name of the group that a line is summed in.
     fn name_for<'b>(self, line: &Line<'b>) -> &'b str {
         match self {
             Self::Nothing => "",
@@ -173,9 +177,9 @@ pub struct Total<'b> {
     pub currency: &'b str,
     pub group: &'b str,
     pub amount: Decimal,
-    /// The lines that were added.
+    /// The number of lines that were added.
     pub count: u64,
-    /// The lines that were taken off.
+    /// The number of refunds that were subtracted.
     pub refunds: u64,
 }
 
@@ -235,7 +239,9 @@ impl PaymentList {
         }
     }
 
-    /// How an amount from this list counts in a flow.
+    /// Makes the line for `amount` of this list as `flow` shows it. A refund is negative in
+    /// spending and keeps its purchase's category. Other refunds and all income get a fixed
+    /// category.
     fn to_line(self, flow: Flow, payment: &Payment, amount: Decimal) -> Line<'_> {
         let (category, amount) = match (self, flow) {
             (Self::Refunds, Flow::Spending) => (payment.category, -amount),
@@ -283,6 +289,8 @@ impl Sums {
 }
 
 impl MonthlySums {
+    /// Sums payments, which are sorted by day, for each month by payee and by category, and indexes
+    /// them by payee.
     fn from_payments(payments: &[Payment]) -> Self {
         let singles = (0..payments.len()).map(|index| single_payment_sum(payments, index));
         let by_payee = merge_sums(payments, singles, Payment::payee_name);
@@ -312,7 +320,8 @@ fn single_payment_sum(payments: &[Payment], index: usize) -> MonthlySum {
     }
 }
 
-/// Joins the parts that share their month, currency, category and `group`. They come oldest first.
+/// Adds up the partial sums that have the same month, currency, category and `group`. `parts` must
+/// come oldest first, and their indexes refer to `payments`.
 fn merge_sums(
     payments: &[Payment],
     parts: impl Iterator<Item = MonthlySum>,
@@ -485,8 +494,9 @@ impl Books {
             .map(String::as_str)
     }
 
-    /// Returns the payee with exactly this name, or else in any spelling, or else all whose names
-    /// contain these words.
+    /// Returns the names of the payees that a search for `name` means: the one with exactly this
+    /// name, or else those that differ only in case, accents or punctuation, or else all whose
+    /// names contain these words.
     #[must_use]
     pub fn find_payees(&self, name: &str) -> BTreeSet<String> {
         let all_sums = &self.sums.0;

@@ -121,8 +121,9 @@ pub fn compute_cost(
     })
 }
 
-/// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the
-/// user's clock, or a seller could move them into the daytime.
+/// The time zone in which a price states its hours, or `None` if that zone keeps the user's time or
+/// the price states no hours. The meter's off-peak hours always follow the user's clock, or a
+/// seller could move them into the daytime.
 #[must_use]
 pub fn foreign_zone<'p>(price: &'p Price, year: &ReadingYear) -> Option<&'p str> {
     let has_hours = price.rates.iter().any(|rate| rate.hours != Hours::Meter);
@@ -168,6 +169,7 @@ fn price_bands(price: &Price, base_price: Decimal, off_peak: &[HourRange]) -> Op
     Some(bands)
 }
 
+/// The times of day at which a rate applies: its own hours, or the meter's off-peak hours.
 fn hour_ranges(hours: Hours, off_peak: &[HourRange]) -> Vec<HourRange> {
     match hours {
         Hours::Between {
@@ -181,7 +183,9 @@ fn hour_ranges(hours: Hours, off_peak: &[HourRange]) -> Vec<HourRange> {
     }
 }
 
-/// Adds the fixed amounts to the energy cost of each month. Returns `None` on overflow.
+/// Computes the first year's cost from a price's one-off and monthly fees and from
+/// `energy_by_month`, the energy cost of each month in millionths times [`ENERGY_UNITS`]. Less than
+/// a year of readings is scaled up to a year. Returns `None` on overflow.
 fn add_fixed_amounts(price: &Price, year: &ReadingYear, energy_by_month: &[i128]) -> Option<Cost> {
     let once = price.once.millionths()?;
     let monthly = price.monthly.millionths()?;

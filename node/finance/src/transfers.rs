@@ -56,6 +56,8 @@ pub(super) fn mark_transfers(movements: &mut [Movement], ledgers: &[Ledger]) {
             .or_insert(movement.payment.day);
     }
 
+    // A repayment is no spending if the card payments that it settles are counted themselves, or
+    // predate the statements.
     for index in repayments {
         let debit = &movements[index];
         let destination = destinations.get(&index).copied();
@@ -68,8 +70,9 @@ pub(super) fn mark_transfers(movements: &mut [Movement], ledgers: &[Ledger]) {
     }
 }
 
-/// Deducts a repayment from the open payments of the first card that it fits, and returns whether
-/// there is one. `destination` is the ledger on which it arrived, if that is known.
+/// Deducts a repayment from the unpaid purchases of the first card that it fits, and returns
+/// whether there is such a card. `destination` is the ledger on which it arrived, if that is known.
+/// Cards that this ledger or the label identifies are tried first, and by looser rules.
 fn repay_a_card(cards: &mut [Card], debit: &Movement, destination: Option<usize>) -> bool {
     let Payment { day, amount, .. } = debit.payment;
     let (identified, others): (Vec<&mut Card>, Vec<&mut Card>) = cards
@@ -91,7 +94,8 @@ fn repay_a_card(cards: &mut [Card], debit: &Movement, destination: Option<usize>
         .any(|card| card.repay_period(day, amount, PeriodRule::WholePeriod))
 }
 
-/// Whether a repayment on `day` pays for a month that no statement shows but the card's own.
+/// Whether a repayment on `day` settles a month that began before the statements of every ledger
+/// other than the card's own. `first_days` has the first day of each ledger.
 fn predates_statements(day: Date, card_ledger: usize, first_days: &BTreeMap<usize, Date>) -> bool {
     let mut others = first_days
         .iter()
@@ -99,8 +103,9 @@ fn predates_statements(day: Date, card_ledger: usize, first_days: &BTreeMap<usiz
     others.all(|(_, first_day)| add_days(day, -30) < *first_day)
 }
 
-/// Matches debits with credits in other ledgers, and gives both ends their role. Returns the
-/// credit's ledger for the index of each matched debit.
+/// Finds the transfers between the person's accounts, by matching debits with credits of the same
+/// amount in other ledgers, and marks both ends as `Own` or `Repayment`. Returns the credit's
+/// ledger for the index of each matched debit.
 fn match_transfers(movements: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     let mut credits_by_amount: BTreeMap<Decimal, BTreeSet<(Date, usize)>> = BTreeMap::new();
     for (index, movement) in movements.iter().enumerate() {
@@ -252,8 +257,8 @@ fn is_third_party(party: &Party) -> bool {
     matches!(party, Party::Other(_))
 }
 
-/// Whether nothing in its label says what it bought. A transfer that names only a purpose may still
-/// be to oneself.
+/// Whether a debit's label does not show a purchase: its category is unknown, or it is a transfer
+/// that names a purpose but no recipient. Such a debit may have gone to the owner's own account.
 fn names_no_purchase(debit: &Movement) -> bool {
     let is_purpose = debit
         .payment
@@ -330,7 +335,8 @@ fn candidate_cards(movements: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
     cards
 }
 
-/// What identifies a card in the names of its account and its file.
+/// The brand and the last four digits of a card, as far as a ledger's account and file name show
+/// them.
 fn ledger_marks(ledger: &Ledger) -> BTreeSet<String> {
     let [account, file] = &ledger.names;
     // The digits in a file's name are mostly a date.
@@ -341,6 +347,9 @@ fn ledger_marks(ledger: &Ledger) -> BTreeSet<String> {
 }
 
 impl Card {
+    /// Whether `debit` can be a repayment of this card. Card payments on a current account are
+    /// repaid on that same account, and not to a card issuer. Any other card is repaid from another
+    /// ledger. The currencies must not differ.
     fn may_be_repaid_by(&self, debit: &Movement) -> bool {
         let currency = &*debit.payment.currency;
         (self.ledger == debit.ledger) == self.is_on_current_account
@@ -360,6 +369,8 @@ impl Card {
         true
     }
 
+    /// Finds the earliest run of days up to `day` whose unpaid amounts add up to exactly `amount`.
+    /// It spans at most one billing period, and begins at most two before `day`.
     fn find_period(
         &self,
         day: Date,
@@ -384,7 +395,9 @@ impl Card {
         None
     }
 
-    /// Whether a billing period fits between the payments just before and just after these days.
+    /// Whether the days from `first` to `last` can be all the payments of one billing period: the
+    /// gap between the payments just before and just after them is long enough for one, or one of
+    /// the two is missing.
     fn is_whole_period(&self, first: Date, last: Date) -> bool {
         let before = self.unpaid.range(..first).next_back();
         let after = self.unpaid.range(add_days(last, 1)..).next();

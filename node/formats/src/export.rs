@@ -43,7 +43,8 @@ pub fn is_original(path: &str) -> bool {
     path.rsplit('/').nth(1) == Some(ORIGINALS_FOLDER)
 }
 
-/// The JSON of a field in an export.
+/// Builds the JSON object of one field in an export. `at` is the time of this version in RFC 3339,
+/// and `source` says where the value came from, such as `typed`.
 #[must_use]
 pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Json {
     json!({
@@ -136,11 +137,12 @@ impl<W: Write> ExportWriter<W> {
         })
     }
 
-    /// Adds a record in the form `{"record","fields"}`. Returns false if it is left out, as an
-    /// event without a day is.
+    /// Adds a record in the form `{"record","fields"}`. Returns false if the format can't hold the
+    /// record, which happens only to an event without a day in iCalendar.
     ///
-    /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be
-    /// imported again as one's own.
+    /// Only JSON can mark a gift as not accepted. Other formats leave out such a field, since it
+    /// would be imported again as one's own. A record that has no other field is not written, but
+    /// the result is still true.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
         let is_unaccepted = |field: &Json| field[ACCEPTED_MEMBER] == false;
         if let Some(fields) = record["fields"].as_object()

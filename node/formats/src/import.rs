@@ -214,6 +214,8 @@ pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     })
 }
 
+/// Detects the format unless `hints` names one, and runs its reader. The records stay encoded,
+/// which saves memory. The errors are those of [`read`].
 fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<EncodedImport, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
@@ -264,7 +266,11 @@ fn value_too_large(what: &str) -> Reason {
     }
 }
 
-/// The records and skips that are collected while a file is read.
+/// The records and the skips that are collected while a file is read. A reader creates one for each
+/// file, and turns it into its result with [`Self::finish`].
+///
+/// A skip is a message to the user about a place in the file. Most skips report something that was
+/// left out, and some only warn about a row that was imported.
 struct Collector {
     records: Records,
     skipped: Vec<Skipped>,
@@ -286,7 +292,8 @@ impl Collector {
         }
     }
 
-    /// Reports a skipped part of the file. Beyond the limits of the list, it is only counted.
+    /// Reports a part of the file that was left out or needs a warning. Once the list of skips is
+    /// full, further ones are only counted.
     fn skip(&mut self, place: Position, reason: Reason) {
         if self.skipped.len() < SKIPS_MAX && self.skipped_bytes < SKIPS_MAX_BYTES {
             let skipped = Skipped { place, reason };
@@ -301,7 +308,8 @@ impl Collector {
         }
     }
 
-    /// Adds a record, or skips it if it has no fields or too many.
+    /// Adds a record, or reports it as skipped if it has no fields or too many. Fails if the file
+    /// exceeds its budget or the limit on records.
     fn add_record(&mut self, record: ImportItem, position: Position) -> Result<(), ImportError> {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
@@ -318,10 +326,11 @@ impl Collector {
         Ok(())
     }
 
-    /// Returns the value if it is within the limits, and records a skip otherwise.
+    /// Returns the value if it is within the protocol's limits, and charges it to the file's
+    /// budget. A value that is too large is reported as skipped, under `name`.
     ///
-    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::add_record`] refuses
-    /// the file.
+    /// Once the budget is exceeded, the result is always `None`, so drafts stop growing, and
+    /// [`Self::add_record`] refuses the file.
     fn check_value(&mut self, value: Value, position: &Position, name: &str) -> Option<Value> {
         let Ok(value) = value.validated() else {
             self.skip(position.clone(), value_too_large(name));
@@ -330,6 +339,8 @@ impl Collector {
         self.budget.charge_value(&value).then_some(value)
     }
 
+    /// Builds the reader's result. If some skips were only counted, a last entry gives their
+    /// number.
     fn finish(mut self, format: Format, notes: Notes) -> EncodedImport {
         if self.unlisted_skips > 0 {
             let reason = Reason::More {

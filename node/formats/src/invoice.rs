@@ -153,7 +153,9 @@ impl Invoice {
         Ok(fields)
     }
 
-    /// Checks the lines, and computes what the invoice does not state.
+    /// Validates the lines, and returns them as text with the VAT and the total. What the invoice
+    /// does not state is computed. A stated total may differ from the sum of the lines by a cent
+    /// for each line.
     fn totals(&self) -> Result<Totals, InvoiceError> {
         let vat = optional_amount("vat_total", self.vat_total.as_deref())?;
         let total = optional_amount("total_with_vat", self.total_with_vat.as_deref())?;
@@ -273,7 +275,8 @@ struct Totals {
     total: Decimal,
 }
 
-/// Validates an invoice number. Here and below, `name` is the member that an error names.
+/// Validates an invoice number, and returns it trimmed and without unsafe characters. `name` is the
+/// invoice's member that an error names.
 fn checked_number(name: &'static str, text: &str) -> Result<String, InvoiceError> {
     if !text.contains(char::is_alphanumeric) || text.chars().count() > NUMBER_MAX_CHARS {
         return Err(InvoiceError(name, "must have 1 to 40 characters"));
@@ -281,6 +284,7 @@ fn checked_number(name: &'static str, text: &str) -> Result<String, InvoiceError
     Ok(plain(text.trim()))
 }
 
+/// Validates a date such as `2026-12-31`. `name` is the invoice's member that an error names.
 fn checked_date(name: &'static str, text: &str) -> Result<String, InvoiceError> {
     let date = Date::parse(text).ok_or(InvoiceError(name, MUST_BE_DATE))?;
     Ok(date.to_string())
@@ -293,7 +297,8 @@ fn optional_amount(
     text.map(|text| parse_amount(name, text)).transpose()
 }
 
-/// Parses an amount that is small enough that no sum of such amounts overflows.
+/// Parses an amount below 10^12 with at most six decimals, so that no sum of such amounts
+/// overflows. `name` is the invoice's member that an error names.
 fn parse_amount(name: &'static str, text: &str) -> Result<Decimal, InvoiceError> {
     let amount = Decimal::from_str_exact(text)
         .ok()

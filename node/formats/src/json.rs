@@ -116,6 +116,9 @@ pub fn infer_scalar(json: &Json) -> Option<Scalar> {
     }
 }
 
+/// Parses one item of a list, or one value of a map. It is a bare JSON text, boolean or number,
+/// whose type is inferred, or an object `{"type", "value"}` that states its type. Anything else,
+/// such as a nested list, has the wrong shape.
 fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
     let Json::Object(pairs) = json else {
         return infer_scalar(json).ok_or(ValueError::Shape);
@@ -130,6 +133,8 @@ fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
     }
 }
 
+/// Parses JSON as a single value of the `expected` type. Every such type may be given as a string,
+/// and booleans and numbers also in JSON's own form. Bytes are in Base64.
 fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
     match (expected, json) {
         (Type::Bytes, Json::String(text)) => BASE64

@@ -52,8 +52,8 @@ pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
         .to_ascii_lowercase()
 }
 
-/// The bytes of a part as they were attached. The parser would convert a text to UTF-8, and so
-/// change an XML invoice.
+/// The bytes of a part as they were attached, or `None` if they can't be decoded. They are decoded
+/// from the raw mail, since the parser would convert a text to UTF-8, and so change an XML invoice.
 #[cfg_attr(
     target_arch = "wasm32",
     expect(dead_code, reason = "a phone reads no mail")

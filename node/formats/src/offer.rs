@@ -152,7 +152,8 @@ pub fn single_payment_file(name: &str, price: &Amount) -> Json {
     json!({ "name": name, "price": { "currency": price.currency, "once": price.format_number() } })
 }
 
-/// An offer as its file. `valid` is the moment of its end.
+/// Converts an offer to the JSON of its file. `valid` is written as the time of its end, and
+/// `keeps` in the largest unit that divides it.
 #[must_use]
 pub fn write(offer: &Offer) -> Json {
     let facts: Json = offer
@@ -197,6 +198,8 @@ fn without_nulls(mut object: Json) -> Json {
     object
 }
 
+/// Reads the member `valid` as the time at which the offer ends. It may be a duration, a date or a
+/// time, and must lie in the future and within an offer's longest lifetime.
 fn read_valid_until(valid: &Member<'_>, now: Timestamp) -> Result<Timestamp, OfferError> {
     let is_allowed = |until: &Timestamp| *until > now && until.since(now) <= OFFER_LIFETIME_MAX;
     valid.parse_text(Fault::Valid, |text| {
@@ -208,6 +211,8 @@ fn parse_retention(text: &str) -> Option<Duration> {
     time_text::parse_duration(text).filter(|span| !span.is_zero() && *span <= RETENTION_MAX)
 }
 
+/// Parses the path of a field that an offer may ask for: a known computed answer, or a field of any
+/// kind that is not reserved.
 fn parse_askable_path(text: &str) -> Option<FieldPath> {
     let path: FieldPath = text.parse().ok()?;
     let is_askable = if path.record.kind.as_str() == "answer" {
@@ -218,6 +223,7 @@ fn parse_askable_path(text: &str) -> Option<FieldPath> {
     is_askable.then_some(path)
 }
 
+/// Reads the code of a predefined set of terms in any case, and returns its standard spelling.
 fn read_terms_code(code: Member<'_>) -> Result<String, OfferError> {
     let codes = PREDEFINED.map(|(code, _)| code);
     code.read_keyword(codes, |typed| {
@@ -228,7 +234,9 @@ fn read_terms_code(code: Member<'_>) -> Result<String, OfferError> {
     })
 }
 
-/// Reads a criterion, and refuses one that nobody could meet.
+/// Reads one item of `requires`: a condition on a computed answer about the person, with a range or
+/// an exact value. Amounts may name `currency`, which is the price's. A criterion that nobody could
+/// meet is refused.
 fn read_criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError> {
     let member = member.require_object(&["answer", "min", "max", "is"])?;
     let names = ComputedAnswer::iter().map(ComputedAnswer::as_str);
@@ -273,6 +281,9 @@ fn read_criterion(member: Member<'_>, currency: &str) -> Result<Criterion, Offer
     })
 }
 
+/// Reads the member `facts`, which holds the company's claims by which offers of this `category`
+/// are compared. Each must be known for the category and have its type. They are returned sorted by
+/// name.
 fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Scalar)>, OfferError> {
     let known = facts::for_category(category);
     let names: Vec<_> = known.iter().map(|fact| fact.name.as_str()).collect();

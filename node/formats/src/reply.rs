@@ -50,7 +50,7 @@ pub struct MailContents {
     pub is_cut: bool,
     /// What it says of another mail, if it is a mail server's report.
     pub delivery: Option<Delivery>,
-    /// Those of the search terms that occur anywhere in it.
+    /// The search terms that occur anywhere in the mail.
     pub quotes: Vec<String>,
     pub files: Vec<Attachment>,
 }
@@ -88,6 +88,8 @@ pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<MailContents, St
     Ok(contents)
 }
 
+/// The main function of the sandboxed child. It parses the mail, and sends its contents followed by
+/// the bytes of each file.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let search_terms: Vec<String> = parent.parameters()?;
     let contents = MailContents::parse(&parent.read_whole_file()?, &search_terms);
@@ -133,6 +135,8 @@ impl MailContents {
         contents.sanitised()
     }
 
+    /// Adds to `quotes` each search term that occurs in `bytes`, regardless of ASCII case. The
+    /// terms must be in lower case.
     fn record_quotes(&mut self, search_terms: &[String], bytes: &[u8]) {
         let lower = bytes.to_ascii_lowercase();
         for word in search_terms {
@@ -144,7 +148,8 @@ impl MailContents {
         }
     }
 
-    /// Takes the text, and the files other than logos and signatures.
+    /// Fills in the mail's text and its attached files. Inline logos, digital signatures and empty
+    /// parts are left out, and a part that can't be decoded sets `is_cut`.
     fn collect_text_and_files(&mut self, mail: &Message<'_>) {
         self.text = mime::readable_text(mail);
         for part in mail.attachments() {
@@ -186,6 +191,8 @@ impl MailContents {
         }
     }
 
+    /// Cleans the text and the file names of unsafe characters, and cuts them and the list of files
+    /// to their limits. Sets `is_cut` if text or files are lost.
     fn sanitised(mut self) -> Self {
         let text = plain_lines(&self.text);
         let lines = text.trim().lines().map(str::trim_end);

@@ -116,7 +116,8 @@ pub fn format_local(time: Timestamp, lang: Lang, zone: &TimeZone) -> String {
     local.strftime(pattern).to_string()
 }
 
-/// A duration for people, in its largest whole unit: `40 s`, `5 min`, `3 h`, `12 d`.
+/// Formats a duration for people, in the largest unit of which it has at least two: `40 s`, `90 s`,
+/// `5 min`, `3 h`, `12 d`.
 #[must_use]
 pub fn format_duration(span: Duration, lang: Lang) -> String {
     let seconds = span.as_secs();

@@ -166,8 +166,9 @@ impl BackupInProgress {
         Ok(false)
     }
 
-    /// Moves the preserved rows up to the end of this page into it. They replace what the store has
-    /// now.
+    /// Moves the preserved old values of all rows up to the end of this page into `page`, where
+    /// they replace the store's present values. `None` stands for a row that did not exist when the
+    /// backup began.
     fn substitute_preserved(&mut self, page: &mut BTreeMap<Vec<u8>, Option<Vec<u8>>>) {
         while let Some(first) = self.preserved.first_entry()
             && self

@@ -164,6 +164,7 @@ fn supported_addresses(listen: &[String], has_ipv6: bool) -> Vec<String> {
     }
 }
 
+/// Deserializes and normalises a node's name or id in the settings, and rejects an invalid one.
 fn read_name<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let refused = || {
         D::Error::custom(format!(
@@ -211,6 +212,8 @@ fn is_dialable(host: &Host) -> bool {
     }
 }
 
+/// Deserializes and normalises the `announce` addresses, with an error that says how to correct
+/// them.
 fn read_announced<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     normalize_announced(&Vec::deserialize(deserializer)?).map_err(|refusal| match refusal {
         NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
@@ -263,8 +266,8 @@ impl Settings {
         self.listen.iter().all(is_loopback)
     }
 
-    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote
-    /// it.
+    /// Sets `listen` to all interfaces at this port, and returns those addresses. The rest of the
+    /// file stays as its owner wrote it.
     ///
     /// # Errors
     /// If the settings file can't be read, parsed or replaced.
@@ -342,6 +345,8 @@ impl Settings {
         Ok(Self::parse(&text, &path)?.with_paths_from(home))
     }
 
+    /// Parses the text of a settings file, whose `path` is used in errors. The format version is
+    /// read first, so that a newer file is reported as newer and not as invalid.
     fn parse(text: &str, path: &Path) -> Result<Self, Failure> {
         let to_refusal = |error: toml::de::Error| {
             let line = error

@@ -156,7 +156,7 @@ pub fn read_credentials(
     Ok((target, secret))
 }
 
-/// Those of the two files that other users of this machine can read.
+/// The paths, among the URL file and the secret file, that other users of this machine can read.
 #[must_use]
 pub fn files_readable_by_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
     let is_open = |path: &&Path| allod_platform::file::others_can_read(path);
@@ -167,7 +167,8 @@ pub fn files_readable_by_others(url_file: &Path, secret_file: &Path) -> Vec<Path
         .collect()
 }
 
-/// Reads at most one byte more than a file may have.
+/// Reads the file with the database's URL or secret. It reads at most one byte beyond the limit, so
+/// that the caller can refuse a longer file.
 fn read_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
     read_secret(path, FILE_MAX_BYTES + 1).map_err(|error| {
         let path = display_path(path);

@@ -98,8 +98,8 @@ impl DiskReserve {
             .map_or(0, |metadata| metadata.len())
     }
 
-    /// Allocates as much as possible. It ignores the reported free space, which leaves out what
-    /// root may still use.
+    /// Grows the reserve file towards its target size, in ever smaller chunks while the disk is
+    /// full. It ignores the reported free space, which leaves out what root may still use.
     fn allocate_free_space(&self) {
         let mut reserved = self.reserved_bytes();
         let target = DiskSpace::measure(&self.home).map_or(0, DiskSpace::reserve_file_bytes);
@@ -121,6 +121,7 @@ impl DiskReserve {
         }
     }
 
+    /// Opens the reserve file. It fails if the home has been moved or replaced.
     fn open(&self) -> io::Result<File> {
         // Never touch another home that has replaced ours, or the target of a symbolic link.
         if self

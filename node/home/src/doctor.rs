@@ -141,7 +141,8 @@ pub fn check_clock(home: &Path) -> Check {
         .unwrap_or_else(|| Check::passed(NAME, "doctor-clock-ok"))
 }
 
-/// Compares the clock with the program's age and the home's `newest` file.
+/// Reports a clock that is before this program's release, or well behind `newest`, the last time at
+/// which the home's vault or settings were written.
 fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     const NAME: &str = "clock";
     if now < SystemTime::UNIX_EPOCH + EARLIEST_PLAUSIBLE_TIME {
@@ -157,8 +158,8 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     None
 }
 
-/// Tries the defences that depend on the system, and names each that is absent. It starts a reader,
-/// and blocks.
+/// Tests the protections that depend on the operating system, such as the sandbox of the process
+/// that reads files, and names each that is missing. It starts such a process, and blocks.
 #[must_use]
 pub fn examine_defences() -> Vec<Check> {
     let checks: Vec<Check> = defences::find_gaps().into_iter().map(report_gap).collect();
@@ -169,6 +170,7 @@ pub fn examine_defences() -> Vec<Check> {
     }
 }
 
+/// Turns a missing protection of the operating system into a check for `doctor`.
 fn report_gap(gap: Gap) -> Check {
     const NAME: &str = "defences";
     match gap {

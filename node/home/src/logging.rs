@@ -48,6 +48,8 @@ fn parse_level(name: Option<&str>) -> LevelFilter {
     }
 }
 
+/// Builds the logging layer, which writes our own crates' lines in full, and only redacted warnings
+/// and errors of libraries.
 fn build_layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry>
 where
     W: for<'a> MakeWriter<'a> + Clone + Send + Sync + 'static,

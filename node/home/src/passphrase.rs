@@ -53,6 +53,8 @@ impl PassphraseSources {
                 .is_some_and(|folder| folder.join(CREDENTIAL).exists())
     }
 
+    /// Gets the vault's secret from the passphrase file, else from systemd's `credentials`
+    /// directory, else from the prompt. An unprotected vault needs none.
     fn obtain_key_with(
         self,
         protection: ProtectionKind,

@@ -44,8 +44,8 @@ pub struct RestoreOptions {
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it
-/// fails.
+/// Restores a home. Returns the backup's metadata, and what a company has to review afterwards. It
+/// blocks, and leaves nothing behind if it fails.
 ///
 /// # Errors
 /// If the passphrase is rejected, the phrase is wrong, the backup is damaged or of an unsupported

@@ -127,6 +127,8 @@ impl VaultFile {
         Ok(bytes)
     }
 
+    /// The failure for a vault file that can't be read. For a missing file, it says whether the
+    /// vault is in PostgreSQL instead.
     fn read_failure(&self, error: &io::Error) -> Failure {
         if error.kind() != io::ErrorKind::NotFound {
             return Failure::io(&self.path, error);
@@ -193,8 +195,9 @@ impl VaultFile {
         }
     }
 
-    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spare` and
-    /// retries.
+    /// Replaces the file, and returns a handle that keeps its content available if the file is
+    /// deleted. If file descriptors run out, it closes `spare` and retries for a while. It refuses
+    /// if the home has been moved.
     fn write(&self, bytes: &[u8], mut spare: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self
             .directory

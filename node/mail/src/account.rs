@@ -29,8 +29,8 @@ impl fmt::Debug for Account {
     }
 }
 
-/// It is wiped on drop. Outside this crate it can only be serialised, for the sealed row that
-/// stores it.
+/// A mail account's password. It is wiped on drop. Outside this crate it can only be serialised,
+/// for the sealed row that stores it.
 #[derive(Clone, PartialEq, Serialize, Deserialize, ZeroizeOnDrop)]
 pub struct Password(pub(crate) String);
 

@@ -113,6 +113,8 @@ impl Imap {
         Ok(Self(connection))
     }
 
+    /// Logs in, and then raises the limit on the size of answers. A refusal whose code means "try
+    /// later" gives `Unreachable`, and any other `LoginRefused`.
     async fn log_in(&mut self, account: &Account) -> Result<(), Error> {
         let capabilities = self.capabilities().await?;
         self.0.may_identify = capabilities.has("ID");
@@ -201,6 +203,8 @@ impl Imap {
         }
     }
 
+    /// Sends `EXAMINE`, and reads the folder's `UIDVALIDITY`, `UIDNEXT` and number of mails from
+    /// the responses.
     async fn examine_once(&mut self, folder: &str) -> Result<FolderStatus, Error> {
         let mut uid_validity = None;
         let mut uid_next = None;
@@ -347,6 +351,8 @@ impl Imap {
         Ok(Some((sent, !found.is_empty())))
     }
 
+    /// Runs `UID SEARCH` in the open folder, and returns the UIDs in ascending order. An answer
+    /// over the size limit is an error, since the list would be incomplete.
     async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Error> {
         let mut uids = Vec::new();
         let mut bytes = 0;

@@ -168,7 +168,8 @@ struct ServerEntry {
 }
 
 impl ServerEntry {
-    /// `None` unless it is of this service and has TLS.
+    /// This entry as a [`Server`]. Returns `None` unless it is for this service and uses TLS or
+    /// STARTTLS.
     fn server(&self, service: Service) -> Option<Server> {
         let kind = match service {
             Service::Imap => "imap",
@@ -196,6 +197,7 @@ impl ServerEntry {
 #[must_use]
 pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
     let mut entries = parse_servers(str::from_utf8(file).ok()?, address)?;
+    // Servers that take a password come first, and among them those with TLS from the start.
     entries.sort_by_key(|entry| (entry.is_oauth_only(), entry.socket_type != "SSL"));
     let best = |service| {
         entries

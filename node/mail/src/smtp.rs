@@ -113,6 +113,7 @@ impl Smtp {
             .await
             .map_err(|error| command_error(&error))?;
 
+        // The code 354 asks for the mail's content.
         // After any other answer, the server would take the mail's lines for commands.
         if answer.has_code(354) {
             Ok(())
@@ -122,6 +123,7 @@ impl Smtp {
     }
 }
 
+/// Connects to the account's SMTP server with TLS, and logs in with its password.
 async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let server = account.smtp.as_ref().ok_or(Error::Unreachable)?;
     let transport = Box::new(transport::open(server, account.ca.as_deref()).await?);
@@ -155,6 +157,8 @@ fn command_error(error: &smtp::Error) -> Error {
     Error::rejected(format!("{code} {reason}").as_bytes())
 }
 
+/// Classifies an SMTP failure by its cause: an I/O or TLS error, a malformed response, or else an
+/// unreachable server.
 fn connection_error(error: &smtp::Error) -> Error {
     let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
     match causes.find_map(|cause| cause.downcast_ref::<io::Error>()) {

@@ -25,6 +25,7 @@ pub fn is_certificate_bundle(pem: &str) -> bool {
     parse_roots(pem).is_some() && !pem.contains("PRIVATE KEY")
 }
 
+/// Parses PEM certificates as trusted roots. Returns `None` if there is none, or one is invalid.
 fn parse_roots(pem: &str) -> Option<RootCertStore> {
     let mut roots = RootCertStore::empty();
     for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
@@ -103,6 +104,7 @@ impl ServerCertVerifier for AccountVerifier {
             .chains
             .verify_server_cert(presented, intermediates, name, ocsp, now)
         {
+            // A pinned certificate that is marked as an authority is accepted if it has the name.
             // An expired certificate fails earlier, with an error of its own.
             Err(rustls::Error::InvalidCertificate(rustls::CertificateError::Other(_)))
                 if self.pinned.contains(presented) =>

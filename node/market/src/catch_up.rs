@@ -29,7 +29,7 @@ pub enum Request {
         countries: Vec<Area>,
         categories: Vec<Category>,
     },
-    /// The sender has stored something, and is worth reading. The answer is empty.
+    /// The sender has stored new notices, which the receiver should read. The answer is empty.
     News,
 }
 
@@ -45,11 +45,14 @@ pub struct NoticePage {
     pub market: MarketUrl,
     /// Each is an encoded [`Notice`], so that one of a later version does not spoil the page.
     pub notices: Vec<ByteBuf>,
+    /// The cursor from which to read on.
     pub next: String,
+    /// Whether further notices follow this page.
     pub more: bool,
 }
 
 impl Coded for NoticePage {
+    // Each notice is preceded by its length, and the rest is room for the other fields.
     const MAX_BYTES: usize = NOTICES_A_PAGE * (Notice::MAX_BYTES + 3) + 512;
 }
 

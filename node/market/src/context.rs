@@ -21,8 +21,9 @@ pub(crate) struct Context {
 pub(crate) type DomainKeyLookups = Lookups<String, Option<Arc<[String]>>>;
 
 impl Context {
-    /// Asks a seller's domain about its key, on behalf of `asker`. A yes is in the database before
-    /// it is returned.
+    /// Starts to fetch the file at a seller's domain, and returns a future that says whether the
+    /// file names the claimed key. A confirmed claim is stored before the future ends. The fetch is
+    /// charged to `asker`, and refused at once if a limit on fetches is reached.
     pub(crate) fn verify_claim(
         &self,
         proofs: &DomainKeyLookups,

@@ -1,4 +1,7 @@
 //! Shares the boards with linked markets (`docs/PROTOCOL.md` §26).
+//! A notice is a wish, an offer or the end of one, signed by its origin: the market where it was
+//! posted.
+//!
 //!
 //! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its
 //! neighbours' notices after a cursor: on connecting, when they report news, and every few minutes.
@@ -50,7 +53,7 @@ pub(crate) struct Gossip {
     swarm: Swarm<Behaviour>,
     topics: Topics,
     news: Arc<Notify>,
-    /// The boards that have notices, and the position up to which all is old.
+    /// The boards that had notices at the start, and the position of the last stored row then.
     initial_boards: (Vec<String>, i64),
     lock: std::fs::File,
     pub(crate) about: json::Gossip,
@@ -125,7 +128,8 @@ impl Gossip {
     }
 }
 
-/// Keeps one task for each link that the operator has named. Returns if one panics.
+/// Keeps one task running for each linked market that the operator has named, and restarts it when
+/// the link is reset. It returns only if a task panics.
 async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
     let mut tasks = JoinSet::new();
     let mut running = HashMap::new();
@@ -141,7 +145,7 @@ async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
             });
 
             for url in added {
-                // A ban may have been lifted, and then what it removed must be taken again.
+                // A ban may have been lifted, and the notices that it removed must be stored again.
                 seen.clear();
                 let link = LinkTask::new(
                     Arc::clone(&context),
@@ -162,7 +166,9 @@ async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
     }
 }
 
-/// Subscribes to each board that gets a notice, publishes our own notices, and reports news.
+/// Waits for newly stored notices. It subscribes to their boards, publishes those that originate
+/// here, and tells the linked markets to catch up. It begins with `boards` and the notices after
+/// the position `after`, and returns only if the swarm's task is gone.
 async fn announce_notices(
     context: &Context,
     driver: &mpsc::Sender<Command>,
@@ -183,6 +189,7 @@ async fn announce_notices(
             .await
             .unwrap_or_default();
         if stored.len() == ROWS_A_PAGE {
+            // A full page means that more rows wait.
             news.notify_one();
         }
 
@@ -196,6 +203,7 @@ async fn announce_notices(
         }
 
         send(Command::News).await?;
+        // We publish at half the rate at which other markets accept notices.
         sleep(NEWS_EVERY.max(2 * NOTICE_PACE * published)).await;
     }
 }

@@ -71,8 +71,9 @@ struct MeteredBody {
 }
 
 impl MeteredBody {
-    /// Writes an answer, which holds its share of memory until the client has taken it. Pages are
-    /// written on the database's thread, so that only one at a time is without a share.
+    /// Encodes an answer as JSON. A large one takes a share of the `bodies` memory pool, which it
+    /// holds until the client has received it. Pages are encoded on the database's thread, so that
+    /// only one at a time is without a share.
     fn json(value: &impl Serialize, bodies: &Pool, to: ClientAddress) -> RequestResult<Self> {
         let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
         bytes.shrink_to_fit();
@@ -120,7 +121,7 @@ impl Server {
         }
     }
 
-    /// All that callers share at each moment.
+    /// The pools of capacity that all callers share, for the metrics.
     fn pools(&self) -> [&Pool; 6] {
         [
             &self.connections,
@@ -170,6 +171,9 @@ impl Server {
         }
     }
 
+    /// Serves one client's connection, after a TLS handshake if there is a certificate. It ends
+    /// when the client leaves or stalls. `_share` holds the connection's place in the limit until
+    /// then.
     async fn serve_connection(self: Arc<Self>, stream: TcpStream, from: IpAddr, _share: Share) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
@@ -280,6 +284,7 @@ impl Server {
                     return Err(Refusal::TooLarge);
                 }
 
+                // Before the buffer of a large body grows, the pool must grant the extra memory.
                 if size > SMALL_BODY_BYTES.max(received.bytes.capacity()) {
                     let capacity = (2 * size).min(max_bytes);
                     received.shares.push(
@@ -304,6 +309,8 @@ impl Server {
     }
 }
 
+/// Builds an HTTP response with a JSON body, which is not cached and which any site's scripts may
+/// read.
 fn json_response(status: u16, body: MeteredBody) -> Response<Body> {
     // No route uses cookies, so every site's scripts may call all of them.
     let headers = [
@@ -332,7 +339,7 @@ fn json_response(status: u16, body: MeteredBody) -> Response<Body> {
     response
 }
 
-/// The answer to a probe, which counts against no limit of real requests.
+/// The empty response to `/health` or `/ready`, which closes the connection.
 fn probe_response(status: StatusCode) -> Response<Body> {
     let mut response = Response::default();
     *response.status_mut() = status;

@@ -269,7 +269,8 @@ pub const REDIAL_MAX: Duration = Duration::from_secs(30);
 pub const GAP_PAUSE: (Duration, Duration) =
     (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
 
-/// What a message or a frame counts for in a limit.
+/// The bytes that a message or a frame is charged in a limit: its length, but at least
+/// [`WEIGHT_MIN_BYTES`].
 pub(crate) fn weight(body: &[u8]) -> u64 {
     body.len().max(WEIGHT_MIN_BYTES) as u64
 }

@@ -1,4 +1,5 @@
-//! Fetches from the web what strangers name, without becoming their tool.
+//! Fetches what strangers name from the web, with limits, so that nobody can use the market to
+//! flood a site.
 //!
 //! Callers with the same question share one fetch, and its result is reused for a moment. New
 //! fetches are counted by who asks and by the registered domain that is asked.
@@ -40,8 +41,9 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         }))
     }
 
-    /// Joins a recent fetch from `host`, or starts one, which continues even if nobody waits for
-    /// it.
+    /// Returns the recent lookup with this `key`, or else spawns `fetch`, which continues even if
+    /// nobody waits for it. A new fetch is charged to `asker` and to the registered domain of
+    /// `host`, and is refused if a limit is reached.
     pub(crate) fn start(
         &self,
         (key, host): (K, &str),
@@ -56,8 +58,8 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         }
 
         let running = tables.running.try_acquire(None, 1)?;
-        // A refused fetch counts for neither, and invented hosts below a domain do not use up the
-        // domain's own.
+        // A refused fetch is charged neither to the asker nor to the domain. A domain's subdomains
+        // have a separate count, so that invented ones do not use up that of the domain itself.
         tables.by_asker.check(&asker, 1, now)?;
         let domain = registered_name(host);
         tables.by_domain.charge((domain, domain == host), 1, now)?;

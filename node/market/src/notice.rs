@@ -33,7 +33,7 @@ pub struct Notice {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Statement {
     pub origin: MarketUrl,
-    /// The origin's Ed25519 key. It counts only if the origin's own `GET /v1/market` names it.
+    /// The origin's Ed25519 key. It is trusted only if the origin's own `GET /v1/market` names it.
     pub key: [u8; 32],
     /// A board in its written form.
     pub board: String,
@@ -65,7 +65,9 @@ impl Statement {
         }
     }
 
-    /// Checks all that needs no clock, no network and no database, except the origin's signature.
+    /// Validates the statement's board and content, and returns what it means for that board. It
+    /// does not check the origin's signature, or anything that needs a clock, the network or the
+    /// database.
     pub(crate) fn to_entry(&self) -> RequestResult<BoardEntry> {
         let board = Board::parse(&self.board)
             .ok_or(Refusal::Malformed("There is no board of this name."))?;
@@ -77,6 +79,7 @@ impl Statement {
                 board,
                 slot: *wish,
                 id: *wish,
+                // A closing outranks its wish, whose rank is 0.
                 rank: 1,
                 until: *until,
                 issued: None,
@@ -113,7 +116,8 @@ pub(crate) struct BoardEntry {
     /// name.
     pub(crate) slot: [u8; 16],
     pub(crate) id: [u8; 16],
-    /// The highest in a slot counts. It is even for a wish or an offer, and odd for what ends one.
+    /// The highest rank in a slot wins. It is even for a wish or an offer, and odd for what ends
+    /// one.
     pub(crate) rank: i64,
     pub(crate) until: Timestamp,
     issued: Option<Timestamp>,
@@ -121,7 +125,8 @@ pub(crate) struct BoardEntry {
 }
 
 impl BoardEntry {
-    /// Refuses a post that does not belong on this board of this origin.
+    /// Makes the board entry for a wish, an offer or a withdrawal with this `id`. It refuses a post
+    /// for another board, and a wish that names no box at the market `origin`.
     pub(crate) fn from_post(
         post: &Post,
         id: [u8; 16],
@@ -194,7 +199,9 @@ impl BoardEntry {
         self.rank % 2 == 0
     }
 
-    /// Until when something that it ends could still be valid, and so be replayed.
+    /// Until when the entry must be remembered, so that no earlier message in its slot can be
+    /// replayed. That is the longest life of an offer after a seller's message was issued, or a
+    /// wish's expiry.
     pub(crate) fn retained_until(&self) -> Timestamp {
         match self.issued {
             Some(issued) => issued.after(OFFER_LIFETIME_MAX),
@@ -202,8 +209,8 @@ impl BoardEntry {
         }
     }
 
-    /// Refuses a time so far ahead that the message would stay too long, or outrank its seller's
-    /// later ones.
+    /// Refuses an entry that is dated too far in the future. It would stay too long, or outrank its
+    /// seller's later messages.
     pub(crate) fn check_not_ahead(&self, now: Timestamp) -> RequestResult<()> {
         let latest = now.after(CLOCK_SKEW);
         let is_near = match self.issued {
@@ -224,7 +231,8 @@ fn offer_slot(seller: &SellerSignature, name: &[u8]) -> [u8; 16] {
     std::array::from_fn(|index| hash[index])
 }
 
-/// A later offer ranks higher. The odd numbers are left for withdrawals.
+/// The rank of an offer: twice its time of issue in milliseconds, so that a later offer ranks
+/// higher. The odd numbers are left for withdrawals.
 fn offer_rank(issued: Timestamp) -> i64 {
     i64::try_from(issued.as_millis())
         .unwrap_or(i64::MAX)

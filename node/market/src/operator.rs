@@ -86,7 +86,8 @@ impl Operator {
         self.in_transaction(|ledger| ledger.lift_ban(ban))
     }
 
-    /// Tells the owners of all boxes that messages may be lost. Returns the number of those boxes.
+    /// Declares the database restored from a backup, so that the owners of its boxes learn that
+    /// messages may be lost. Returns the number of those boxes.
     pub fn restored(&mut self) -> Result<u64, MarketError> {
         self.in_transaction(Ledger::note_restore)
     }
@@ -123,12 +124,13 @@ impl Operator {
         }
     }
 
-    /// Ends a link, and returns whether there was one. What it brought stays until it expires.
+    /// Ends a link, and returns whether there was one. The notices that it brought stay until they
+    /// expire.
     pub fn unlink(&mut self, url: &MarketUrl) -> Result<bool, MarketError> {
         self.in_transaction(|ledger| ledger.remove_link(url))
     }
 
-    /// The links, with the states that the market noted last.
+    /// The links, with the states that the market last recorded.
     pub fn links(&self) -> Result<Vec<Link>, MarketError> {
         Ok(self.0.links()?)
     }

@@ -28,13 +28,14 @@ impl From<IpAddr> for ClientAddress {
     fn from(ip: IpAddr) -> Self {
         match ip.to_canonical() {
             IpAddr::V4(ip) => Self::V4(ip.to_bits()),
+            // This keeps the first 56 of the 128 bits.
             IpAddr::V6(ip) => Self::V6(ip.to_bits() >> 72),
         }
     }
 }
 
 impl ClientAddress {
-    /// The /48 of an IPv6 address.
+    /// The /48 prefix of an IPv6 address, or `None` for IPv4.
     pub(crate) fn network(self) -> Option<u128> {
         if let Self::V6(prefix) = self {
             Some(prefix >> 8)
@@ -43,8 +44,8 @@ impl ClientAddress {
         }
     }
 
-    /// The most that one customer commonly controls: an IPv4 address, or the first address of an
-    /// IPv6 /48.
+    /// The caller's site, which is the most that one customer of a provider commonly controls: an
+    /// IPv4 address, or an IPv6 /48, represented by its first /56.
     pub(crate) fn site(self) -> Self {
         match self.network() {
             Some(network) => Self::V6(network << 8),
@@ -84,7 +85,8 @@ impl ReadSlots {
     }
 }
 
-/// What each key has used in the present period.
+/// A rate limit with fixed windows: how much each key has used in the current period. All counts
+/// are cleared when a new period begins.
 pub(crate) struct Quota {
     limit: Limit,
     period: Duration,
@@ -143,7 +145,7 @@ impl Quota {
         }
 
         let mut key = self.used.hasher().hash_one(key);
-        // A full table forgets nobody and shuts nobody out: newcomers share counts.
+        // A full table neither evicts nor refuses anybody. New keys share a fixed set of counters.
         if self.used.len() >= KEYS_MAX && !self.used.contains_key(&key) {
             key %= KEYS_MAX as u64;
         }
@@ -199,7 +201,8 @@ impl AddressQuota {
         self.add_for(by, (), amount, now);
     }
 
-    /// Like [`Self::charge`], with a count of its own for each `subject`.
+    /// Like [`Self::charge`], with a separate count for each `subject`: it adds the amount for the
+    /// address and its /48, or refuses it if either would pass its limit.
     pub(crate) fn charge_for(
         &mut self,
         by: ClientAddress,
@@ -212,7 +215,8 @@ impl AddressQuota {
         Ok(())
     }
 
-    /// Like [`Self::check`], with a count of its own for each `subject`.
+    /// Like [`Self::check`], with a separate count for each `subject`: it refuses an amount that
+    /// would pass the limit of the address or of its /48, and counts nothing.
     pub(crate) fn check_for(
         &mut self,
         by: ClientAddress,
@@ -227,7 +231,8 @@ impl AddressQuota {
         Ok(())
     }
 
-    /// Like [`Self::add`], with a count of its own for each `subject`.
+    /// Like [`Self::add`], with a separate count for each `subject`: it adds the amount for the
+    /// address and its /48, whatever the limits are.
     pub(crate) fn add_for(
         &mut self,
         by: ClientAddress,
@@ -242,8 +247,8 @@ impl AddressQuota {
     }
 }
 
-/// Something that all callers share at each moment, and of which no address and no /48 gets more
-/// than a part.
+/// A capacity that all callers share, such as connections or memory. No address and no /48 may hold
+/// more than a fraction of it.
 #[derive(Clone)]
 pub(crate) struct Pool {
     limit: Limit,
@@ -272,8 +277,8 @@ impl Pool {
         }
     }
 
-    /// Takes an amount, or refuses if the pool or the caller's part of it is used up. `None` stands
-    /// for the proxy, which speaks for everybody.
+    /// Takes an amount until the returned share is dropped, or refuses if the pool or the caller's
+    /// fraction of it is used up. If `by` is `None`, as for a proxy, only the pool's total applies.
     pub(crate) fn try_acquire(
         &self,
         by: Option<ClientAddress>,
@@ -330,6 +335,7 @@ impl Drop for Share {
     }
 }
 
+/// Subtracts `amount` from what `by` holds, and removes the entry when it reaches zero.
 fn release<K: Hash + Eq>(amounts: &mut HashMap<K, u64>, by: K, amount: u64) {
     let remaining = amounts.remove(&by).unwrap_or_default() - amount;
     if remaining > 0 {

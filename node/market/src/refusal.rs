@@ -15,7 +15,7 @@ pub(crate) enum Refusal {
     Malformed(&'static str),
     /// The request lacks the box's secret.
     Forbidden,
-    /// All else is in order, and this claim has not been checked or did not hold.
+    /// All else is in order, but the seller's domain has not confirmed this key.
     Unproven(DomainClaim),
     Banned,
     NotFound(&'static str),

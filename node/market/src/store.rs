@@ -47,7 +47,8 @@ use crate::{
 
 /// Sends a caller its outcome, given that of the commit.
 type Reply = Box<dyn FnOnce(RequestResult<()>)>;
-/// Runs in a transaction. Returns whether its work is kept, and its reply.
+/// Runs in a transaction. Returns whether its work succeeded, and the reply to call after the
+/// commit.
 type WriteJob = Box<dyn FnOnce(&mut Ledger) -> (RequestResult<()>, Reply) + Send>;
 
 enum Job {
@@ -124,6 +125,8 @@ impl Store {
         self.jobs.closed().await;
     }
 
+    /// Queues a job for the database's thread, and waits for its `answer`. It is a fault if the
+    /// thread has ended.
     async fn submit<T>(
         &self,
         job: Job,
@@ -137,7 +140,8 @@ impl Store {
     }
 }
 
-/// The body of the database's thread.
+/// The body of the database's thread. It takes jobs in batches, runs the reads at once and the
+/// writes in one transaction, and records an orderly stop in the home.
 fn run(mut ledger: Ledger, mut queue: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
     let mut batch = Vec::new();
     let mut log = TroubleLog::default();
@@ -201,6 +205,7 @@ struct TroubleLog {
 }
 
 impl TroubleLog {
+    /// Logs a database fault or a full market, at a limited rate, and ignores other refusals.
     fn report(&mut self, refusal: &Refusal) {
         if let Refusal::Fault(why) = refusal {
             if let Some(times) = self.faults.record_occurrence() {

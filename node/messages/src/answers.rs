@@ -33,7 +33,7 @@ pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
     })
 }
 
-/// The label for a place where an answer stands among other things. It adds that the answer is not
+/// The label for a place where an answer is listed among other data. It adds that the answer is not
 /// proven.
 #[must_use]
 pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
@@ -109,13 +109,16 @@ fn age_band_message(lower: u64) -> Option<Message> {
     })
 }
 
-/// The message for what is spent or earned in a month, which is written as `1500 EUR`.
+/// The message for what is spent or earned in a month. `text` has the form `1500 EUR`, and any
+/// other gives `None`.
 fn monthly_amount_message(lang: Lang, answer: ComputedAnswer, text: &str) -> Option<Message> {
     let (amount, currency) = text.split_once(' ')?;
     if currency.len() != 3 {
         return None;
     }
 
+    // Zero stands for less than half of the rounding step, which is 250 for spending and 500 for
+    // income.
     let (id, amount) = match amount.parse::<u64>().ok()? {
         0 if answer == ComputedAnswer::SpendMonthly => ("answers-monthly-least", 125),
         0 => ("answers-monthly-least", 250),

@@ -5,9 +5,9 @@ use allod_protocol::model::audit::AuditAction;
 
 use crate::{Lang, Messages};
 
-/// The invoices, records or operations that a line names. `None` if it names fields that were read.
-///
-/// An operation without a message, and a screen, keep the names that the program has for them.
+/// The invoices, records or operations that a line of the audit log is about, in words. Returns
+/// `None` unless the line records something given, changed or refused. An operation without a
+/// message, and a screen, keep the names that the program has for them.
 #[must_use]
 pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     let messages = Messages::of(lang);

@@ -19,7 +19,7 @@ use crate::{
     typed,
 };
 
-/// Nobody is about to pay a bill that came, was written and fell due longer ago than this.
+/// Nobody is about to pay a bill that was received, written and due longer ago than this.
 const OLD_DAYS: i64 = 365;
 
 /// A document in the reader's language.
@@ -50,13 +50,15 @@ impl<'w> Worded<'w> {
             .to_owned()
     }
 
+    /// Whether the document's due date is before today.
     fn is_late(&self) -> bool {
         self.due_day()
             .is_some_and(|due| due < self.locale.day_ahead(0))
     }
 
-    /// Whether it has a warning and the person may still pay it. A date in the past does not make a
-    /// new mail old.
+    /// Whether the document's warnings must be shown prominently, because the person may still pay
+    /// it. That is not so if it is paid, a credit or over a year old, or if the only warning is a
+    /// new sender. Its age is that of its latest date, so an old date does not make a new mail old.
     pub fn is_alarming(&self) -> bool {
         let came = timestamp_of(&self.received).and_then(|at| self.locale.local_date(at));
         let written = self
@@ -70,7 +72,7 @@ impl<'w> Worded<'w> {
         let is_credit = self.category == DocumentCategory::CreditNote.as_str()
             || self.state == BillState::Credit;
 
-        // The payment that fits is offered first.
+        // This is also true if there is no warning at all.
         let is_mild = self
             .warnings
             .iter()
@@ -78,7 +80,9 @@ impl<'w> Worded<'w> {
         !(is_mild || is_old || is_paid || is_credit)
     }
 
-    /// The value of a field as people read it, marked if it is a guess.
+    /// The document's field with this name, formatted for people and labelled as a guess if it is
+    /// one. `left` is the amount that remains open, shown without its sign. Returns `None` if the
+    /// field has no value or is an unreadable date.
     pub fn shown(&self, name: &str) -> Option<String> {
         let value = self.field_value(name)?;
         let shown = match name {
@@ -115,12 +119,15 @@ impl<'w> Worded<'w> {
             .money(parse_number(amount), currency.unwrap_or_default())
     }
 
+    /// Formats an ISO date for the reader. An invalid one gives an empty text.
     fn day(&self, day: &str) -> String {
         day.parse()
             .map(|day| self.locale.date_text(day))
             .unwrap_or_default()
     }
 
+    /// The name of a document's type, such as "Bill": that of its subtype if it has one, or else
+    /// that of its category.
     fn sort(&self, category: &str, subtype: Option<Subtype>) -> String {
         self.locale.text(match subtype {
             Some(subtype) => subtype_id(subtype),
@@ -130,7 +137,8 @@ impl<'w> Worded<'w> {
         })
     }
 
-    /// A paper in words: what it is with its number, its day, and its amount.
+    /// Describes another document about the same debt in three texts: its type with its reference
+    /// number, its date, and its amount.
     pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
         let name = [self.sort(&paper.category, paper.subtype)]
             .into_iter()
@@ -153,7 +161,8 @@ impl<'w> Worded<'w> {
         ]
     }
 
-    /// A payment or a refund in the same form.
+    /// Describes a payment or a refund in three texts, as [`Self::paper`] does: which of the two it
+    /// is, its date, and its amount.
     pub fn payment_words(&self, payment: &SettlingPaymentJson) -> [String; 3] {
         let id = if payment.amount.starts_with('-') {
             "documents-refund"
@@ -167,7 +176,8 @@ impl<'w> Worded<'w> {
         [self.locale.text(id), self.day(&payment.date), amount]
     }
 
-    /// Whether what is left differs from its amount, so that both must be shown.
+    /// Whether a bill is unpaid and the amount left to pay differs from its total, so that both
+    /// must be shown.
     pub fn has_other_rest(&self) -> bool {
         matches!(self.state, BillState::Due | BillState::Open)
             && self.left.as_deref().is_some_and(|left| {
@@ -175,7 +185,8 @@ impl<'w> Worded<'w> {
             })
     }
 
-    /// The message that says where it stands, if it is a bill, a notice or unread.
+    /// The id of the message about the document's status, such as due, paid or cancelled. A
+    /// document that is no bill has one only if it is a price notice or could not be read.
     fn state_id(&self) -> Option<&'static str> {
         let is_credit = self.category == DocumentCategory::CreditNote.as_str();
         let is_credited = self
@@ -215,7 +226,9 @@ impl<'w> Worded<'w> {
         })
     }
 
-    /// The messages that say where it stands, and which payment may have settled it.
+    /// The ids of the messages about the document's status, followed by those that apply of: the
+    /// amount left, a discount, a reminder, a payment that may have settled it, and a bill that it
+    /// may belong to.
     pub fn standing_ids(&self) -> Vec<&'static str> {
         let others = [
             (self.has_other_rest(), "documents-left"),
@@ -256,6 +269,7 @@ impl<'w> Worded<'w> {
             .join(", ")
     }
 
+    /// The id of the full sentence for each of the document's warnings.
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
         self.warning_messages().map(|(_, sentence)| sentence)
     }
@@ -305,7 +319,8 @@ impl<'w> Worded<'w> {
         })
     }
 
-    /// The message that says what confirming it vouches for.
+    /// The id of the message that tells the person what they vouch for by confirming this document:
+    /// its sender, or only this bill if there is no sender or others share it.
     pub fn confirming_id(&self) -> &'static str {
         match &self.sender {
             Some(sender) if !is_shared_sender(sender) => "documents-confirm-sender",
@@ -313,6 +328,9 @@ impl<'w> Worded<'w> {
         }
     }
 
+    /// Builds the message with this id, and gives it every argument that any message about a
+    /// document may use. The numbers `prices`, `days`, `accounts`, `guesses` and `payees` only
+    /// select a variant of the sentence.
     fn message(&self, id: &str) -> Message {
         let shown = |name| self.shown(name).unwrap_or_default();
         let paid_on = self
@@ -383,15 +401,18 @@ impl<'w> Worded<'w> {
         )
     }
 
+    /// Renders the message with this id about the document, as HTML.
     pub fn say(&self, id: &str) -> Markup {
         self.locale.say(self.message(id))
     }
 
+    /// Formats the message with this id about the document, as plain text.
     pub fn text(&self, id: &str) -> String {
         self.locale.text(self.message(id))
     }
 
-    /// Renders "Bill from X", or the title of another paper.
+    /// Renders "Bill from X" for a bill or a credit note with a known issuer, and the title for any
+    /// other document.
     pub fn heading(&self) -> Markup {
         let has_name = self.company.is_some() || self.author.is_some();
         if self.is_bill_or_credit() && has_name {
@@ -401,7 +422,8 @@ impl<'w> Worded<'w> {
         }
     }
 
-    /// Renders its warnings, and then where it stands.
+    /// Renders the document's warnings, in full if they are alarming and briefly otherwise, and
+    /// then its status.
     pub fn line(&self) -> Markup {
         html! {
             @if self.is_alarming() {
@@ -419,8 +441,9 @@ pub fn id_of(document: &str) -> &str {
     document.rsplit('/').next().unwrap_or_default()
 }
 
-/// A field's name and its value as the API takes it. An amount or a day may be typed in the
-/// reader's way. Returns `None` for an amount that can't be read.
+/// Converts what the person typed for a document's field into the name and value that the API
+/// takes. An amount or a date may be typed as the reader's language writes it. Returns `None` for
+/// an amount that can't be read.
 pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)> {
     let of = DOCUMENT_FIELDS
         .into_iter()

@@ -14,7 +14,8 @@ use serde_json::Value;
 pub use crate::selling::category;
 use crate::{Lang, Message, Messages, answers, locale::Locale, plain};
 
-/// What an answer is about, and its value in words.
+/// The label and the formatted value of a computed answer. A path that is no known answer is
+/// returned with its value as it is.
 pub fn describe_answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
     match ComputedAnswer::parse(path) {
         Some(answer) => (
@@ -41,8 +42,8 @@ pub fn saving_message(locale: &Locale, offer: &ComparedJson) -> Option<Message> 
     })
 }
 
-/// The message that says how the user gets from a choice to a contract. It takes the company as
-/// `peer`.
+/// The id of the message about what must happen after the user chose an offer, before it is a
+/// contract. The message takes the company as `peer`.
 pub fn next_step_id(choice: &ChoiceJson) -> &'static str {
     if choice.state == ChoiceState::Noted {
         "wishes-next-contact"
@@ -73,7 +74,8 @@ fn estimate_reason_id(reason: &Word<EstimateReason>) -> String {
     id.to_owned()
 }
 
-/// The messages that say whether later changes to these values leave too.
+/// The ids of the messages that say whether the company also gets later changes to these values. It
+/// does for ordinary fields, while a computed answer is lent once.
 pub fn later_changes_ids(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
     let is_computed = |field: &FieldJson| ComputedAnswer::parse(&field.path).is_some();
     let mut ids = Vec::new();

@@ -50,7 +50,8 @@ fn message_id(kind: &Word<CorrectionKind>) -> String {
     id.to_owned()
 }
 
-/// Returns the effects of a merge. `who` is from the answer to a dry run.
+/// The sentences that tell the person what a merge of companies will do, including where requests
+/// or letters will go. `who` is the merged company, from the answer to a dry run.
 pub fn merge_consequences(who: &Who) -> Vec<Message> {
     let name = &who.company;
     let mut messages = vec![msg!("companies-merge-counts", name)];

@@ -21,7 +21,7 @@ pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
     }
 }
 
-/// The name that the company's own record has for a customer, unless it has none.
+/// The customer's name in the company's own contact record, shortened for a list, if there is one.
 pub fn recorded_name(customer: &ListedCustomerJson) -> Option<String> {
     let name = name_in(&customer.contact.as_ref()?.fields);
     if name.is_empty() {

@@ -20,7 +20,7 @@ pub const GROUPED: [&str; 4] = [
     "told-offline",
 ];
 
-/// How far something has come, and what holds it up.
+/// The delivery status of a grant, a change or a revocation, and what delays it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub delivery: Delivery,
@@ -28,7 +28,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// What the reply to a command says.
+    /// The progress that the reply to a command reports for one peer.
     #[must_use]
     pub fn from_reply(told: &ToldJson) -> Self {
         Self {
@@ -76,8 +76,9 @@ impl Progress {
         }
     }
 
-    /// The progress of the revocations of these grants of one peer, and of the grants that this
-    /// copy of the home does not know.
+    /// The progress of the least advanced revocation among these grants of one peer. A pending
+    /// revocation of everything is included, since it also covers grants that this copy of the home
+    /// does not know.
     #[must_use]
     pub fn from_revocations(grants: &[GrantJson], peer: &PeerJson) -> Self {
         let untold = peer.untold.as_ref();
@@ -95,7 +96,8 @@ impl Progress {
         Self { delivery, because }.with_peer_state(peer)
     }
 
-    /// Adds what the peer's present state says about the cause.
+    /// Replaces the cause of the delay if the peer's present state shows one: it is paused, it is
+    /// unrecognised, or it is online and has not answered.
     #[must_use]
     pub fn with_peer_state(self, peer: &PeerJson) -> Self {
         let because = if peer.is_paused() {
@@ -200,7 +202,8 @@ pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
     }
 }
 
-/// How far the end of this grant has come.
+/// The delivery status of this grant's revocation. It is `Delivered` if the holder has no copy to
+/// delete.
 fn revocation_delivery(grant: &GrantJson) -> Delivery {
     let has_no_copy = grant.unconfirmed.is(UnconfirmedPurge::Lost)
         || (grant.purge == PurgeState::None && !grant.is_gift());
@@ -218,6 +221,8 @@ fn known_or_queued(delivery: Option<&Word<Delivery>>) -> Delivery {
     delivery.and_then(Word::known).unwrap_or(Delivery::Queued)
 }
 
+/// Builds a delivery message about one peer. It also sets `peers` and `count`, since some of these
+/// messages can name several.
 fn message_about_peer(id: &str, peer: &str, markets: &[String]) -> Message {
     msg!(
         id,

@@ -18,7 +18,8 @@ const LIKE_VOWELS: [&str; 10] = [
 ];
 const LIKE_CONSONANTS: [&str; 3] = ["one", "onz", "oui"];
 
-/// Marks a piece of a catalogue's text that ends with such a word, or with tags after it.
+/// Marks a possible elision in a piece of a catalogue's text. If the piece ends with a word such as
+/// "de" and a space, perhaps followed by HTML tags, that space is replaced by [`MARK`].
 pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
     let Some((before, tags)) = text
         .rsplit_once(' ')
@@ -38,7 +39,8 @@ pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
     }
 }
 
-/// Decides each marked place of a finished sentence.
+/// Resolves each [`MARK`] in a formatted sentence: "de" becomes "d’" before a vowel, and is
+/// followed by a space again otherwise.
 pub(crate) fn apply(sentence: &str) -> String {
     let mut pieces = sentence.split(MARK);
     let mut result = pieces.next().unwrap_or_default().to_owned();
@@ -62,6 +64,8 @@ fn skip_tags(mut text: &str) -> &str {
     text
 }
 
+/// Whether the first word of `text` begins with a vowel sound, so that French elides the word
+/// before it. A path or an id never does.
 fn begins_with_vowel(text: &str) -> bool {
     let word = folded(text.split([' ', '<']).next().unwrap_or_default());
     let is_among = |beginnings: &[&str]| {

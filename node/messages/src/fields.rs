@@ -98,14 +98,15 @@ pub fn is_only_for(selector: &str) -> bool {
     kind == ONLY_FOR
 }
 
-/// Whether a selector stands for many values. A `*` of details for one company stands for one.
+/// Whether a selector names a field in all records of a kind, as `transaction/*/amount` does. Among
+/// the details for one company, a `*` stands for a single record.
 #[must_use]
 pub fn is_column(selector: &str) -> bool {
     selector.contains("/*/") && !is_only_for(selector)
 }
 
-/// The field in which the person fills in what the peer with this id asks for under a selector that
-/// is no column.
+/// The path at which the person stores a detail that one company asks for: `selector` with its `*`
+/// replaced by that peer's id. The selector must not be a column.
 #[must_use]
 pub fn filled_in_at(selector: &str, peer_id: &str) -> String {
     selector.replacen("/*/", &format!("/{peer_id}/"), 1)
@@ -136,8 +137,8 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         return label;
     }
 
-    // A copy keeps the names of its original, which is mostly a payment or the person's own
-    // details.
+    // The copy of a lent record keeps the field names of its original, which is mostly a payment or
+    // the person's own details.
     if kind == LENT_COPY {
         let is_of_payment = type_at(&format!("transaction/*/{field}")).is_some();
         let original_kind = if is_of_payment {
@@ -211,8 +212,9 @@ fn unknown_field_label(locale: &Locale, kind: &str, field: &str) -> String {
     }
 }
 
-/// Whether a label is a field's name with the accents or signs that a name can't have. No other
-/// label is shown, so that one field can't be passed off as another.
+/// Whether `label` is only a richer spelling of the field's name, with accents or signs that a name
+/// can't have. No other label from a company is shown, so that one field can't be passed off as
+/// another.
 #[must_use]
 pub fn is_spelling_of(label: &str, field: &str) -> bool {
     let says_more =
@@ -229,8 +231,8 @@ pub fn is_spelling_of(label: &str, field: &str) -> bool {
         && derive_field_name(label) == field
 }
 
-/// Uses the labels that a company sent with these fields, for the rest of the current locale's
-/// scope.
+/// Finds the list of labels that a company sent among these fields, and adds those that
+/// [`is_spelling_of`] accepts to the current locale, for the rest of its scope.
 pub fn use_company_labels(fields: &[FieldJson]) {
     for field in fields {
         let (kind, _, name) = split_path(&field.path);
@@ -394,21 +396,22 @@ pub fn format_field(locale: &Locale, field: &FieldJson) -> String {
     format_value(locale, &field.path, field.r#type.as_str(), &field.value)
 }
 
-/// The type and the value of one field, out of the fields of a record as the search index gives
-/// them by name.
+/// Returns the type name and the value of the field `name`. `fields` is a record as the search
+/// index gives it: an object with a `type` and a `value` for each field.
 #[must_use]
 pub fn type_and_value<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
     (fields[name]["type"].as_text(), &fields[name]["value"])
 }
 
-/// The value of such a field as people read it. It is empty if the record lacks the field.
+/// Formats the field `name` for people, out of a record as [`type_and_value`] takes it. It is empty
+/// if the record lacks the field.
 #[must_use]
 pub fn format_named_field(locale: &Locale, fields: &Value, name: &str) -> String {
     let (value_type, value) = type_and_value(fields, name);
     format_value(locale, "", value_type, value)
 }
 
-/// A field that holds words of the page in place of a value.
+/// Wraps a text of the page as a field without a path, so that it can be shown in place of a value.
 #[must_use]
 pub fn text_field(text: String) -> FieldJson {
     FieldJson {
@@ -459,7 +462,8 @@ pub fn format_value(locale: &Locale, path: &str, value_type: &str, value: &Value
     }
 }
 
-/// The words for a text that Allod wrote as a term, a path or a number.
+/// Translates the value of a field in which Allod stores a term, a path or an amount as text, such
+/// as a reading's direction. Returns `None` for other fields and unknown terms.
 fn translate_term(locale: &Locale, path: &str, text: &str) -> Option<String> {
     match split_path(path) {
         ("consumption", _, "commodity") | ("health", _, "measure") => find_group_name(locale, text),
@@ -561,7 +565,7 @@ pub fn group_fields(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) ->
         };
         let address_line = address_index.map(|index| (index, text.clone()));
 
-        // The fields of a check or a message mean nothing apart.
+        // The fields of a `check` or a `thread_message` make sense only together.
         let is_whole_kind = id == "*" && matches!(kind, "check" | "thread_message");
         let key = if address_line.is_some() {
             format!("{kind}/{id}/address")
@@ -643,7 +647,7 @@ pub fn groups_of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Ve
     group_fields(locale, fields.collect())
 }
 
-/// Owned texts as the borrowed ones that sentences take.
+/// Borrows each `String` as a `&str`.
 #[must_use]
 pub fn as_strs(texts: &[String]) -> Vec<&str> {
     texts.iter().map(String::as_str).collect()

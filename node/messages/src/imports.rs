@@ -78,14 +78,15 @@ pub fn is_payments(map: &TableMap) -> bool {
         .is_some_and(|kind| kind.as_str() == "transaction")
 }
 
-/// Whether they are taken for the readings of a meter.
+/// Whether the rows of a table are taken for the readings of a meter.
 pub fn is_readings(map: &TableMap) -> bool {
     map.kind
         .as_ref()
         .is_some_and(|kind| kind.as_str() == "consumption")
 }
 
-/// The column that answers a topic now.
+/// The index of the column that `map` uses for a topic, if any. The debit column stands in for the
+/// amount, and the description for the counterparty.
 fn chosen_column(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
     let index_of = |field: &str| table.column_index(map.column(field)?);
     match topic {
@@ -192,7 +193,8 @@ fn choices_for(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> 
     })
 }
 
-/// The values of the direction column, of which those are chosen that mean money going out.
+/// Offers the distinct values of the direction column as options. The chosen ones are those that
+/// mean "outgoing". Returns `None` if the map has no such column or no such values yet.
 fn direction_choices(table: &Understood, map: &TableMap) -> Option<Choices> {
     let index = chosen_column(table, map, Topic::Direction)?;
     let values = table.columns[index].values.iter();
@@ -202,7 +204,9 @@ fn direction_choices(table: &Understood, map: &TableMap) -> Option<Choices> {
     })
 }
 
-/// The columns that could answer a topic, if there is a choice. They are numbered from 1.
+/// Offers the columns that could answer a topic, by their positions from 1. A topic other than the
+/// date and the amount also gets the option "no column". Returns `None` if the topic is not asked
+/// for this kind of table, or too few columns fit.
 fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Choices> {
     let is_asked_of_readings = [Topic::Date, Topic::Amount, Topic::Direction].contains(&topic);
     let is_asked = is_payments(map) || (is_readings(map) && is_asked_of_readings);
@@ -232,8 +236,8 @@ fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) 
     })
 }
 
-/// Whether the cells of the column at `index` fit a topic. If no column holds days or numbers,
-/// others may stand in.
+/// Whether the cells of the column at `index` fit a topic, such as dates for the date. If no column
+/// holds dates or numbers, other columns are accepted in their place.
 fn could_answer(table: &Understood, map: &TableMap, topic: Topic, index: usize) -> bool {
     let column = &table.columns[index];
     let holds = |content: CellContent| CellContent::parse(&column.holds) == Some(content);
@@ -313,6 +317,7 @@ pub fn apply_answer(table: &Understood, map: &mut TableMap, topic: Topic, answer
             map.out = Some(out);
             map.r#in = Some(into);
         }
+        // The values that were offered belong to a direction column that has since been changed.
         Topic::Out => {}
         Topic::Signs
             if first.is_empty() || map.has_column("credit") || map.has_column("direction") =>
@@ -329,9 +334,11 @@ pub fn apply_answer(table: &Understood, map: &mut TableMap, topic: Topic, answer
     }
 }
 
-/// Makes the column at `index`, or none, the one that answers a topic.
+/// Makes the column at `index`, or none, the one that the map uses for a topic. It clears the
+/// settings that were detected for the previous column, so that they are detected again.
 fn apply_column_answer(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
     let amount = chosen_column(table, map, Topic::Amount);
+    // The column of the amount can't serve another topic too.
     let index = index.filter(|index| topic == Topic::Amount || amount != Some(*index));
     let column = Some(index.map_or(Column::NONE, |index| table.column_reference(index)));
     let is_unchanged = index == chosen_column(table, map, topic);
@@ -383,8 +390,8 @@ fn apply_column_answer(table: &Understood, map: &mut TableMap, topic: Topic, ind
     }
 }
 
-/// Names the columns with money. With a separate column of credits, the column `amount` holds the
-/// debits.
+/// Sets the map's columns with money. If `credit` is a separate column, `amount` is the column of
+/// debits. Otherwise `amount` holds all amounts.
 fn set_money_columns(
     table: &Understood,
     map: &mut TableMap,
@@ -452,6 +459,8 @@ pub fn describe_readings(table: &Understood, lang: Lang) -> Vec<String> {
         .collect()
 }
 
+/// A sentence with the total of one quantity that a file's readings add up to, and the days that it
+/// covers.
 fn reading_sentence(sum: &ReadingSum, lang: Lang) -> String {
     let messages = Messages::of(lang);
     let group = plain(&sum.group).replace('_', "-");
@@ -459,6 +468,7 @@ fn reading_sentence(sum: &ReadingSum, lang: Lang) -> String {
     let number = locale.amount(&sum.amount);
     let from = day_text(&sum.from, lang);
     let to = day_text(&sum.to, lang);
+    // This number only selects the sentence for one day or for several.
     let days = if from == to { 1_u64 } else { 2 };
 
     let what = find_group_name(&locale, &group)
@@ -485,7 +495,8 @@ pub fn describe_counts(table: &Understood, lang: Lang) -> String {
     ))
 }
 
-/// The site at which a sender offers to unsubscribe.
+/// The host of a sender's unsubscribe link. Returns `None` if it has no such link, or if the
+/// person's mail provider did not authenticate the sender.
 pub fn unsubscribe_site(sender: &Sender) -> Option<MailingListJson> {
     if !sender.proven {
         return None;

@@ -8,7 +8,8 @@ use allod_api::ContractJson;
 use allod_finance::contracts::{Contract, Rhythm};
 use rust_decimal::Decimal;
 
-/// A contract without what only a home knows: its record, its label, its name and its cancellation.
+/// Converts a detected contract to its JSON. What only the home knows is left empty: its record,
+/// its label, its name and its cancellation.
 pub fn contract_json(contract: &Contract) -> ContractJson {
     let (before, since) = contract
         .price_rise

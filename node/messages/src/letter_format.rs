@@ -73,7 +73,7 @@ pub fn mailto(letter: &Letter) -> String {
     link.as_str().to_owned()
 }
 
-/// What a mail has that its draft lacks.
+/// The headers that a sent mail has and a draft lacks.
 pub struct SendingHeaders<'s> {
     pub from: &'s str,
     /// With its angle brackets.
@@ -86,8 +86,8 @@ pub fn render_mail(letter: &Letter, enclosed: &[Letter], sending: SendingHeaders
     finish_mail(letter, start_mail(letter, Some(sending)), enclosed)
 }
 
-/// A reply in its thread, with these names and contents as its files. Without `sending` it is a
-/// draft.
+/// Encodes the person's reply as a mail in its thread. `files` are its attachments, each as a name
+/// and its bytes. Without `sending` it is a draft.
 pub fn render_reply(
     preview: &ReplyPreviewJson,
     files: &[(String, Vec<u8>)],

@@ -152,6 +152,8 @@ impl Messages {
         lang.pick(&ENGLISH, &FRENCH)
     }
 
+    /// Parses a language's catalogue, and sets up its number format, its functions and, for French,
+    /// its typography.
     fn load(lang: Lang) -> FluentBundle<FluentResource> {
         let resource = FluentResource::try_new(source(lang))
             .map_err(|(_, errors)| errors)
@@ -243,6 +245,7 @@ impl Messages {
                         format!("has-{name}"),
                         if text.is_empty() { "no" } else { "yes" },
                     );
+                    // In a `try` line `$path` is quoted for a shell, and `HIDE` needs it unquoted.
                     if name == "path" {
                         arguments.set("bare-path", plain(text));
                     }
@@ -265,8 +268,9 @@ impl Messages {
         Some(elision::apply(&text))
     }
 
-    /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for
-    /// a terminal.
+    /// Prepares the text argument `name` for a message: it is translated if it is a known term, and
+    /// otherwise stripped of control characters. In the `attribute` `try` it is also quoted for a
+    /// shell.
     fn format_text_fact(
         &self,
         name: &str,
@@ -304,8 +308,8 @@ impl Messages {
 
 /// Adds the functions that the catalogues call.
 ///
-/// `SHELL($fact)` quotes a text for a shell. `SYSTEM_ERRORS()` selects advice that holds on one
-/// system only. `HIDE($bare-path)` is the command that makes `$path` private.
+/// `SHELL($fact)` quotes a text for a shell. `SYSTEM()` names the operating system, to select
+/// advice that holds on one only. `HIDE($bare-path)` is the command that makes `$path` private.
 fn add_functions(bundle: &mut FluentBundle<FluentResource>) {
     bundle
         .add_function("SHELL", |facts, _| match facts {
@@ -365,14 +369,14 @@ const UNGROUPED_NUMBERS: [&str; 6] = ["line", "last_line", "column", "item", "pr
 /// line.
 const COMMAND_FACTS: [&str; 3] = ["help", "example", "lent"];
 
-/// The two lines in English, which JSON uses whatever the reader's language.
+/// Formats a message and its `try` line in English, which JSON uses whatever the reader's language.
 #[must_use]
 pub fn english(message: impl Into<Message>) -> (String, String) {
     Messages::of(Lang::English).two_lines(message)
 }
 
-/// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither
-/// has a full stop.
+/// Describes a part of a file that an import skipped. Returns where it is and why it was skipped,
+/// both without a full stop. `id` and `facts` are those of the reason's message.
 #[must_use]
 pub fn describe_skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     let messages = Messages::of(lang);

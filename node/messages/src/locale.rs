@@ -113,7 +113,7 @@ impl Locale {
         self.has(id).then(|| self.text(id))
     }
 
-    /// Renders a message.
+    /// Renders a message as HTML, with its arguments escaped.
     #[must_use]
     pub fn say(&self, message: impl Into<Message>) -> Markup {
         PreEscaped(self.format(message.into(), Output::Html))
@@ -281,7 +281,7 @@ impl Locale {
             .map_or_else(String::new, |time| self.date_text(time.date()))
     }
 
-    /// Works like [`Locale::date`] for a time in an answer. It is empty if there is none.
+    /// Works like [`Locale::date`] for an optional time from the API. It is empty if there is none.
     pub fn day(&self, text: &(impl MaybeTime + ?Sized)) -> String {
         timestamp_of(text).map_or_else(String::new, |time| self.date(time))
     }
@@ -319,7 +319,8 @@ impl Locale {
         }
     }
 
-    /// Works like [`Locale::moment`] for a time in an answer. It is empty if there is none.
+    /// Works like [`Locale::moment`] for an optional time from the API. It is empty if there is
+    /// none.
     pub fn when(&self, at: &impl MaybeTime) -> String {
         timestamp_of(at).map_or_else(String::new, |at| self.moment(at))
     }
@@ -376,7 +377,7 @@ impl Locale {
     }
 }
 
-/// The time in an answer, if it has one.
+/// The timestamp in a value from the API, if it holds one.
 pub fn timestamp_of(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
     text.timestamp()
 }
@@ -387,7 +388,7 @@ pub fn bdi(name: &str) -> Markup {
     html! { bdi { (plain(name)) } }
 }
 
-/// A sentence that says what failed.
+/// Renders a sentence in the style of a warning.
 pub fn warning_span(sentence: impl Render) -> Markup {
     html! { span.late { (sentence) } }
 }

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use allod_api::{CodeJson, GrantJson, MarketJson, PeerJson};
 use allod_protocol::model::market::MarketUrl;
 
-/// The markets that serve single connections because an invitation named them, each with those
-/// peers' names.
+/// The markets that we share with some peers but have not added ourselves, because an invitation
+/// named them. Each comes with the names of those peers.
 pub fn named_by_invitations(
     ours: &[MarketJson],
     peers: &[PeerJson],
@@ -32,8 +32,9 @@ pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
         .any(|own| own.market == market && !own.sells.is_empty())
 }
 
-/// The names of the peers with whom we shared only this market `before` it was removed, and share
-/// none `after`.
+/// The names of the peers whom the removal of `market` cuts off: it was the only one that we shared
+/// with them, and we no longer share it. `before` and `after` list the peers before and after the
+/// removal. The [`unheard`] are left out.
 pub fn peers_cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
     let mut staying: BTreeSet<String> = peers_still_read(after, market).into_iter().collect();
     staying.extend(unheard(after, market));
@@ -46,8 +47,8 @@ pub fn peers_cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> V
         .collect()
 }
 
-/// The names of the peers whose box at a removed market stays, because their loans run. It leaves
-/// out the [`unheard`].
+/// The names of the peers with whom we still share `market` after it was removed, because their
+/// loans run. It leaves out the [`unheard`].
 pub fn peers_still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
     let sharing = peers
         .iter()
@@ -58,7 +59,8 @@ pub fn peers_still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
         .collect()
 }
 
-/// The names of the peers whose revocation may have been lost at this market.
+/// The names of the peers for whom this market has lost our box, so that a revocation of theirs may
+/// not have reached us.
 pub fn unheard(peers: &[PeerJson], market: &str) -> Vec<String> {
     let lost = peers
         .iter()
@@ -74,7 +76,7 @@ pub fn codes_only_at<'c>(codes: &'c [CodeJson], market: &str) -> Vec<&'c CodeJso
         .collect()
 }
 
-/// Those of `names` who hold a grant of ours, or have not received its revocation.
+/// The peers among `names` that hold an open grant of ours, or have not received a revocation.
 pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
     let open = given.iter().filter(|grant| grant.is_open());
     let untold = peers

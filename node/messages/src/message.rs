@@ -72,7 +72,7 @@ impl Facts {
         object.as_object().map_or_else(Self::none, Self::from_map)
     }
 
-    /// The same for the members of a JSON object.
+    /// Like [`Self::from_json`], for the members of a JSON object.
     #[must_use]
     pub fn from_map(object: &Map<String, Value>) -> Self {
         let mut facts = Self::none();
@@ -115,6 +115,8 @@ impl Facts {
     }
 }
 
+/// Converts a JSON value to an argument. A text in exactly the API's time format becomes a time,
+/// and a whole number that is not negative stays a number. Anything else becomes text.
 fn argument_from_json(value: &Value) -> Argument {
     if let Value::String(text) = value {
         return match time_text::parse_rfc3339(text) {

@@ -31,7 +31,8 @@ fn is_apostrophe(character: char) -> bool {
     matches!(character, '\'' | '\u{2018}' | '\u{2019}')
 }
 
-/// Real words need these, so [`plain`] keeps them.
+/// Whether a character is invisible, such as a soft hyphen or a joiner. Real words need these, so
+/// [`plain`] keeps them.
 fn has_no_width(character: char) -> bool {
     matches!(
         character,

@@ -6,7 +6,8 @@ use allod_api::{LetterJson, RequestJson, Url};
 
 use crate::{Lang, Messages, letters::wording, locale::Locale, request_state::state_id};
 
-/// The letter of a request. A phone has none, so its download leaves out their wording.
+/// The letter of a request, if it was made by letter. On a phone this is always `None`, so that the
+/// code for wording letters is left out of the phone's download.
 pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
     if cfg!(target_arch = "wasm32") {
         return None;

@@ -42,7 +42,7 @@ pub fn shared_answers(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
     described
 }
 
-/// An amount of a file with at least two decimals, such as `15.50`.
+/// Formats a decimal such as `15.5` with at least two decimals and the language's decimal sign.
 #[must_use]
 pub fn amount(lang: Lang, decimal: &str) -> String {
     let (whole, decimals) = decimal.split_once('.').unwrap_or((decimal, ""));
@@ -87,7 +87,7 @@ pub fn price(lang: Lang, file: &Value) -> String {
     }
 }
 
-/// In a word or two, where an offer stands.
+/// The state of a company's offer in a word or two, such as sent, chosen or expired.
 pub fn state_text(lang: Lang, offer: &OwnOfferJson) -> String {
     let is_leaving = offer.is_taken_down() && offer.state == OfferDelivery::Queued;
     let id = match (&offer.ended, &offer.state) {
@@ -107,7 +107,8 @@ pub fn state_text(lang: Lang, offer: &OwnOfferJson) -> String {
     Messages::of(lang).text(id)
 }
 
-/// Who has an offer and who lacks it, in sentences.
+/// Sentences that say which markets and customers have received an offer and which have not. For an
+/// offer that has ended, they are about its withdrawal.
 pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let messages = Messages::of(lang);
     if offer.closed {
@@ -157,7 +158,8 @@ pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     sentences
 }
 
-/// Says whether one market has it, and why the last attempt failed.
+/// Says whether an offer or its withdrawal has reached one market, and why the last attempt failed,
+/// if it did.
 fn market_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> String {
     let market = &place.market;
     let state = messages.text(msg!(sent.market_id(&place.state), market));
@@ -178,7 +180,7 @@ enum Sent {
 }
 
 impl Sent {
-    /// The id of the sentence that says how far it has come towards a market.
+    /// The id of the sentence about the delivery of the offer or its withdrawal to a market.
     fn market_id(self, state: &Word<OfferDelivery>) -> String {
         let id = match (self, state.known()) {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-offer-sent",
@@ -193,7 +195,7 @@ impl Sent {
         id.to_owned()
     }
 
-    /// The id of the sentence that says how far it has come towards a customer.
+    /// The id of the sentence about the delivery of the offer or its withdrawal to a customer.
     fn customer_id(self, state: &Word<OfferDelivery>) -> String {
         let id = match (self, state.known()) {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-customer-offer-sent",

@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use crate::{Lang, Messages, plain};
 
-/// The title of a ready set, or the name of an own one.
+/// The translated title of a set of terms that comes with Allod, or the name itself for any other
+/// set.
 pub fn title(name: &str, lang: Lang) -> String {
     let id = match name.to_lowercase().as_str() {
         "built-in" => "terms-set-built-in",

@@ -51,6 +51,7 @@ pub fn normalise(expected: Type, text: &str, lang: Lang) -> Option<String> {
     }
 }
 
+/// Converts a typed yes or no in this language to `true` or `false`.
 fn normalise_boolean(text: &str, lang: Lang) -> Option<&'static str> {
     let yes = lang.pick(["yes", "y"], ["oui", "vrai"]);
     let no = lang.pick(["no", "n"], ["non", "faux"]);
@@ -64,7 +65,8 @@ fn normalise_boolean(text: &str, lang: Lang) -> Option<&'static str> {
     }
 }
 
-/// Converts a date from a form that asks for the day first, and shows afterwards what it has read.
+/// Converts a typed date to ISO form, and reads a date of numbers as day before month in any
+/// language. It is for forms that ask for this order and then show what they have read.
 #[must_use]
 pub fn normalise_day_first(text: &str) -> Option<String> {
     normalise_date(text, DateOrder::DayFirst)
@@ -82,7 +84,9 @@ fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit())
 }
 
-/// Converts `31/12/2026`, `1er mars 1984` or `March 17, 1984`. A year needs all four digits.
+/// Converts `31/12/2026`, `1er mars 1984` or `March 17, 1984` to `YYYY-MM-DD`. A year needs all
+/// four digits. A date of numbers is read day first, and is refused if `order` is unknown and it
+/// could be read both ways.
 fn normalise_date(text: &str, order: DateOrder) -> Option<String> {
     if text.len() > DATE_MAX_BYTES {
         return None;
@@ -126,7 +130,8 @@ fn parse_day(text: &str) -> Option<u8> {
     parse_two_digits(without_suffix.unwrap_or(text))
 }
 
-/// The only month whose English or French name begins with these letters, which are at least three.
+/// The number (1 to 12) of the only month whose English or French name begins with `word`, which
+/// must have at least three letters.
 fn month_named(word: &str) -> Option<u8> {
     let lists: Vec<_> = Lang::iter()
         .map(|lang| folded(&Messages::of(lang).text("page-months")))

@@ -181,6 +181,7 @@ fn each_message_of_a_page_part_is_found() {
     );
 }
 
+/// The product code of the crate in `node/<folder>`, as [`product_code`] gives it.
 fn code_of(folder: &str) -> String {
     product_code(
         &Path::new(env!("CARGO_MANIFEST_DIR"))

@@ -29,8 +29,9 @@ impl Subnet {
     }
 }
 
-/// A number for the engine that stands for a caller's IPv4 address, or for its /48 of IPv6, which
-/// one household may have. It is a keyed hash, so that the engine holds no address.
+/// An opaque number by which the engine recognises connections from the same place: one IPv4
+/// address, or one /48 of IPv6, which one household may have. It is a keyed hash, so that the
+/// engine holds no address.
 pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
     static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
     Some(Origin(KEY.hash_one(prefix(address, 48)?)))
@@ -62,6 +63,8 @@ impl AddressLimiter {
         }
     }
 
+    /// The token bucket of a subnet. An unknown subnet gets a full one, for which others may be
+    /// evicted.
     fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
         if self.buckets.len() >= limits::TRACKED_ADDRESSES_MAX
             && !self.buckets.contains_key(&subnet)
@@ -87,7 +90,8 @@ impl AddressLimiter {
         }
     }
 
-    /// Whether a caller from this address may begin a handshake.
+    /// Takes a token from the subnet's bucket and one from the shared bucket, and returns whether
+    /// the caller may begin a handshake. A refused caller is charged nothing.
     pub(super) fn admit(&mut self, subnet: Subnet, now: Instant) -> bool {
         if !self.bucket(subnet, now).try_take(now) {
             return false;

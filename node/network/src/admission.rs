@@ -162,7 +162,8 @@ impl Admission {
         }
     }
 
-    /// Stops counting a connected peer as a stranger, until its last connection ends.
+    /// Exempts a connected peer from the limits for strangers until its last connection ends, and
+    /// refunds the rate-limit tokens that its connections took.
     pub(super) fn protect(&mut self, peer: &PeerId) {
         if let Some(known) = self.peers.get_mut(peer) {
             known.is_protected = true;
@@ -196,8 +197,9 @@ impl Admission {
         self.peers.values().map(|peer| peer.connections.len()).sum()
     }
 
-    /// Evicts some peer's second connection. Sessions bound the number of peers, but each could
-    /// take three connections.
+    /// Makes room for a new peer, by queuing the newest connection of some peer that has several
+    /// for closing. The engine's sessions bound the number of peers, but each could take three
+    /// connections.
     fn evict_spare(&mut self) {
         if let Some((id, peer)) = self
             .peers
@@ -210,7 +212,8 @@ impl Admission {
         }
     }
 
-    /// Checks that another connection of this peer is within all limits. `role` is our own.
+    /// Checks that another connection of this peer is within all limits. `role` is our own. If all
+    /// connections are taken and the peer is new, another peer's spare connection is evicted first.
     fn check_limits(
         &mut self,
         peer: &PeerId,

@@ -60,7 +60,8 @@ const SESSION_BOUNDS: FrameBounds = FrameBounds {
     proven_bytes: limits::SESSION_BUDGET_BYTES,
 };
 
-/// A swarm that listens under a fresh key, and dials each connection under another.
+/// Builds a swarm that listens under a fresh key, and dials each connection under another. `seats`
+/// are its connection and rate limits.
 pub(super) fn build_swarm(
     config: &NetworkConfig,
     seats: ConnectionLimits,
@@ -135,6 +136,8 @@ fn tcp_transport(
     .boxed()
 }
 
+/// QUIC with a fresh key for each dial, and with the rate limits on incoming connections and
+/// streams.
 fn quic_transport(key: &Keypair, rates: RateLimits) -> Boxed<(PeerId, StreamMuxerBox)> {
     let quic = FreshKeys::new(key, |key| {
         quic::tokio::Transport::new(bounded_quic(quic::Config::new(key)))
@@ -150,6 +153,7 @@ fn quic_transport(key: &Keypair, rates: RateLimits) -> Boxed<(PeerId, StreamMuxe
         .boxed()
 }
 
+/// Limits the streams and the unread bytes of a QUIC connection.
 fn bounded_quic(mut quic: quic::Config) -> quic::Config {
     quic.max_concurrent_stream_limit = limits::QUIC_STREAMS;
     quic.max_stream_data = limits::QUIC_STREAM_WINDOW_BYTES;

@@ -41,6 +41,7 @@ pub(super) enum Frame {
         announced_bytes: u32,
     },
     /// The stream ended before the first byte, which means that the other side declined to answer.
+    /// A stranger's frame for which no memory could be reserved gets this too.
     Refused,
 }
 
@@ -103,6 +104,8 @@ impl PeerQuota {
         })
     }
 
+    /// Records that the peer has authenticated, so that its long frames use the budget of proven
+    /// peers.
     pub(super) fn set_proven(&self) {
         self.is_proven.store(true, Ordering::Relaxed);
     }
@@ -187,6 +190,8 @@ impl FrameCodec {
         }))
     }
 
+    /// Reads one length-prefixed frame, once memory is reserved for it. The result is `Refused` if
+    /// the stream is empty, or if a stranger's frame gets no memory.
     async fn read<T: AsyncRead + Unpin + Send>(&self, io: &mut T) -> io::Result<Frame> {
         let mut header = [0; 4];
         if io.read(&mut header[..1]).await? == 0 {
@@ -210,6 +215,8 @@ impl FrameCodec {
         }))
     }
 
+    /// Writes one frame after its length. Anything but a whole frame within the size limit is an
+    /// error.
     async fn write<T: AsyncWrite + Unpin + Send>(
         &self,
         io: &mut T,
@@ -228,6 +235,8 @@ impl FrameCodec {
 
 impl Clone for FrameCodec {
     fn clone(&self) -> Self {
+        // libp2p clones the behaviour's codec for each new connection. That codec has no quota, so
+        // the clone takes the one that was just prepared for the connection's peer.
         let quota = self
             .quota
             .clone()

@@ -25,7 +25,8 @@ use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
 use crate::{DialFailure, OutboundId, limits, reach, resolver::by_family};
 
-/// An attempt that the engine asked for.
+/// One dial command of the engine, which tries several addresses. It lasts until all its dials have
+/// ended and no address is left to try.
 struct Attempt {
     /// The addresses as the engine gave them.
     addresses: Vec<String>,
@@ -55,6 +56,7 @@ struct StallRetry {
 }
 
 impl Attempt {
+    /// Creates an attempt with its IP addresses queued. Its host names wait for their lookups.
     fn new(addresses: &[String], allows_loopback: bool, now: Instant) -> Self {
         let host_name = |address: &String| parse_named(address).map(|(host_name, _)| host_name);
         let names = addresses
@@ -126,7 +128,8 @@ impl Attempt {
         expanded
     }
 
-    /// The names whose lookup it still waits for.
+    /// The host names whose lookups the attempt still waits for. A connected attempt waits for
+    /// none.
     fn unresolved_names(&self) -> impl Iterator<Item = &String> {
         self.names
             .iter()
@@ -160,7 +163,8 @@ impl Attempt {
             && !self.has_open_lookup()
     }
 
-    /// Begins another round if this one is over, has stalled, and was not the last.
+    /// Starts a failed attempt again from its first address, if one of its dials stalled in the
+    /// handshake and it has a retry left.
     fn start_over_if_stalled(&mut self, now: Instant) {
         let Some(patience) = self.retry.filter(|patience| patience.rounds_left > 0) else {
             return;
@@ -233,8 +237,8 @@ impl DialScheduler {
         Ok(())
     }
 
-    /// Gives an attempt [`limits::STALLED_DIAL_ROUNDS`] rounds, for as long as a dial of each takes
-    /// `stalled_after`.
+    /// Lets an attempt start over if it fails and one of its dials took at least `stalled_after`,
+    /// up to [`limits::STALLED_DIAL_ROUNDS`] rounds in all.
     pub(super) fn retry_if_stalled(&mut self, outbound_id: OutboundId, stalled_after: Duration) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
             attempt.retry = Some(StallRetry {
@@ -244,8 +248,9 @@ impl DialScheduler {
         }
     }
 
-    /// Restarts each open attempt after a network change. Dials in flight continue, since they
-    /// can't be cancelled.
+    /// Restarts each open attempt from its first address, after a network change. Dials in flight
+    /// continue, since they can't be cancelled. `allows_loopback` says whether an attempt with
+    /// these addresses may dial this machine.
     pub(super) fn restart(&mut self, allows_loopback: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self
             .attempts
@@ -300,7 +305,8 @@ impl DialScheduler {
             .collect()
     }
 
-    /// Takes the next address that is due.
+    /// Takes the next address that should be dialled now, with the id of its attempt. That
+    /// attempt's following address is then due after [`limits::DIAL_STAGGER`].
     pub(super) fn take_due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
         let in_flight = self.by_connection.len();
         let parallel_limit = self.parallel_dial_limit();
@@ -368,7 +374,8 @@ impl DialScheduler {
         }
     }
 
-    /// Records a failed dial. Returns the attempt's failure if that was its last address.
+    /// Records a failed dial, and makes the attempt's next address due at once. Returns `failure`
+    /// if the whole attempt has thereby failed, and `None` if it goes on or has already connected.
     pub(super) fn on_failed(
         &mut self,
         outbound_id: OutboundId,
@@ -460,8 +467,8 @@ fn rank_addresses(addresses: &[String], allows_loopback: bool) -> VecDeque<Multi
         .collect()
 }
 
-/// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other
-/// address.
+/// Ranks a permitted address, 0 for QUIC and 1 for TCP, and returns it without its peer id. Returns
+/// `None` for any other address.
 fn rank_address(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
     let host = parts.next()?;

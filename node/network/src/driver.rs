@@ -72,8 +72,8 @@ pub(super) struct SwarmLoop {
     is_hidden: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
-    /// Whether those have not been dialled yet. Their first dial is a pairing's, which nobody
-    /// repeats.
+    /// Whether the `expected` addresses have not been dialled yet. Their first dial is for a
+    /// pairing, which the engine does not retry.
     is_expected_new: bool,
     routes: Routes,
     watch: NetworkWatch,
@@ -89,6 +89,7 @@ pub(super) struct SwarmLoop {
     flushing: HashSet<(Channel, InboundRequestId)>,
     last_answer_at: Option<Instant>,
     last_exchange: u64,
+    /// When to look for idle strangers and expired mutes next.
     sweep_at: Option<Instant>,
     /// Links that are closed as soon as their last answer has had time to arrive.
     closing: HashMap<Link, Instant>,
@@ -114,6 +115,8 @@ pub(super) fn start(
 }
 
 impl SwarmLoop {
+    /// Builds the swarm and binds its listeners. It refuses to start while `SSLKEYLOGFILE` is set,
+    /// since QUIC would write its secrets to that file.
     fn new(
         config: NetworkConfig,
         connection_limits: ConnectionLimits,
@@ -168,6 +171,7 @@ impl SwarmLoop {
         Ok(driver)
     }
 
+    /// Runs the loop until a `Shutdown` command comes or the command channel closes.
     async fn run(mut self, mut commands: mpsc::Receiver<NetworkCommand>) {
         loop {
             let wake_at = self.wake_at();
@@ -190,7 +194,8 @@ impl SwarmLoop {
         }
     }
 
-    /// Schedules a sweep if one is needed, and returns the earliest deadline.
+    /// Returns when [`Self::on_clock`] must run next, if at all. It first schedules the periodic
+    /// check for idle strangers and expired mutes, if any link needs one.
     fn wake_at(&mut self) -> Option<Instant> {
         if self.sweep_at.is_none() && self.links.needs_sweep() {
             let interval = (self.pacing.stranger_idle / 4).min(Duration::from_secs(5));
@@ -210,6 +215,8 @@ impl SwarmLoop {
         timers.into_iter().flatten().chain(link_deadlines).min()
     }
 
+    /// Does all that is due: polls for a network change, closes the links whose deadline has
+    /// passed, advances the dials, and checks for idle strangers.
     fn on_clock(&mut self) {
         let now = Instant::now();
         if self.next_change_check().is_some() {
@@ -284,6 +291,9 @@ impl SwarmLoop {
         }
     }
 
+    /// Begins an attempt to connect to one of `addresses`, or reports at once why it can't. The
+    /// first dial of addresses that the user typed is a pairing's, and is retried if its handshake
+    /// stalls.
     fn dial(&mut self, outbound_id: OutboundId, addresses: &[String]) {
         self.poll_routes();
         let now = Instant::now();
@@ -321,6 +331,7 @@ impl SwarmLoop {
         }
     }
 
+    /// Publishes a hint in a gossip topic. One with a wrong topic or length is dropped.
     fn publish_hint(&mut self, topic: u8, bytes: Vec<u8>) {
         if topic >= limits::MAIL_TOPICS || bytes.len() != limits::HINT_BYTES {
             debug!(topic, bytes = bytes.len(), "not a hint, not published");
@@ -332,7 +343,8 @@ impl SwarmLoop {
         let _ = self.swarm.behaviour_mut().gossip.publish(hash, bytes);
     }
 
-    /// Lifts the limits for strangers from a peer that has proved itself.
+    /// Lifts the limits for strangers from a peer that the engine has authenticated. If the peer
+    /// called from a public address, the engine also learns that we can be reached from there.
     fn protect(&mut self, link: Link) {
         let Some((peer, state)) = self.links.by_link_mut(link) else {
             return;
@@ -353,13 +365,17 @@ impl SwarmLoop {
         self.dials_itself || self.listens_locally
     }
 
-    /// Returns a predicate for whether a dial of some addresses may lead to this machine.
+    /// Returns a predicate for whether a dial of some addresses may use loopback addresses. That is
+    /// always allowed if the configuration says so, if we listen on loopback only, or if there is
+    /// no default route. Otherwise the user must have typed one of the addresses.
     fn loopback_policy(&self) -> impl Fn(&[String]) -> bool + use<> {
         let always = self.is_local() || self.routes.lack_default_route();
         let expected = self.expected.clone();
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
     }
 
+    /// Tells the engine that an attempt has failed, and starts polling for a network change that
+    /// may let a retry succeed.
     fn report_dial_failure(&mut self, outbound_id: OutboundId, reason: DialFailure) {
         self.watch.record_failure(Instant::now());
         self.outbox.send(NetworkEvent::DialFailed {
@@ -381,7 +397,8 @@ impl SwarmLoop {
         }
     }
 
-    /// Listens at these addresses, after [`Self::hide`] or in place of the loopback listeners.
+    /// Listens at these addresses, after [`Self::hide`] or in place of the loopback listeners. It
+    /// does nothing if we already listen beyond loopback.
     fn replace_listeners(&mut self, addresses: &[String]) -> Result<(), StartError> {
         if self.is_hidden {
             listen(&mut self.swarm, addresses, PortSharing::Exclusive)?;
@@ -490,6 +507,8 @@ impl SwarmLoop {
 
         state.requests += 1;
         state.last_used_at = Instant::now();
+        // The network has changed since the peer's last message, so the link may be dead. It is
+        // closed unless the peer answers soon.
         if state.is_doubted && channel == Channel::Session {
             self.answer_deadlines
                 .entry(link)
@@ -502,6 +521,8 @@ impl SwarmLoop {
         Ok(())
     }
 
+    /// Answers a peer's request. An answer over the size limit is not sent, which refuses the
+    /// request.
     fn send_answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
         let Some(open) = self.close_exchange(exchange) else {
             return;
@@ -570,6 +591,8 @@ impl SwarmLoop {
         }
     }
 
+    /// Drives the swarm until our pending answers are sent and have had time to arrive, then closes
+    /// all listeners and connections and waits for that.
     async fn flush_and_disconnect(&mut self) {
         while !self.flushing.is_empty() {
             let event = self.swarm.select_next_some().await;
@@ -646,6 +669,7 @@ fn listen(
     Ok(parsed.iter().all(reach::is_loopback))
 }
 
+/// Sleeps until the deadline, or for ever if there is none.
 async fn sleep_until(deadline: Option<Instant>) {
     match deadline {
         Some(deadline) => tokio::time::sleep_until(deadline.into()).await,

@@ -90,7 +90,8 @@ impl Exchanges {
         *locked(&self.next_quota) = Some(Arc::clone(&entry.quota));
     }
 
-    /// Forgets a peer whose connection another behaviour refused.
+    /// Removes the budget of a peer whose connection failed or was refused by another behaviour,
+    /// unless it has another connection.
     fn forget_refused(&mut self, peer: Option<PeerId>) {
         if let Some(peer) = peer
             && self

@@ -104,6 +104,8 @@ fn content_id(message: &Message) -> MessageId {
     ]))
 }
 
+/// The peer scoring of gossipsub, with penalties for invalid messages and no rewards for a topic's
+/// traffic.
 fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
     let topics = (0..limits::MAIL_TOPICS).map(|number| {
         let parameters = TopicScoreParams {

@@ -13,7 +13,6 @@ use libp2p::PeerId;
 
 use crate::{Link, limits};
 
-/// What is tracked about one connected peer.
 const HINT_PACE: Rate = Rate {
     burst: limits::HINTS_BURST,
     per_second: limits::HINTS_PER_SECOND,
@@ -23,11 +22,13 @@ const REQUEST_PACE: Rate = Rate {
     per_second: limits::STRANGER_REQUESTS_PER_SECOND,
 };
 
+/// What is tracked about one connected peer, from its first connection to the end of its last.
 pub(super) struct LinkState {
     pub(super) link: Link,
     /// Whether the engine was notified of this link. While the engine is far behind, strangers are
     /// closed unannounced.
     pub(super) is_announced: bool,
+    /// Whether the engine has authenticated the peer. Until then it is a stranger.
     pub(super) is_protected: bool,
     /// The public address from which the peer called us, until it has proved itself.
     pub(super) called_from: Option<std::net::IpAddr>,
@@ -102,13 +103,15 @@ impl Links {
         self.by_peer.get_mut(&peer).map(|state| (peer, state))
     }
 
+    /// Marks every link as possibly dead after a network change, until its peer sends a message.
     pub(super) fn doubt_all(&mut self) {
         for state in self.by_peer.values_mut() {
             state.is_doubted = true;
         }
     }
 
-    /// Whether any link has a timer running.
+    /// Whether [`Self::sweep`] has anything to watch: a stranger that may become idle, or a muted
+    /// peer.
     pub(super) fn needs_sweep(&self) -> bool {
         self.by_peer
             .values()

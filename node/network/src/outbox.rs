@@ -53,7 +53,7 @@ impl Outbox {
         if self.backlog.is_empty() {
             return std::future::pending().await;
         }
-        // The permit is released at once. `push` will get it, since this task is the only sender.
+        // The permit is released at once. `flush` will get it, since this task is the only sender.
         drop(self.events.reserve().await);
     }
 

@@ -30,6 +30,7 @@ fn socket_of(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
     }
 }
 
+/// Tests whether an address can be bound without port reuse. The socket is closed again at once.
 fn try_bind_exclusively(socket_address: SocketAddr, kind: Type) -> io::Result<()> {
     let socket = Socket::new(Domain::for_address(socket_address), kind, None)?;
     if socket_address.is_ipv6() {
@@ -103,6 +104,8 @@ pub fn without_unsupported_quic(addresses: Vec<String>) -> Vec<String> {
     without_quic_unless(addresses, can_start_quic)
 }
 
+/// Removes the QUIC addresses if `quic_works` returns false. It is called only if the list has both
+/// QUIC and other addresses.
 fn without_quic_unless(addresses: Vec<String>, quic_works: fn() -> bool) -> Vec<String> {
     let others: Vec<String> = addresses
         .iter()
@@ -117,8 +120,8 @@ fn without_quic_unless(addresses: Vec<String>, quic_works: fn() -> bool) -> Vec<
     others
 }
 
-/// QUIC needs socket options that Wine and some older systems lack. Without a loopback interface
-/// that can't be tried.
+/// Whether a QUIC listener can be started. It needs socket options that Wine and some older systems
+/// lack. Without a loopback interface that can't be tested, and the answer is yes.
 fn can_start_quic() -> bool {
     let loopback = Multiaddr::from(Ipv4Addr::LOCALHOST)
         .with(Protocol::Udp(0))

@@ -98,6 +98,8 @@ pub fn is_neighbour(address: IpAddr) -> bool {
         .any(|own| is_in_network(&own.addr, address))
 }
 
+/// Whether `other` is in the same network as one of our interface addresses: by the netmask for
+/// IPv4, and by the first 56 bits for IPv6.
 fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
     match (own, other) {
         (IfAddr::V4(own), IpAddr::V4(other)) => own.ip & own.netmask == other & own.netmask,
@@ -121,6 +123,7 @@ pub fn any_public(addresses: &[String]) -> bool {
     scopes(addresses).any(|scope| scope == Scope::Public)
 }
 
+/// The scope of each multiaddr that can be parsed and begins with an IP address or a host name.
 fn scopes(addresses: &[String]) -> impl Iterator<Item = Scope> {
     addresses.iter().filter_map(|address| {
         let address: Multiaddr = address.parse().ok()?;
@@ -183,6 +186,7 @@ pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
         Ipv6Addr::UNSPECIFIED.into()
     };
     let socket = UdpSocket::bind((any, 0)).ok()?;
+    // Any port will do, and 9 is that of the discard service.
     socket.connect((destination, 9)).ok()?;
     Some(socket.local_addr().ok()?.ip())
 }

@@ -63,10 +63,10 @@ impl Resolver {
     }
 }
 
-/// As many addresses of each family as one dial takes, beginning with the resolver's first family.
-///
-/// Within a family the order is random. A name may stand for several nodes, and a resolver would
-/// always put the same one first, also if that one is busy or does not know us.
+/// Orders the result of a lookup for dialling: first the family (IPv4 or IPv6) that the resolver
+/// put first, and at most [`limits::DIAL_ADDRESSES`] of each. Within a family the order is random.
+/// A name may stand for several nodes, and a resolver would always put the same one first, also if
+/// that one is busy or does not know us.
 fn shuffle_and_limit(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
     let mut addresses: Vec<IpAddr> = found.collect();
     let order = RandomState::new();

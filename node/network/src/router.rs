@@ -58,6 +58,8 @@ pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
         .unwrap_or(Err(RouterError::Silent))
 }
 
+/// Asks the router to forward each port on which we listen in its network, and returns the public
+/// multiaddrs of those that it did. It fails only if it forwarded none.
 async fn forward_ports(
     router: &Gateway<Tokio>,
     listening: &[String],
@@ -132,6 +134,7 @@ async fn add_mapping(
     }
 }
 
+/// The router's public IPv4 address, from its answer to the UPnP request for its external address.
 fn outer_host(answer: Result<IpAddr, GetExternalIpError>) -> Result<Host, RouterError> {
     match answer {
         Ok(IpAddr::V4(outer)) if is_public(outer.into()) => Ok(Host::Ip4(outer)),
@@ -143,7 +146,7 @@ fn outer_host(answer: Result<IpAddr, GetExternalIpError>) -> Result<Host, Router
     }
 }
 
-/// Those of the listen addresses that are at this IPv4 address.
+/// The listen addresses whose host is this IPv4 address.
 fn addresses_at(listening: &[String], host: IpAddr) -> Vec<DialAddress> {
     let all = listening
         .iter()

@@ -30,6 +30,8 @@ impl<T> Throttle<T> {
         Self { inner, rates }
     }
 
+    /// Charges an incoming connection to the rate limits, and returns whether it is within them.
+    /// One without an IP address always is.
     fn admits(&self, from: &Multiaddr) -> bool {
         Subnet::from_multiaddr(from)
             .is_none_or(|subnet| self.rates.lock().addresses.admit(subnet, Instant::now()))
@@ -68,12 +70,14 @@ impl<T: Transport + Unpin> Transport for Throttle<T> {
     ) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
         let this = self.get_mut();
         for _ in 0..REFUSALS_PER_POLL {
+            // A connection over the rate limit is dropped with its event, which closes it.
             match Pin::new(&mut this.inner).poll(cx) {
                 Poll::Ready(TransportEvent::Incoming { send_back_addr, .. })
                     if !this.admits(&send_back_addr) => {}
                 other => return other,
             }
         }
+        // Let other tasks run, and continue at the next poll.
         cx.waker().wake_by_ref();
         Poll::Pending
     }

@@ -122,8 +122,9 @@ pub fn notify_stopped() {
     shell().stopped();
 }
 
-/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed.
-/// Dropping the future aborts the signal that the call was given.
+/// Begins an asynchronous call to the JavaScript shell at once. Returns a future of what `read`
+/// makes of the promise's value, or of `None` if it was rejected. Dropping the future fires the
+/// abort signal that `begin` was given.
 fn call_shell<T: Send + 'static>(
     begin: impl FnOnce(&Shell, JsValue) -> Promise,
     read: fn(JsValue) -> Option<T>,
@@ -242,7 +243,6 @@ fn is_this_machine(host: &str) -> bool {
     matches!(host, "localhost" | "127.0.0.1" | "[::1]") || host.ends_with(".localhost")
 }
 
-/// Makes HTTP calls with the browser's `fetch`, to the hosts within this reach.
 /// Whether a host that is no plain IP address may lead into the local network.
 fn is_local_name(host: &str) -> bool {
     let Some((_, last_label)) = host.rsplit_once('.') else {
@@ -253,11 +253,13 @@ fn is_local_name(host: &str) -> bool {
     is_numeric || matches!(last_label, "local" | "localhost")
 }
 
+/// Makes HTTP calls with the browser's `fetch`, to the hosts within this reach.
 struct Fetcher(Reach);
 
 impl Fetcher {
-    /// Whether this URL is within reach. A page can't see the address behind a name. But a name
-    /// needs a valid certificate, which routers and printers lack.
+    /// Whether a request to this URL is within this fetcher's [`Reach`]. A page can't see the
+    /// address behind a name, so only literal addresses and local-looking names count as private.
+    /// Any other name needs a valid certificate, which routers and printers lack.
     fn may_call(&self, uri: &Uri) -> bool {
         let host = uri.host().unwrap_or_default().trim_end_matches('.');
         let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {

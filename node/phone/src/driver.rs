@@ -64,7 +64,8 @@ pub enum Order {
     Wake,
 }
 
-/// What outlives an engine.
+/// The part of a phone's node that lasts from the app's start to its end, while an engine exists
+/// only between unlocking and locking.
 pub struct Driver {
     pub home: Home,
     pub store: MemoryStore,
@@ -114,7 +115,9 @@ impl Driver {
         browser::notify_stopped();
     }
 
-    /// Runs one engine until it is locked. `done` is answered as soon as it runs.
+    /// Opens an engine and its courier with this vault, and serves `orders` until one locks the
+    /// node. `done` is answered as soon as the engine runs, or with the fault if it can't be
+    /// opened. An error means that the store failed, and ends the driver.
     async fn run_engine(
         &mut self,
         vault: Vault,
@@ -255,7 +258,8 @@ impl RunningEngine<'_> {
         Ok(())
     }
 
-    /// Runs one batch of the inbox.
+    /// Lets the engine handle events from the inbox until the batch is full, commits their writes
+    /// together, and then performs their effects.
     async fn run_batch(&mut self) -> StoreResult<()> {
         // The engine must know of a shortage before it takes anything from a peer.
         for event in self.disk_watch.poll() {
@@ -308,6 +312,8 @@ impl RunningEngine<'_> {
         Ok(())
     }
 
+    /// Performs one effect of a committed step. A phone has no network of its own, so messages go
+    /// to the courier, a dial of addresses fails at once, and gossip is ignored.
     async fn perform(&mut self, effect: Effect) -> StoreResult<()> {
         let Driver {
             store,

@@ -69,7 +69,8 @@ pub struct Home {
 }
 
 impl Home {
-    /// Reads all that is stored. Returns `None` if that is nothing.
+    /// Reads the rows from IndexedDB. Returns the settings and the vault as a `Home`, with the
+    /// engine's rows in a store in memory, or `None` if nothing is stored yet.
     pub fn load(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
         let mut batch = Batch::new();
         let mut settings = None;

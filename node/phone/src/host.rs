@@ -54,6 +54,7 @@ struct Session {
     pending_message: Option<Markup>,
     /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
     last_tap: Timestamp,
+    /// Whether the screens ask for the passphrase, because the last tap is too long ago.
     is_asleep: bool,
 }
 
@@ -119,7 +120,8 @@ async fn start_node(
     Ok(())
 }
 
-/// Has the markets asked whether they still have the person's backup.
+/// Makes the node ask its markets again whether they still have the person's backup. It does
+/// nothing before there is a home.
 pub fn check_backup() {
     if let Some(api) = API.get() {
         market_backup::check_again(api);
@@ -165,6 +167,9 @@ impl Host for App {
         }
     }
 
+    /// Updates the phone's one session for a request. With a passphrase, the session falls asleep
+    /// after [`IDLE_MAX`] without a tap, and then needs the passphrase. A request that is no
+    /// automatic refresh counts as a tap while it is awake, and takes the pending status message.
     fn record_visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
         let mut session = locked(&self.session);
         let now = time_text::now();

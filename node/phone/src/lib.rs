@@ -104,8 +104,8 @@ pub async fn request(
     Ok(Array::of3(&status, &headers, &Uint8Array::from(&body[..])))
 }
 
-/// Says that the app is in sight again or back online. A browser ends the connections of an app
-/// that is not.
+/// The shell calls this when the app is visible again or back online. A browser ends the
+/// connections of a hidden app, so the node reconnects, and checks its backups at markets.
 #[wasm_bindgen]
 pub fn wake() {
     node::wake();

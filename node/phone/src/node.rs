@@ -84,7 +84,8 @@ pub fn wake() {
     }
 }
 
-/// Starts the node of a home, still locked, and connects the page with it.
+/// Starts the node of a home, still locked: its driver, its control API, to which it connects the
+/// page, and its background tasks. Returns the node and the handlers' shared state.
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
     let event_buffer = Arc::new(EventBuffer::new(random_token()));
     let markets = ClientPool::new(BROWSER, Lease::default());
@@ -149,7 +150,8 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
     (node, api)
 }
 
-/// Reads the whole body, as handlers expect of their server. The page has limited its size.
+/// Passes a request of the page to the control API's router, with its whole body as the extension
+/// that handlers expect. The page has limited the body's size.
 async fn handle_request(router: Router, request: Request) -> Response {
     let (mut head, body) = request.into_parts();
     let Ok(body) = to_bytes(body, usize::MAX).await else {
@@ -211,6 +213,7 @@ impl System for Node {
     }
 }
 
+/// Reports the node's state. While it is locked, the counts are left out.
 async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
     let sealed = StatusJson {
         name: node().home.settings().name,
@@ -253,6 +256,8 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
     })
 }
 
+/// Locks the node: stops the engine, and wipes the personal data that pairings, the index and the
+/// page hold in memory.
 async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     node().request(Order::Lock).await?;
     api.state::<LastViews>().clear();
@@ -272,8 +277,9 @@ async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
     })
 }
 
-/// Only removes a passphrase, which an earlier version could set. It would protect no file, since
-/// the browser's files can keep the vault as it was without one.
+/// Removes the vault's passphrase, after checking the old one or the 24 words. Setting a new one is
+/// refused: it would protect no file, since the browser's files can keep the vault as it was
+/// without one.
 async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
     if request.next.is_some() {
         return Err(NodeRefusal::PassphraseOnPhone {}.into());
@@ -287,6 +293,7 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
     })
 }
 
+/// Runs the phone's only check of `doctor`, which verifies all logs.
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
     let gaps: Vec<_> = verified.gaps.iter().map(|(id, _)| *id).collect();
@@ -294,6 +301,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     Ok(allod_messages::doctor::report([check]))
 }
 
+/// Returns a full backup as a file, and stores the time as that of the last backup.
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let backup = snapshot::make_full(&api).await?;
     node()

@@ -74,6 +74,9 @@ impl SearchBudget {
             .unwrap_or(Detection::Nothing)
     }
 
+    /// Converts the picture to black and white, and tries to decode each triple of finder patterns,
+    /// as far as the budget allows. Returns `None` if there is no triple, or there are too many
+    /// patterns.
     fn try_candidates(&mut self, grey: &GrayImage) -> Option<Detection> {
         let source =
             Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).ok()?;
@@ -104,7 +107,8 @@ impl SearchBudget {
     }
 }
 
-/// The finder patterns of a picture, or `None` if there are too many.
+/// Finds the finder patterns (the squares in three corners of a QR code) of a picture, in
+/// overlapping bands of rows. Returns `None` if there are too many.
 fn find_finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
     let height = modules.height();
     let mut patterns: Vec<ConcentricPattern> = Vec::new();

@@ -184,8 +184,9 @@ impl<'a> Search<'a> {
             .or_else(|| self.try_variant(&negative(grey), scale, Polarity::Negative))
     }
 
-    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns
-    /// give the module size, and so the radius for an unsharp mask.
+    /// Retries a code that was found but not decoded, in a sharpened picture. In a blurred photo
+    /// the finder patterns are still found, but the modules merge. The patterns give the module
+    /// size, and so the radius for an unsharp mask.
     fn try_sharpened(&mut self) -> Option<Zeroizing<String>> {
         let UndecodedCode {
             module_pixels,

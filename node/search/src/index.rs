@@ -67,7 +67,8 @@ impl Index {
         }
     }
 
-    /// Adds or replaces a record. A record without fields is removed.
+    /// Adds or replaces a record, within the budget of whoever gave or mailed it. A record without
+    /// fields is removed. The cached books are marked as stale if the change affects them.
     fn upsert(&mut self, record: &ScannedRecord<'_>) {
         let table = match self.tables.get_mut(record.kind) {
             Some(table) => table,
@@ -119,8 +120,9 @@ impl Index {
             .sum()
     }
 
-    /// A number that changes with each record of this kind. It can be compared for as long as the
-    /// same books last.
+    /// Returns a number that changes whenever a record of this kind is added, changed or removed,
+    /// and 0 if the kind has no records. It restarts when the index is rebuilt, so compare two
+    /// values only while the books are the same.
     #[must_use]
     pub fn revision(&self, kind: &str) -> u64 {
         self.tables.get(kind).map_or(0, |table| table.revision)
@@ -241,8 +243,8 @@ impl fmt::Debug for Index {
     }
 }
 
-/// Encodes a record into the empty `buffer`, and charges it to its budget. If that is used up, the
-/// record is encoded without the values that would be charged.
+/// Encodes a record into the empty `buffer`, and charges what others sent in it to their memory
+/// budget. If that budget is used up, the record is encoded without those values.
 fn encode_within_budget(record: &ScannedRecord<'_>, budgets: &mut Budgets, buffer: &mut Vec<u8>) {
     encoding::encode(record, Detail::Full, buffer);
     if EncodedRecord::from_prefix(buffer).is_none_or(|full| budgets.try_charge(full)) {
@@ -262,7 +264,8 @@ fn wipe(buffer: &mut Vec<u8>) {
     buffer.clear();
 }
 
-/// One page of the records in this order. Only that page is sorted.
+/// Returns `limit` of the records in this `order`, after the first `skip`. Only that page is
+/// sorted.
 fn sorted_page<'a>(
     mut records: Vec<EncodedRecord<'a>>,
     order: impl Fn(&EncodedRecord<'a>, &EncodedRecord<'a>) -> Ordering,

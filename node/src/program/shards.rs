@@ -44,14 +44,16 @@ fn names_in_arguments(matches: &ArgMatches) -> Vec<&str> {
     names
 }
 
-/// Keeps the session to the shard of the id that the command names, or says that it covers this
-/// node's shard only. Returns whether it names a customer by something else, which only this node's
-/// shard is asked for.
+/// In a company with several shards, pins the session to the shard that has the id which the
+/// command names, or prints that the command covers this node's shard only. Returns whether the
+/// command names a customer by name instead of by id. Only this node's shard is searched for a
+/// name, so the caller can explain a "not found".
 pub async fn select_shard(session: &Session, matches: &ArgMatches) -> CliResult<bool> {
     let verb = matches.subcommand_name().unwrap_or_default();
     let names = names_in_arguments(matches);
     let covers_one_shard = SINGLE_SHARD_COMMANDS.contains(&verb);
     let depends_on_shard = covers_one_shard || !names.is_empty();
+    // Only the home of a shard has `MARKS_FILE`.
     if !depends_on_shard || !session.home.join(MARKS_FILE).exists() {
         return Ok(false);
     }
@@ -89,7 +91,8 @@ pub async fn select_shard(session: &Session, matches: &ArgMatches) -> CliResult<
     Ok(names.iter().any(|name| name.get(1..2) != Some("-")))
 }
 
-/// Says which shards an answer has left out, or why a name may not have been found.
+/// Prints which shards an answer has left out. If a customer was looked up by name (`is_by_name`)
+/// and not found, it also prints a note about names and shards.
 pub fn explain_outcome(session: &Session, outcome: &CliResult, is_by_name: bool) {
     session.warn_of_missing_shards();
     if is_by_name

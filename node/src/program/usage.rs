@@ -136,6 +136,7 @@ fn explain(error: &clap::Error, help: &str) -> Message {
     }
 }
 
+/// The message for an unknown command, with the most similar one if clap suggests any.
 fn explain_unknown_verb(error: &clap::Error, facts: Facts) -> Message {
     let facts = facts.with("verb", context_text(error, ContextKind::InvalidSubcommand));
     let suggestions = context_text(error, ContextKind::SuggestedSubcommand);
@@ -148,6 +149,8 @@ fn explain_unknown_verb(error: &clap::Error, facts: Facts) -> Message {
     msg!("cli-unknown-verb-near", nearest, ..facts)
 }
 
+/// The message for an argument whose value is empty or invalid, with the valid values if clap lists
+/// them.
 fn explain_invalid_value(error: &clap::Error, option: &str, facts: Facts, help: &str) -> Message {
     let value = context_text(error, ContextKind::InvalidValue);
     if value.is_empty() {

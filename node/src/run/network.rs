@@ -29,11 +29,10 @@ pub fn network_config(settings: &Settings, listen: Vec<String>) -> NetworkConfig
     }
 }
 
-/// Starts the network on the remembered ports, and saves any that were newly chosen. Returns it
-/// with its addresses.
-///
-/// A node on PostgreSQL only checks them. It listens from its takeover on, when the writer has left
-/// its ports.
+/// Starts the network on the remembered ports, and saves any that were newly chosen. Returns the
+/// sender for its commands, and the listen addresses with their ports. A node on PostgreSQL only
+/// checks the addresses. It listens from its takeover on, when the previous writer has freed the
+/// ports.
 pub fn start_network(
     background: &Handle,
     dir: &Path,

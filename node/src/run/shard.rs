@@ -53,8 +53,10 @@ pub struct Takeover {
 }
 
 impl Takeover {
-    /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and
-    /// calls `on_wait` when it begins to.
+    /// Takes over the shard when the node starts, if it is free. If it is not and `may_stand_by` is
+    /// set, this returns at once and the node is a standby. Otherwise it fails if the writer is
+    /// alive, and waits for a silent writer's time to run out, calling `on_wait` when it begins to
+    /// wait.
     pub async fn try_at_start(
         &self,
         may_stand_by: bool,
@@ -85,7 +87,9 @@ impl Takeover {
         }
     }
 
-    /// Takes over when the writer is gone, and returns when the node must stop.
+    /// Runs for as long as the node serves the shard or stands by, and returns the failure with
+    /// which it must stop. A standby first waits to take over. A writer whose commits stay
+    /// unconfirmed for long closes its ports until the database confirms one again.
     pub async fn run_until_lost(&self) -> Failure {
         if self.node.lease.is_standby()
             && let Err(failure) = self.stand_by().await
@@ -187,8 +191,8 @@ impl Takeover {
         Ok(())
     }
 
-    /// Opens the ports for peers. A port that was closed a moment ago may take that long to be
-    /// free.
+    /// Opens the ports for peers. A port that was just closed may take a moment to be free, so a
+    /// taken port is retried for up to [`SHUTDOWN_TIMEOUT`].
     async fn listen(&self) -> Result<(), Failure> {
         let began = Instant::now();
         loop {

@@ -43,6 +43,8 @@ impl Checksum {
     }
 }
 
+/// The first 128 bits of a row's SHA-256. The key's length is hashed too, so that the boundary
+/// between key and value is unambiguous.
 fn digest(key: &[u8], value: &[u8]) -> u128 {
     let length = u32::try_from(key.len())
         .expect("a key is short")

@@ -72,6 +72,7 @@ pub(super) fn read_lower_bound(dir: &Path) -> io::Result<u64> {
     Ok(highest_count(&read_file(dir)?))
 }
 
+/// The higher of the valid counts in the file's two slots, or 0 if neither is valid.
 fn highest_count(content: &[u8]) -> u64 {
     content
         .chunks(SLOT_BYTES)
@@ -81,10 +82,12 @@ fn highest_count(content: &[u8]) -> u64 {
         .unwrap_or(0)
 }
 
+/// The content of the commit count's file, which is empty if the file is missing.
 fn read_file(dir: &Path) -> io::Result<Vec<u8>> {
     Ok(allod_platform::home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
 }
 
+/// Encodes a count followed by its bitwise complement, by which a torn write is recognised.
 fn encode_slot(commits: u64) -> [u8; SLOT_BYTES] {
     let mut slot = [0; SLOT_BYTES];
     slot[..8].copy_from_slice(&commits.to_be_bytes());
@@ -92,6 +95,8 @@ fn encode_slot(commits: u64) -> [u8; SLOT_BYTES] {
     slot
 }
 
+/// Decodes a commit count. `None` if the slot is short, or its second half is not the complement of
+/// the first.
 fn decode_slot(slot: &[u8]) -> Option<u64> {
     let (count, complement) = slot.split_at_checked(8)?;
     let count = u64::from_be_bytes(count.try_into().ok()?);

@@ -164,6 +164,7 @@ pub fn pin_data_file(engine: EngineName, dir: &Path) -> io::Result<allod_platfor
     allod_platform::home::Pinned::open(&dir.join(engine.data_file()))
 }
 
+/// Removes everything in `dir`, durably.
 fn empty_directory(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         allod_platform::home::remove(&entry?.path())?;

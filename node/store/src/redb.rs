@@ -281,6 +281,8 @@ fn read_commit_count(db: &Database) -> Result<u64, StoreFault> {
         .map_or(0, |count| count.value()))
 }
 
+/// Classifies an error of redb. Anything but an I/O error or a locked or closed database counts as
+/// damage.
 fn redb_fault(error: impl Into<::redb::Error>) -> StoreFault {
     match error.into() {
         ::redb::Error::Io(error) => io_fault(&error),

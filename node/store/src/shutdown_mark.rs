@@ -10,7 +10,9 @@ use allod_platform::home::{self, Pinned};
 
 const FILE: &str = "ended";
 
-/// Writes the mark, unless the directory has been replaced by another, for which it would be wrong.
+/// Writes the file that records a clean shutdown, with the `number` that the next open must find:
+/// sled's commit count, or redb's file length. It does nothing if the directory has been moved or
+/// replaced.
 pub(super) fn write(directory: &Pinned, number: u64) -> io::Result<()> {
     if !directory.is_in_place() {
         return Ok(());

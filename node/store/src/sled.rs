@@ -8,7 +8,7 @@
 //! On damage sled either panics, which [`PanicGuard`] catches, or skips and overwrites the
 //! unreadable part. To detect that, each batch also writes a [`StoreMark`]. Its commit count is
 //! compared with the shutdown mark and the [`CommitCount`], which reveals a truncated log. Its
-//! [`Checksum`] checksum reveals a gap in the middle. A small store is verified at each open, and a
+//! [`Checksum`] reveals a gap in the middle. A small store is verified at each open, and a
 //! large one in the background after an unclean shutdown. If an open fails or loses commits,
 //! [`RollbackCopy`] restores the files.
 //!
@@ -114,8 +114,9 @@ impl SledStore {
         }
     }
 
-    /// Opens the store without its unreadable snapshots, if it has any, and if a count of commits
-    /// can prove that nothing is lost. After a failure the files are as they were.
+    /// Tries to open a damaged store without sled's unreadable snapshots. Returns `None` if there
+    /// are none, or if no count of commits could prove that nothing is lost. After a failure the
+    /// files are restored from `former`.
     fn recover(dir: &Path, former: &RollbackCopy) -> Result<Option<Self>, StoreFault> {
         let to_fault = |error: io::Error| io_fault(&error);
         let unreadable = find_unreadable_snapshots(dir).map_err(to_fault)?;
@@ -231,8 +232,9 @@ impl SledStore {
         Ok(store)
     }
 
-    /// A store that has failed is never closed. But where its lock would keep the rollback from
-    /// writing, that is tried, on a thread that may hang.
+    /// Closes sled after a failed check, on systems where its file lock would keep the rollback
+    /// from writing. That runs on another thread, since it may hang. Elsewhere a failed store is
+    /// never closed.
     fn close_for_rollback(&mut self) {
         if !LOCKS_ARE_MANDATORY {
             return;
@@ -247,7 +249,7 @@ impl SledStore {
     }
 
     /// Syncs sled's other files and the directory, since an open may have created them or replaced
-    /// the snapshot.
+    /// the snapshot. Then it removes the record of the last clean shutdown.
     fn sync_files(&self) -> io::Result<()> {
         open_to_sync(&self.directory.path().join("conf"))?.sync_all()?;
         home::sync_directory(self.directory.path())?;
@@ -295,7 +297,8 @@ impl Verification {
         self.last_key.as_deref().is_some_and(|last| key <= last)
     }
 
-    /// Verifies the next chunk of rows.
+    /// Verifies the next chunk of rows: long values must be complete, and each slice must belong to
+    /// one. After the last row, the checksum must equal the one in `mark`.
     fn advance(&mut self, db: &::sled::Db, mark: StoreMark) -> Result<CheckProgress, StoreFault> {
         let from = self
             .last_key
@@ -371,6 +374,8 @@ impl View for SledStore {
 }
 
 impl Store for SledStore {
+    /// Writes a batch durably, together with the new commit count and checksum. A verification that
+    /// is under way is corrected for the rows that it has already passed.
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
         crate::assert_no_reserved_keys(batch);
         if batch.is_empty() {
@@ -486,6 +491,8 @@ fn open_database(dir: &Path, is_open_elsewhere: &Cell<bool>) -> Result<::sled::D
         .map_err(|error| sled_fault(&error))
 }
 
+/// Reads the row with the store's commit count and checksum. It creates that row only in an empty
+/// store that may be new, and otherwise reports its absence as damage.
 fn read_or_create_mark(db: &::sled::Db, if_missing: IfMissing) -> Result<StoreMark, StoreFault> {
     if let Some(stored) = get_raw(db, MARK_KEY)? {
         return StoreMark::from_bytes(&stored);
@@ -502,7 +509,8 @@ fn read_or_create_mark(db: &::sled::Db, if_missing: IfMissing) -> Result<StoreMa
     Ok(mark)
 }
 
-/// The value that has this head, with its slices if it has any.
+/// The full value under `key`, given the row `head` that is stored there. A long value is put
+/// together from its slices.
 fn assemble_value(db: &::sled::Db, key: &[u8], head: &[u8]) -> Result<Vec<u8>, StoreFault> {
     ValueHead::parse(head)?.assemble(key, |slice| get_raw(db, slice))
 }
@@ -516,6 +524,8 @@ fn verify_slice_owner(db: &::sled::Db, owner: &[u8], number: usize) -> Result<()
     Ok(())
 }
 
+/// Updates a checksum for a row whose stored bytes change from `old_head` to `new_head`. `None`
+/// means that there is no row.
 fn replace_in_checksum(
     checksum: &mut Checksum,
     key: &[u8],
@@ -562,7 +572,7 @@ fn wait_until_unlocked(dir: &Path) -> bool {
     }
 }
 
-/// Windows syncs only a file that is open for writing.
+/// Opens a file in order to sync it. Windows syncs only a file that is open for writing.
 fn open_to_sync(path: &Path) -> io::Result<File> {
     File::options().write(true).open(path)
 }
@@ -617,6 +627,8 @@ fn find_unreadable_snapshots(dir: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(unreadable)
 }
 
+/// Whether the content of a sled snapshot is not empty, and matches the CRC-32 at the end of its
+/// file.
 fn is_intact_snapshot(bytes: &[u8]) -> bool {
     let Some((content, end)) = bytes.split_last_chunk::<SNAPSHOT_END_BYTES>() else {
         return false;

@@ -32,6 +32,7 @@ pub(super) enum ValueHead<'a> {
 }
 
 impl<'a> ValueHead<'a> {
+    /// Decodes the row under a value's own key. A malformed one is damage.
     pub(super) fn parse(stored: &'a [u8]) -> Result<Self, StoreFault> {
         match stored.split_first() {
             Some((&WHOLE, value)) => Ok(Self::Whole(value)),
@@ -41,6 +42,8 @@ impl<'a> ValueHead<'a> {
         }
     }
 
+    /// Decodes the length and the digest of a sliced value. `None` if they are malformed, or the
+    /// number of slices is out of range.
     fn parse_sliced(bytes: &[u8]) -> Option<Self> {
         let (length, digest) = bytes.split_first_chunk()?;
         let head = Self::Sliced {

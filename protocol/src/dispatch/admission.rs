@@ -21,7 +21,8 @@ use crate::{
     },
 };
 
-/// Acts on a new entry, or puts it into the backlog (`docs/PROTOCOL.md` §9.7).
+/// Applies a new entry of a peer, or puts it into the backlog, where entries wait for an update of
+/// this program (`docs/PROTOCOL.md` §9.7). Returns whether the entry was applied, or why not.
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if the entry is malformed, or is not applied while the pairing is
@@ -44,6 +45,7 @@ pub fn admit(
     let is_unreadable = verdict == Verdict::Unreadable;
     if !is_unreadable {
         match kind {
+            // A waiting payload can't be read, so it may hold values that have just been revoked.
             Revoked::KIND | Closed::KIND => backlog.shred_payloads(tx)?,
             // These replace all earlier entries of their kind.
             Profile::KIND | Speaks::KIND => {
@@ -69,7 +71,8 @@ pub fn admit(
     Ok(verdict)
 }
 
-/// Adds an entry to the backlog, and notifies the peer of it and of the entries that it displaces.
+/// Adds an entry to the backlog. The peer gets a notice that this program is too old to read the
+/// entry, and one for each unreadable entry that is evicted to make room.
 fn defer(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -96,13 +99,19 @@ fn defer(
     Ok(())
 }
 
-/// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose
-/// revocation still waits.
+/// Dispatches the entries in a peer's backlog again, since this program may have been updated. An
+/// entry leaves the backlog once it is applied, or once it is clear that it never will be.
+///
+/// The whole backlog is handled in one step, so that nobody reads under a grant whose revocation
+/// still waits.
 pub(crate) fn retry_backlog(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     let mut backlog = Backlog::load_or_default(tx, id)?;
+    // The sequences of the entries that leave the backlog.
     let mut settled = Vec::new();
     let mut has_unreadable = false;
     for entry in &backlog.entries {
+        // A readable entry only waits for earlier ones. While none of those has left the backlog,
+        // its verdict can't have changed.
         if !entry.is_unreadable && settled.is_empty() {
             continue;
         }
@@ -115,6 +124,7 @@ pub(crate) fn retry_backlog(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<(
 
         match verdict {
             Ok(Verdict::Applied) => {}
+            // The entry stays if it is still unreadable, or may depend on one that is.
             Ok(_) if has_unreadable => continue,
             Err(StepError::Fault(fault)) => return Err(fault.into()),
             // It was acknowledged long ago, so there is no message left to refuse.
@@ -127,6 +137,7 @@ pub(crate) fn retry_backlog(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<(
     Ok(())
 }
 
+/// Notifies the peer that we will never apply this entry of its log, if the entry was unreadable.
 fn notify_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &DeferredEntry) -> StepResult<()> {
     let notice = Notice::Dropped {
         sequence: entry.sequence,
@@ -135,7 +146,8 @@ fn notify_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &DeferredEntry) -
     notify(tx, peer, entry, notice)
 }
 
-/// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for
+/// Appends `notice` to our log if the entry that it is `about` was unreadable, and the relationship
+/// is neither pending nor frozen. No notice is sent about a notice, or two nodes could loop for
 /// ever.
 fn notify(
     tx: &mut Tx<'_>,

@@ -26,15 +26,17 @@ use crate::{
     },
 };
 
-/// Appends the first entry of a pairing, with the proof of our domain and the terms that we accept.
+/// Appends the first entry of our log to a newly paired peer. It carries the proof of our domain
+/// and the sets of terms that we accept, if we have any.
 pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) -> StepResult<()> {
     let extras = Extras::from_option(domain::announce(tx, peer)?.as_ref())
         .with_optional(sets::mark_announced(tx, peer.id)?);
     begin_log_with(tx, peer, first, extras)
 }
 
-/// Appends the first entry of any log. Beside these extras it gets our list, our live key and our
-/// boxes.
+/// Appends the first entry of a log of ours, after a pairing or a restore. Besides `extras`, the
+/// entry carries the list of entry kinds that we read, our live key (a signing key that is in no
+/// backup) and our boxes at markets. The list is recorded as sent to this peer.
 pub(crate) fn begin_log_with(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -52,7 +54,8 @@ pub(crate) fn begin_log_with(
     Ok(())
 }
 
-/// Appends our list if it differs from the one last sent to the peer.
+/// Appends the list of entry kinds that this program reads to our log, if it differs from the list
+/// last sent to the peer, as after an update. A pending or frozen relationship gets nothing.
 pub(crate) fn announce_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let row = Capabilities::load_or_default(tx, peer.id)?;
     let speaks = Body::supported_kinds();
@@ -72,10 +75,12 @@ impl EntryHandler for Speaks {
     const LINES: LogMessages = &[("log-speaks", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Always allows the entry, since any peer may announce which kinds it reads.
     fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
+    /// Stores the list of entry kinds that the peer reads.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -100,10 +105,13 @@ impl EntryHandler for Notice {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Always allows the entry, since a notice changes no grant.
     fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
+    /// Notifies watchers of a peer's notice, and stores what it reports: that the peer's program is
+    /// too old, that the peer dropped a message of ours, or a data breach.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -136,6 +144,7 @@ impl EntryHandler for Notice {
         })
     }
 
+    /// Whether this is the notice of a data breach that affects `grant`.
     fn concerns_grant(&self, grant: GrantId) -> bool {
         let Self::Breach { touched, .. } = self else {
             return false;

@@ -56,7 +56,8 @@ const DEADLINES_PER_STEP: usize = 64;
 /// One side's store, and its id of a relationship.
 pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
-/// Acts on the deadlines that have passed. Returns the next one.
+/// Acts on up to [`DEADLINES_PER_STEP`] deadlines that have passed, and deletes them. Returns the
+/// time of the earliest deadline that is left, which may have passed too.
 pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
     let due_at = |key: &Key| key.deadline_at();
     for (key, row) in
@@ -71,7 +72,7 @@ pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>
                 handle_pairing_deadline(tx, &peer, row)?
             }
             Some(peer) => {
-                // Older homes stored the deadlines of grants without a type.
+                // A grant's deadline may be stored without a type, which reads as 0.
                 if let Some((_, case_type)) = CASES
                     .iter()
                     .find(|(case, _)| *case == row.case.max(GRANT_CASE))
@@ -79,6 +80,7 @@ pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>
                     case_type.handle_deadline(tx, &peer, key.deadline_case_id())?;
                 }
             }
+            // The deadlines of wishes and offers belong to no relationship.
             None if row.case == WISH => tx.note(Note::WishDue(key.deadline_case_id().into())),
             None if row.case == OFFER => {
                 crate::exchanges::offers::handle_deadline(tx, key.deadline_case_id().into())?
@@ -92,8 +94,9 @@ pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>
     Ok(next.first().map(|(key, _)| due_at(key)))
 }
 
-/// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4,
-/// … up to 1,024 minutes.
+/// Handles the deadline of a pending pairing, and erases the pairing if it has expired. One that
+/// our person confirmed lives longer. Its peer is dialled again, and the deadline is postponed by
+/// 1, 2, 4, … up to 1,024 minutes.
 fn handle_pairing_deadline(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
         tx.note_has_news(peer.id);
@@ -109,7 +112,8 @@ fn handle_pairing_deadline(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) 
     Ok(())
 }
 
-/// Lists all open cases with a peer, for the statement after a restore.
+/// Builds our statement for a peer: the list of all open cases with it, which both sides exchange
+/// after one of them was restored from a backup.
 pub(crate) fn build_statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resumed> {
     let mut open = Vec::new();
     for (_, case_type) in CASES {
@@ -118,7 +122,9 @@ pub(crate) fn build_statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<
     Ok(Resumed::from_cases(open))
 }
 
-/// Reconciles each case with the peer's statement.
+/// Acts on the peer's statement, which lists the cases that it knows to be open after either side
+/// was restored. Each of our cases is reconciled with that list. Then the choices of offers and the
+/// rights requests that the restore may have lost are resent.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
     for (_, case_type) in CASES {
         case_type.reconcile(tx, peer, statement)?;
@@ -127,7 +133,9 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) 
     crate::exchanges::rights::resend_undone(tx, peer)
 }
 
-/// Whether a relationship is open, or has something left to exchange.
+/// Whether we still need to reach a peer. That holds for every relationship that is not closed. A
+/// closed one needs contact while the peer lacks entries of ours, a case is not settled, or a
+/// recall is not confirmed.
 pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     if relationship.state != PeerState::Closed {
         return Ok(true);
@@ -140,7 +148,8 @@ pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreRe
         || recalls::has_unconfirmed(tx, relationship)?)
 }
 
-/// Whether something remains to be settled after the end of a relationship.
+/// Whether we still expect something from a peer in a case that outlives the relationship, such as
+/// the confirmation that it purged a revoked grant.
 pub(crate) fn has_unsettled(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     for (_, case_type) in CASES {
         if case_type.has_unsettled((tx, peer))? {
@@ -150,7 +159,8 @@ pub(crate) fn has_unsettled(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bo
     Ok(false)
 }
 
-/// The ids of the cases that one side began, and that the other lacks or sees differently.
+/// Compares the stores of two paired nodes, for tests. Returns the ids of the cases that `ours`
+/// began, and that `theirs` lacks or has in a state that does not agree.
 pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
     let mut ids = Vec::new();
     for (_, case_type) in CASES {
@@ -196,6 +206,7 @@ impl<C: Case> CaseType for PhantomData<C> {
             {
                 case.on_deadline(peer, tx)
             }
+            // A case that has ended can have a deadline too, which has its own handler.
             Some(case) if case.is_over() => case.on_deadline_after_end(peer, tx),
             _ => Ok(()),
         }
@@ -211,6 +222,8 @@ impl<C: Case> CaseType for PhantomData<C> {
                 mine: case.is_ours(),
                 state: case.stated_state(),
             });
+            // A grant of ours also lists the ask that it answers, which a restored asker still has
+            // open.
             open.extend(case.implied_case());
         }
         Ok(open)
@@ -224,6 +237,7 @@ impl<C: Case> CaseType for PhantomData<C> {
     ) -> StepResult<()> {
         for case in C::load_all_with(tx, peer.id)? {
             let (_, id) = case.key();
+            // The last argument says whether the statement's writer, the peer, began the case.
             let theirs = statement.find(C::TYPE, &id.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {
                 // The peer may have been restored on an older release. That must not stop the rest.

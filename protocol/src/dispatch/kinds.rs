@@ -160,6 +160,8 @@ fn find_kind(kind: u16) -> Option<&'static KindInfo> {
     KINDS.iter().find(|known| known.number == kind)
 }
 
+/// The history line for an entry that this program can't read. It distinguishes a known kind with
+/// an unreadable body from an unknown kind.
 fn unreadable_line(kind: u16) -> LogLine {
     LogLine::new(if find_kind(kind).is_some() {
         "log-unreadable"
@@ -203,6 +205,8 @@ impl Body {
             extras: known_even_extras(known.number),
         };
         let mut kinds: Vec<SupportedKind> = KINDS.iter().map(spoken).collect();
+        // These two are not entries. They have kind numbers only so that a node can announce that
+        // it reads them.
         kinds.extend(
             [Dismissal::KIND, KeptMessage::KIND].map(|kind| SupportedKind {
                 kind,
@@ -231,7 +235,8 @@ impl Body {
     }
 }
 
-/// Passes a verified entry to the handler of its kind.
+/// Passes a verified entry to the handler of its kind, which authorizes and applies it. An entry of
+/// an unknown kind is [`Verdict::Unreadable`].
 pub(crate) fn dispatch(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
@@ -243,13 +248,14 @@ pub(crate) fn dispatch(
     }
 }
 
-/// The log lines of all kinds.
+/// For each kind of entry, the ids and argument names of the messages that describe it in a
+/// history. The message catalogues must cover them.
 pub(crate) fn lines() -> impl Iterator<Item = LogMessages> {
     KINDS.iter().map(|known| known.lines)
 }
 
-/// Reads a stored entry of any kind. One that this version cannot read is returned as
-/// [`Body::Unknown`].
+/// Loads a stored entry of any kind, and returns its body in both the encoded and the decoded form.
+/// A body that this version cannot read decodes to [`Body::Unknown`].
 pub fn load_body(
     tx: &Tx<'_>,
     peer: &Relationship,

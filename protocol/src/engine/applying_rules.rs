@@ -11,7 +11,8 @@ use crate::{
 };
 
 impl EngineState {
-    /// Grants or declines an ask if one of the person's rules decides it.
+    /// Grants or declines an ask that has just arrived, if one of the person's standing rules
+    /// decides it. Otherwise the ask stays open for the person.
     ///
     /// This runs once the whole message is read, since a later entry may withdraw the ask or report
     /// a breach.
@@ -37,6 +38,8 @@ impl EngineState {
             return Ok(());
         };
 
+        // The rule grants the ask if it yields terms, and declines it otherwise. A failed attempt
+        // is rolled back.
         let answered = tx.with_savepoint(|tx| match terms {
             Some(terms) => {
                 let (grant, _) = self.lend(tx, &peer, terms)?;

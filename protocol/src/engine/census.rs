@@ -31,7 +31,9 @@ const PAGES_LATER: usize = 4;
 /// Waiting changes are counted up to this number.
 const DUE_COUNTED_MAX: usize = 10_000;
 
-/// The counts as of the last step.
+/// The numbers of relationships and open grants, as of the last step. They are first counted for a
+/// `status` command or when a company starts a job, and are then kept in memory for the rest of the
+/// run.
 #[derive(Default)]
 pub(super) struct Census {
     /// Rows after this key are not counted yet. Grants sort before relationships. `None` once all
@@ -39,9 +41,13 @@ pub(super) struct Census {
     cursor: Option<Key>,
     /// The `status` commands that wait for the end of the count.
     waiting: Vec<Ticket>,
+    /// The relationships that are confirmed and not closed.
     paired: i64,
-    /// See [`StatusView::peers_back`].
+    /// The paired peers with whom no restore of ours holds anything up. See
+    /// [`StatusView::peers_back`].
     back: i64,
+    /// The peers with whom a restore of ours still holds something up: we have not resumed, or the
+    /// peer has paused us.
     away: i64,
     /// The petnames of the peers that know a newer state of this home than it has itself.
     older_than: BTreeMap<RelationshipId, String>,
@@ -53,15 +59,17 @@ pub(super) struct Census {
     is_paced: Option<bool>,
 }
 
+/// The number of grants in one direction that have not ended.
 #[derive(Default)]
 struct OpenGrants {
     total: i64,
-    /// How many of them end at each time. A held grant stays open after its end, until its lender
-    /// confirms that.
+    /// How many of these grants expire at each time. A held grant stays open after it expires,
+    /// until its lender confirms that.
     ends: BTreeMap<Timestamp, i64>,
 }
 
 impl Census {
+    /// Starts the first count, and counts its first pages.
     fn begin(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut census = Self {
             cursor: Some(Key::table(Table::Grants)),
@@ -75,6 +83,8 @@ impl Census {
         self.cursor.is_none()
     }
 
+    /// Continues the first count for up to `pages` pages: first through the grants, then through
+    /// the relationships.
     fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> StoreResult<()> {
         for _ in 0..pages {
             let Some(after) = self.cursor.clone() else {
@@ -106,7 +116,8 @@ impl Census {
         Ok(last)
     }
 
-    /// Updates the counts from a step's writes, as far as the first count has come.
+    /// Updates the counts from a step's writes. Rows beyond the cursor are skipped, since the first
+    /// count has yet to read them.
     fn apply_writes(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (key, _) in tx.written_keys() {
             if self.cursor.as_ref().is_some_and(|cursor| key > *cursor) {
@@ -139,6 +150,7 @@ impl Census {
         Ok(())
     }
 
+    /// Adds a relationship to the counts if `delta` is 1, or subtracts it if `delta` is -1.
     fn count_peer(&mut self, peer: Relationship, delta: i64) {
         if matches!(
             peer.state,
@@ -160,6 +172,8 @@ impl Census {
         }
     }
 
+    /// Adds a grant to the counts if `delta` is 1, or subtracts it if `delta` is -1. An ended grant
+    /// is not counted.
     fn count_grant(&mut self, grant: Grant, delta: i64) {
         if grant.ended.is_some() {
             return;
@@ -186,6 +200,7 @@ impl Census {
 type CountRow<T> = fn(&mut Census, T, i64);
 
 impl OpenGrants {
+    /// How many of the open grants have not expired at `now`.
     fn active(&self, now: Timestamp) -> u64 {
         let expired: i64 = self.ends.range(..=now).map(|(_, count)| count).sum();
         non_negative(self.total - expired)
@@ -197,8 +212,8 @@ fn non_negative(count: i64) -> u64 {
 }
 
 impl EngineState {
-    /// Answers `status` as soon as all is counted. It must be called before the step writes
-    /// anything.
+    /// Answers the `status` command, at once or when the first count of relationships and grants is
+    /// complete. It must be called before the step writes anything.
     pub(super) fn run_status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
         let census = match &mut self.census {
             Some(census) => census,
@@ -208,14 +223,15 @@ impl EngineState {
         self.answer_status(tx)
     }
 
-    /// Whether the first count has begun and is not finished.
+    /// Whether the first count of relationships and grants has begun and is not finished.
     pub(super) fn is_counting(&self) -> bool {
         self.census
             .as_ref()
             .is_some_and(|census| census.cursor.is_some())
     }
 
-    /// Takes the next step of the first count. It must be called before the step writes anything.
+    /// Counts the next pages of relationships and grants, and answers the waiting `status` commands
+    /// if that completes the count. It must be called before the step writes anything.
     pub(super) fn continue_census(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if let Some(census) = &mut self.census {
             census.count_pages(tx, PAGES_LATER)?;
@@ -238,9 +254,11 @@ impl EngineState {
         Ok(())
     }
 
+    /// Builds the answer to `status` from a complete count.
     fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
         let counts = record::load_counts(tx)?;
         let addresses = self.reachable_addresses();
+        // Each row is a change to a lent field that has not been sent to its holder yet.
         let due_marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than: Vec<_> = census.older_than.values().cloned().collect();
         older_than.sort();
@@ -262,8 +280,9 @@ impl EngineState {
         })
     }
 
-    /// Ends a step: counts what it wrote, and paces the resealing of a company that has grown
-    /// large.
+    /// Updates the counts of relationships and grants at the end of a step. It also stores whether
+    /// this is a company so large that its storage buckets are resealed one by one on a schedule,
+    /// and not right after each deletion.
     pub(super) fn update_census(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_company = self.settings.kind == NodeKind::Company;
         match &mut self.census {

@@ -76,7 +76,8 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
 }
 
 impl EngineState {
-    /// Runs a command, and counts a new revision of a person's home if the command changed it.
+    /// Runs a command. In a person's home, it then advances the revision counter if the command
+    /// changed the home.
     pub(super) fn run_command_and_count_revision(
         &mut self,
         tx: &mut Tx<'_>,
@@ -91,8 +92,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Runs a command. An arm either yields the output, which is replied at once, or returns after
-    /// arranging a reply of its own.
+    /// Runs a command. An arm either yields the output, which is sent as the reply in this step, or
+    /// returns after arranging a reply of its own.
     pub(super) fn run_command(
         &mut self,
         tx: &mut Tx<'_>,
@@ -111,6 +112,8 @@ impl EngineState {
                 return self.run_as(tx, ticket, actor, *command);
             }
             AnyCommand::WithRider(rider, command) => {
+                // A rider is an extra write, which is made only if the command itself wrote
+                // something.
                 let written_before = tx.write_totals();
                 self.run_command(tx, ticket, *command)?;
                 if tx.write_totals() != written_before {
@@ -123,6 +126,7 @@ impl EngineState {
             }
             AnyCommand::Task(task) => return self.run_task(tx, ticket, task),
             AnyCommand::WithAnswers(answers, command) => {
+                // Stores the computed answers for this month, so that the command can lend them.
                 record::answers::fix_for_month(tx, answers)?;
                 return self.run_command(tx, ticket, *command);
             }
@@ -357,7 +361,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Runs a command in the name of an actor, whom the audit records.
+    /// Runs a command in the name of an actor, whom the audit records. If the actor is an
+    /// employee's login, the login must still be active, and its role limits the command.
     fn run_as(
         &mut self,
         tx: &mut Tx<'_>,
@@ -424,6 +429,7 @@ impl EngineState {
         Ok(command::List::box_output(listing))
     }
 
+    /// Describes a peer for a listing, including its present connection and dial status.
     fn peer_view(&self, tx: &Tx<'_>, relationship: &Relationship) -> StepResult<PeerView> {
         Ok(view::peer_view(
             tx,
@@ -496,6 +502,7 @@ impl EngineState {
         self.grant_and_reply(tx, ticket, &relationship, terms)
     }
 
+    /// Makes a grant that the peer did not ask for, and replies once it is delivered or queued.
     fn grant_without_ask(
         &mut self,
         tx: &mut Tx<'_>,
@@ -525,8 +532,9 @@ impl EngineState {
         self.grant_and_reply(tx, ticket, &relationship, terms)
     }
 
-    /// Runs a task. The reply waits until each peer that it wrote to has received that, or has
-    /// proved unreachable.
+    /// Runs a task, and sends the changes that it made to the peers concerned. If the task awaits
+    /// delivery, the reply waits until each of those peers has acknowledged them, has proved
+    /// unreachable, or the wait times out.
     fn run_task(
         &mut self,
         tx: &mut Tx<'_>,
@@ -562,7 +570,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// The pending delivery of our newest entry to a peer.
+    /// Like [`Self::entry_delivery`], for the newest entry in our log to this peer.
     pub(super) fn newest_entry_delivery(
         &self,
         tx: &Tx<'_>,
@@ -571,8 +579,9 @@ impl EngineState {
         Ok(self.entry_delivery(peer, log::load_own(tx, peer)?.next_sequence - 1))
     }
 
-    /// The pending delivery of an entry, for which a reply waits. It waits only for a peer that is
-    /// within reach.
+    /// Describes the delivery of our entry `sequence` to a peer, so that a command's reply can wait
+    /// for it. The result has the reason to report if the entry is not acknowledged, and awaits an
+    /// acknowledgement only if the peer is within reach and accepts our entries.
     pub(super) fn entry_delivery(
         &self,
         relationship: &Relationship,
@@ -603,7 +612,9 @@ impl EngineState {
         }
     }
 
-    /// Why a peer whose relationship is in order has not acknowledged an entry.
+    /// The reason to report for an unacknowledged entry, judged by the connection alone: the peer
+    /// is within reach and has not answered, it keeps saying that it does not know us, or it is
+    /// offline.
     fn connection_hindrance(&self, id: RelationshipId) -> DeliveryObstacle {
         if self.is_within_reach(id) {
             DeliveryObstacle::Unanswered
@@ -614,7 +625,8 @@ impl EngineState {
         }
     }
 
-    /// Syncs with one peer or with all, dialling those that are not connected.
+    /// Starts a sync with the named peer or with all, dialling those that are not connected.
+    /// Returns their views as they are now, without waiting for the syncs.
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> StepResult<Vec<PeerView>> {
         let relationships = Relationship::resolve_or_all(tx, peer)?;
         let mut peers = Vec::new();
@@ -631,8 +643,9 @@ impl EngineState {
         Ok(peers)
     }
 
-    /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its
-    /// meaning.
+    /// Lets values flow to a peer again, and returns the views of the resumed grants. It ends the
+    /// suspension after our own restore, or else our pause of a restored peer. It also grants again
+    /// what was suspended because a `*` changed its meaning.
     fn resume_grants(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
         let mut relationship = Relationship::resolve(tx, peer)?;
         let is_restored = relationship.state == PeerState::Restored;
@@ -738,7 +751,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Makes a grant, and a second one for computed answers that are lent beside other fields.
+    /// Makes a grant and starts to deliver it. If the terms mix computed answers with other fields,
+    /// the answers get a second grant in mode `once`, which is the second value returned.
     pub(super) fn lend(
         &mut self,
         tx: &mut Tx<'_>,
@@ -757,7 +771,8 @@ impl EngineState {
         Ok((grant, Some(answers_grant)))
     }
 
-    /// Delivers as much of a new grant as is possible now.
+    /// Marks the ask that a new grant answers, if any, and appends as many of the grant's values to
+    /// our log as is possible now. Returns the updated grant.
     fn deliver_new_grant(
         &mut self,
         tx: &mut Tx<'_>,
@@ -768,7 +783,8 @@ impl EngineState {
             ask::mark_answered(tx, relationship, ask, &grant)?;
         }
 
-        // A `once` grant lends the present versions, so it is cut now even if the peer is offline.
+        // A `once` grant lends the present versions, so its cells are sealed and appended now even
+        // if the peer is offline.
         if grant.mode == Mode::Once {
             delivery::cut_once(tx, relationship, &mut grant)?;
             if !self.sessions.is_connected(relationship.id) {
@@ -777,7 +793,7 @@ impl EngineState {
                 grant.save(tx);
             }
         } else if self.is_within_reach(relationship.id) {
-            delivery::cut_next_entry(tx, relationship, &mut grant)?;
+            delivery::append_next_entry(tx, relationship, &mut grant)?;
         }
 
         self.schedule_head_renewal(tx, relationship)?;
@@ -786,6 +802,7 @@ impl EngineState {
     }
 }
 
+/// Reads fields of our own records. The path of a record stands for all its fields.
 fn read_own_fields(tx: &Tx<'_>, paths: &[Path]) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::new();
     for path in paths {
@@ -797,7 +814,8 @@ fn read_own_fields(tx: &Tx<'_>, paths: &[Path]) -> StepResult<Vec<FieldView>> {
     Ok(views)
 }
 
-/// The selectors to lend for an ask: the chosen ones, or else all.
+/// The selectors to lend for an ask: those in `only`, or all that were asked for if `only` is
+/// empty. A selector that was not asked for is refused.
 fn selectors_to_lend(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     if only.is_empty() {
         return Ok(ask.selectors().cloned().collect());

@@ -29,7 +29,8 @@ pub(super) struct WaitingRead {
     deadline: Duration,
 }
 
-/// The peers that no longer delay reads in this run, and the reads that are waiting.
+/// The peers that no longer delay reads, and the reads that are waiting. It is in memory only, and
+/// empty at each start.
 #[derive(Debug, Default)]
 pub(super) struct DelayedReads {
     synced_peers: BTreeSet<RelationshipId>,
@@ -42,6 +43,7 @@ impl DelayedReads {
         !self.synced_peers.contains(&relationship) && self.has_capacity()
     }
 
+    /// Whether there is room for another waiting read.
     pub(super) fn has_capacity(&self) -> bool {
         self.waiting.len() < WAITING_MAX
     }
@@ -66,7 +68,8 @@ impl DelayedReads {
         });
     }
 
-    /// Stops waiting for a peer, and returns its reads.
+    /// Records that reads from this peer need not wait any more, and takes out those that were
+    /// waiting.
     pub(super) fn release(&mut self, relationship: RelationshipId) -> Vec<WaitingRead> {
         if self.synced_peers.len() >= SYNCED_PEERS_MAX {
             self.synced_peers.clear();

@@ -24,26 +24,29 @@ use crate::{
 /// Denials of the pairing's keys before the person is notified. The present keys are tried in
 /// between.
 const DENIALS_BEFORE_NOTICE: u32 = 2;
-/// The company's counter mailbox gets the second turn of dials, and then one in this many, which is
+/// The company's counter box gets the second turn of dials, and then one in this many, which is
 /// about every four hours. A market limits how often an address may dial it, and the person may
 /// need those dials to pair again.
 const COUNTER_EVERY: usize = 32;
 
-/// The denials by each of a person's companies since it last authenticated itself.
+/// How often each of a person's companies has said that it does not know us. A company's entry is
+/// made when we dial it, and removed when it proves that it has the keys.
 #[derive(Default)]
 pub(super) struct Denials(BTreeMap<RelationshipId, DenialSeries>);
 
 #[derive(Default)]
 struct DenialSeries {
+    /// The denied hellos that used the pairing's keys.
     count: u32,
-    /// The counter has just denied a hello, so the next one goes there too.
+    /// The last denial came through a market, so the next dial goes to the company's counter box.
     is_at_counter: bool,
     /// The last dial went to another of the company's shards, which never knew us.
     is_at_other_shard: bool,
 }
 
 impl Denials {
-    /// Restores the notice of an earlier run, if one is stored.
+    /// Restores the count of denials at the start, if an earlier run has stored the notice that
+    /// this company does not know us.
     pub(super) fn load_notice(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         if tx.has(&Key::unrecognised(id))? {
             self.0.entry(id).or_default().count = DENIALS_BEFORE_NOTICE;
@@ -51,7 +54,8 @@ impl Denials {
         Ok(())
     }
 
-    /// Whether a company has denied enough hellos for the person to be notified.
+    /// Whether a company has answered `Unknown` to so many hellos that the person is told that it
+    /// may no longer know us.
     pub(super) fn are_repeated(&self, id: RelationshipId) -> bool {
         self.0
             .get(&id)
@@ -60,17 +64,18 @@ impl Denials {
 }
 
 impl EngineState {
-    /// Whether we deny a hello that we do not recognise. A person never does, and neither does a
-    /// relationship's mailbox. It depends on the link alone, so that nobody learns which routes
-    /// exist.
+    /// Whether we answer `Unknown` to a hello that we do not recognise, instead of refusing the
+    /// request. Only a company does, over a direct link or at its counter's market box. It depends
+    /// on the link alone, so that nobody learns which routes exist.
     pub(super) fn denies_unknown_hellos(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Company
             && (!link.is_through_market()
                 || self.mailbox_links.get(&link) == Some(&BoxAudience::Counter))
     }
 
-    /// Notes where a dial goes, and returns its routes: the relationship's own, or now and then
-    /// those to the counter.
+    /// Chooses the market routes of a dial. These are usually `own_routes`. Now and then a person
+    /// dials the company's counter box instead, where a company that has forgotten us can say so.
+    /// It also records whether the dial goes to another shard, whose denial is to be ignored.
     pub(super) fn choose_routes(
         &mut self,
         tx: &Tx<'_>,
@@ -99,7 +104,9 @@ impl EngineState {
         })
     }
 
-    /// Handles a denied hello, after it was handled like any that failed.
+    /// Handles a company's answer `Unknown` to our hello. It is counted only if the hello used the
+    /// pairing's keys, which even a restored company has. After enough such denials, a notice for
+    /// the person is stored. The caller has already handled the hello as a failed one.
     pub(super) fn on_hello_denied(
         &mut self,
         tx: &mut Tx<'_>,
@@ -137,7 +144,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Withdraws the notice, since the company has shown that it has the keys.
+    /// Resets a company's count of denied hellos, and deletes the notice that it does not know us.
+    /// It is called when the company has proved that it has the keys.
     pub(super) fn clear_denials(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         self.denials.0.remove(&id);
         if self.settings.kind == NodeKind::Person && tx.has(&Key::unrecognised(id))? {

@@ -1,4 +1,4 @@
-//! Dials the peers that are due, at their addresses first and then at their mailboxes.
+//! Dials the peers that are due, at their addresses first and then at their boxes.
 
 use super::{
     EngineState,
@@ -26,8 +26,9 @@ use crate::{
 };
 
 impl EngineState {
-    /// Dials every peer that is due, after reading the next waiting peers from the store if it is
-    /// time for that.
+    /// Dials every peer whose next dial is due. If it is time for that, it first loads the next
+    /// page of the stored list of peers to dial. A peer that can't be dialled, or whose closed
+    /// relationship has nothing left to exchange, is dropped from the dialler.
     pub(super) fn dial_due_peers(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Some(cursor) = self.dialler.due_turn_cursor(tx.now.running) {
             let rows = tx.scan::<PeerRef>(
@@ -66,8 +67,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Dials a peer. Once a stranger has answered at one of its addresses, every second turn goes
-    /// to its mailboxes alone, since the stranger would always answer first.
+    /// Dials a peer at its addresses and its market boxes. `turn` counts the attempts, and rotates
+    /// the addresses. Once a stranger has answered at one of the addresses, every second turn goes
+    /// to the boxes alone, since the stranger would always answer first.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let turn = self.dialler.address_turn(relationship.id);
         let met_stranger = self.dialler.met_stranger(relationship.id);
@@ -128,12 +130,15 @@ impl EngineState {
         }
     }
 
+    /// Handles a failed dial to a peer or to the maker of an invitation. A peer is dialled again
+    /// after a backoff, and the reads that waited for it are answered.
     pub(super) fn on_dial_failed(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
     ) -> StepResult<()> {
         if let Some(id) = self.dialler.finish_dial(outbound_id) {
+            // Only the attempt at a direct link has failed. The session through the market goes on.
             if self.is_through_market(id) {
                 return Ok(());
             }
@@ -174,8 +179,9 @@ struct TurnAddresses {
     is_at_other_shard: bool,
 }
 
-/// Chooses a peer's addresses for one turn of dials. Some turns may go to the other shards of a
-/// company.
+/// Chooses a peer's addresses for the dial with the number `turn`. Some turns may go to the other
+/// shards of a company. `met_stranger` says that another node may have answered at one of the
+/// peer's addresses.
 fn choose_addresses(
     tx: &Tx<'_>,
     peer: &Relationship,

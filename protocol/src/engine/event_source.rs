@@ -18,6 +18,7 @@ pub(super) enum EventSource {
 }
 
 impl EventSource {
+    /// Finds who is waiting for the result of an event: a local caller, a peer, or nobody.
     pub(super) fn from_event(event: &Event, sessions: &Sessions) -> Self {
         match event {
             Event::Command { ticket, .. } => Self::Caller(*ticket),

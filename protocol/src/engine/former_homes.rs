@@ -1,7 +1,7 @@
 //! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
 //! A person's old node dials us by itself. A company's does not, so during the pause we probe its
-//! old addresses and mailboxes with its old keys every hour. That goes on for the full time if the
+//! old addresses and boxes with its old keys every hour. That goes on for the full time if the
 //! company's domain ends the pause early.
 
 use std::{collections::BTreeMap, time::Duration};
@@ -32,14 +32,15 @@ use crate::{
 
 const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 
-/// The probes that are in flight, and when the next are due.
+/// The probes that are in flight, and when the next are due. A probe dials the home that a peer had
+/// before its restore, with the old keys, to find out whether that home still runs.
 #[derive(Default)]
 pub(super) struct Probes {
     /// Keyed by the outbound id of the dial, and later by that of the hello.
     in_flight: BTreeMap<OutboundId, (RelationshipId, KeySet)>,
     /// When the next probes are due, on the monotonic clock. `None` while no former keys are kept.
     pub(super) next_at: Option<Duration>,
-    /// When the first pause ends.
+    /// When the earliest pause of a restored peer ends, if any is running.
     pub(super) pause_ends: Option<Timestamp>,
 }
 
@@ -55,8 +56,9 @@ impl Probes {
 }
 
 impl EngineState {
-    /// Probes the former homes of all paused peers, ends the pauses that are over, and drops the
-    /// former keys that have expired.
+    /// Dials the homes that paused peers had before their restores, to find out whether those still
+    /// run. It also ends the pauses that are over, drops the former keys that have expired, and
+    /// schedules the next round.
     pub(super) fn probe_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.now;
         let rows = tx.scan_all::<FormerKeys>(&Key::table(Table::FormerKeys))?;
@@ -92,13 +94,15 @@ impl EngineState {
         Ok(())
     }
 
-    /// Dials the addresses and the mailboxes of a former home separately, since a thief may answer
+    /// Dials the addresses and the boxes of a former home separately, since a thief may answer
     /// at the addresses.
     fn probe_home(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
         let Some(keys) = home.sets.first() else {
             return;
         };
 
+        // The boxes of this home are those that the peer stopped listing at the moment when the
+        // home was replaced.
         let mut routes = Vec::new();
         for former in &relationship.their_former_boxes {
             if former.replaced_at.after(FORMER_KEYS_RETENTION) == home.until
@@ -149,8 +153,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Ends a probe. `answer` is the answer to its hello, or `None` if the dial or the hello
-    /// failed.
+    /// Ends a probe of a peer's former home. `answer` is the answer to its hello, or `None` if the
+    /// dial or the hello failed. If the old home completes the handshake, the relationship is
+    /// frozen as contested. Otherwise the peer's pause ends if its time is over.
     pub(super) fn on_probe_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -179,8 +184,10 @@ impl EngineState {
         self.lift_pause_if_due(tx, id)
     }
 
-    /// Answers a hello that was made with former keys. It may be a replay, so nothing else happens
-    /// until a message decrypts in its session.
+    /// Answers a hello that was made with the keys that the peer had before its restore. Returns
+    /// the encoded answer, or `None` if no such keys fit. The session carries only the objection
+    /// `Replaced`. The hello may be a replay, so nothing is frozen until a message decrypts in that
+    /// session.
     pub(super) fn answer_former_home(
         &mut self,
         tx: &mut Tx<'_>,
@@ -202,7 +209,8 @@ impl EngineState {
         Ok(answer)
     }
 
-    /// Ends a peer's pause if its time is over and the last probes have found nobody.
+    /// Ends the pause of a restored peer if its time is over and no probe of its former home is
+    /// still running. A connected peer then gets the values that were held back.
     fn lift_pause_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let mut relationship = Relationship::load(tx, id)?;
         let is_due = relationship

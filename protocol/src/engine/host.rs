@@ -81,15 +81,18 @@ enum Side {
     Agent(AgentId),
 }
 
-/// One step of the host, under way.
+/// One step of the host, under way. It collects the writes and the outward effects of all engines,
+/// and lasts for one event.
 struct HostStep<'a> {
     host: &'a mut Host,
     view: &'a dyn View,
     rng: &'a mut dyn CryptoRng,
     now: Now,
     step: Step,
+    /// The events that the engines have yet to handle, each with its engine.
     queue: VecDeque<(Side, Event)>,
-    /// Who waits for the answer to each request.
+    /// The unanswered requests between the engines, by the number of their exchange, each with its
+    /// sender and the sender's id for it.
     requests: BTreeMap<u64, (Side, OutboundId)>,
     /// The reply to the last command with the ticket [`AWAITED`].
     reply: Option<Outcome>,
@@ -206,15 +209,18 @@ impl Host {
         &mut self.person
     }
 
+    /// A new number for an in-memory link or exchange, which the network never uses.
     fn new_internal_id(&mut self) -> u64 {
         self.last_internal_id += 1;
         self.last_internal_id
     }
 
+    /// Whether an assistant's engine needs a tick right now.
     fn is_tick_due(&self, id: AgentId, now: Now) -> bool {
         self.assistants[&id].engine.wake_in(now) == Some(Duration::ZERO)
     }
 
+    /// The assistant that is connected to the person over this in-memory link.
     fn assistant_at(&self, link: Link) -> Option<AgentId> {
         self.assistants
             .iter()
@@ -289,8 +295,8 @@ impl<'a> HostStep<'a> {
         }))?)
     }
 
-    /// Pairs an assistant with the person. No words are compared, because the invitation never
-    /// leaves this step.
+    /// Pairs an assistant with the person, and returns its relationship id in the person's engine.
+    /// No words are compared, because the invitation never leaves this step.
     fn pair(&mut self, id: AgentId, name: &str) -> StepResult<RelationshipId> {
         let agent = Side::Agent(id);
         let failed = || StepError::from(Refusal::PairingFailed {});
@@ -323,6 +329,7 @@ impl<'a> HostStep<'a> {
         Ok(self.read(|tx| Relationship::resolve_paired(tx, name))?.id)
     }
 
+    /// Reads and opens an assistant's vault, which is stored among the person's rows.
     fn load_vault(&mut self, id: AgentId) -> StoreResult<Vault> {
         let row: Option<VaultRow> = self.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
         let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_unprotected().ok());
@@ -368,8 +375,9 @@ impl<'a> HostStep<'a> {
         }
     }
 
-    /// Ticks one engine. Only one works per tick, because the step in which the person's engine
-    /// changes a key of its vault must write nothing.
+    /// Does one piece of timed work: it ticks an assistant that is due, or else deletes rows of a
+    /// removed assistant, or else ticks the person's engine. Only one of these happens per tick,
+    /// because the step in which the person's engine changes a key of its vault must write nothing.
     fn tick(&mut self) -> StoreResult<()> {
         let mut assistants = self.host.assistants.keys().copied();
         match assistants.find(|id| self.host.is_tick_due(*id, self.now)) {
@@ -431,6 +439,7 @@ impl<'a> HostStep<'a> {
         Ok(self.step)
     }
 
+    /// Whether this step wrote the person's relationship with this peer, and left it closed.
     fn was_closed_in_this_step(&mut self, peer: RelationshipId) -> StoreResult<bool> {
         let key = Key::relationship(peer);
         let is_written = self.step.writes.written(key.as_bytes()).is_some();
@@ -465,7 +474,8 @@ impl<'a> HostStep<'a> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
-    /// Runs a command in one engine, and returns its output.
+    /// Runs a command in one engine, and returns its output. The host uses it to add and pair an
+    /// assistant, so a missing reply is reported as a failed pairing.
     fn call<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
         self.run_to_completion(side, command_event(AWAITED, command))?;
         let reply = self.reply.take().transpose()?;
@@ -487,7 +497,7 @@ impl<'a> HostStep<'a> {
             })?;
             self.merge_step(side, step)?;
 
-            // An engine answers at once or never.
+            // An engine answers at once or never, so the requests that are still open have failed.
             if self.queue.is_empty() {
                 for (side, outbound_id) in std::mem::take(&mut self.requests).into_values() {
                     self.queue.push_back((side, Event::Failed { outbound_id }));
@@ -586,7 +596,9 @@ impl<'a> HostStep<'a> {
         Ok(())
     }
 
-    /// Handles an effect that an engine means for the network or the disk.
+    /// Handles an effect that an engine means for the network or the disk. The person's effects go
+    /// to the driver, except a dial to an assistant. An assistant's dials fail, its vault is stored
+    /// among the person's rows, and its other effects are dropped.
     fn perform_outward_effect(&mut self, side: Side, effect: Effect) {
         match (side, effect) {
             (
@@ -671,6 +683,7 @@ impl<'a> HostStep<'a> {
             .push_back((Side::Person, link_up(Some(outbound_id))));
     }
 
+    /// Drops an assistant's in-memory link, if it has one, and queues `LinkDown` for both engines.
     fn disconnect(&mut self, id: AgentId) {
         if let Some(link) = self.host.assistant_mut(id).link.take() {
             self.queue

@@ -86,7 +86,8 @@ impl EngineState {
         }
     }
 
-    /// Continues a pairing with the inviter's answer.
+    /// Continues a pairing with the inviter's answer. If the answer is a refusal or malformed, the
+    /// pairing first tries the market boxes or the other addresses that it has left.
     fn on_pair_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -141,8 +142,9 @@ impl EngineState {
         }
     }
 
-    /// Processes the answer to our sync request with this counter. One that does not open ends the
-    /// session.
+    /// Processes the answer to our sync request with this counter. An answer that does not decrypt
+    /// ends the session. Afterwards it checks for a second copy of the peer's home, and ends the
+    /// sessions that are no longer needed.
     fn on_sync_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -168,6 +170,7 @@ impl EngineState {
         }
         self.detect_rival(tx, session, counter)?;
 
+        // A direct session replaces those through a market.
         self.sessions.drop_detours(session);
         self.disconnect_if_settled(tx, session)?;
         self.disconnect_if_dismissed(session);
@@ -175,7 +178,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Ends a session through a market once its peer has used up its share of the market.
+    /// Ends a session through a market if its peer has exceeded the rate limit on traffic through
+    /// markets.
     fn end_session_if_over_share(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         if let Some(peer) = self.sessions.peer_of(session)
             && !self.check_market_share(tx, session.link, peer)
@@ -248,7 +252,9 @@ impl EngineState {
         }
     }
 
-    /// Runs our half of a handshake, and returns the encoded answer. `None` refuses the hello.
+    /// Runs our half of a session handshake, and returns the encoded answer: a `Welcome`, or a
+    /// company's `Unknown`. `None` means that the request is to be refused. The peer's present keys
+    /// are tried first, and then those from before its restore.
     fn answer_to_hello(
         &mut self,
         tx: &mut Tx<'_>,

@@ -49,8 +49,9 @@ pub(super) enum Source {
 }
 
 impl EngineState {
-    /// Processes one message: verifies its `have`, applies its entries, then records the `have`,
-    /// and last processes its heads.
+    /// Processes one sync message of a peer, from a session or from a market. It verifies the
+    /// message's `have`, which says how far the peer has our log. Then it applies the entries,
+    /// records the `have`, and last processes the signed heads.
     pub(super) fn receive_sync(
         &mut self,
         tx: &mut Tx<'_>,
@@ -64,6 +65,7 @@ impl EngineState {
                 None => return Ok(()),
             },
         };
+        // The warnings about this peer are collected in `noted`, and stored at the end.
         let noted_before = StoredConcerns::load_or_default(tx, id)?;
         let mut noted = noted_before;
         let claims = self.verify_have(tx, id, &sync, &mut noted)?;
@@ -84,6 +86,7 @@ impl EngineState {
         needs_request |= self.record_acknowledgements(tx, &relationship, session, claims)?;
 
         for head in &sync.heads {
+            // Only the head of a session is fresh enough to show the peer's clock.
             let noted = if session.is_some() {
                 Some(&mut noted)
             } else {
@@ -123,7 +126,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Records how far the peer has our log. Returns whether its session has more to send.
+    /// Records how far the peer has our log. `claims` are the acknowledged sequences, each with the
+    /// result of its check, and only the valid ones are stored. Returns whether the session has
+    /// more of our entries to send.
     fn record_acknowledgements(
         &mut self,
         tx: &mut Tx<'_>,
@@ -153,7 +158,10 @@ impl EngineState {
         Ok(has_more)
     }
 
-    /// Verifies and applies a message's entries. Returns whether they call for an answer.
+    /// Verifies and applies a message's entries in order. It stops early at a gap or a fork, at a
+    /// limit, or if the peer's identity is in doubt. The peer's use of its disk quota is updated in
+    /// `noted`. Returns whether the entries call for a further sync request, which acknowledges
+    /// them.
     fn receive_entries(
         &mut self,
         tx: &mut Tx<'_>,
@@ -178,6 +186,7 @@ impl EngineState {
                 break;
             }
 
+            // Once all peers together have used their allowance, each keeps only a small reserve.
             let size = entry.size_bytes() as u64;
             let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
                 QUOTA_BYTES
@@ -236,8 +245,10 @@ impl EngineState {
         Ok(needs_answer)
     }
 
-    /// Processes one head. Only that of a session comes with `noted`: it was signed just now, so it
-    /// shows the peer's clock, and that the peer has nothing newer to send.
+    /// Processes one signed head of the peer's log, and freezes the relationship if it shows a
+    /// fork. `noted`, the warnings about the peer, is passed only for a head that came in a
+    /// session. Such a head was signed just now, so it shows the peer's clock, and that the peer
+    /// has nothing newer to send.
     fn receive_head(
         &mut self,
         tx: &mut Tx<'_>,
@@ -271,8 +282,10 @@ impl EngineState {
         Ok(())
     }
 
-    /// The sequences that a message acknowledges, without the false ones. If it proves that we are
-    /// an older copy, the relationship is frozen before any entry is answered.
+    /// Checks how far a message claims to have our log. Returns each acknowledged sequence with its
+    /// verdict. A false claim is left out and recorded in `noted`, except that it erases a pending
+    /// relationship. If a claim proves that we are an older copy, the relationship is frozen before
+    /// any entry is answered.
     fn verify_have(
         &mut self,
         tx: &mut Tx<'_>,
@@ -299,7 +312,8 @@ impl EngineState {
         Ok(claims)
     }
 
-    /// Handles the peer's acknowledgement of our log up to `through`.
+    /// Handles the peer's acknowledgement of our log up to the sequence `through`. It tells the
+    /// waiting commands, and appends the messages and values that were held back until then.
     fn on_acknowledged(
         &mut self,
         tx: &mut Tx<'_>,
@@ -322,7 +336,7 @@ impl EngineState {
                     && grant.ended.is_none()
                     && delivery::is_due(tx, &grant)?
                 {
-                    delivery::cut_next_entry(tx, relationship, &mut grant)?;
+                    delivery::append_next_entry(tx, relationship, &mut grant)?;
                 }
             }
         }
@@ -363,8 +377,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Notes if an answer came from an older copy of the peer's home: its head is below what we had
-    /// when we asked.
+    /// Records that an answer came from an older copy of the peer's home, if its head is below the
+    /// entries that we had when we asked. The peer's other sessions are then synced, to find out
+    /// whether the newer copy still runs.
     pub(super) fn detect_older_copy(
         &mut self,
         tx: &mut Tx<'_>,

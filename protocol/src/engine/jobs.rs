@@ -20,9 +20,10 @@ use crate::{
 /// How many rows one step of a job deletes, which keeps it below a thousand writes.
 const ROWS_PER_STEP: usize = 900;
 
-/// Reseals a bucket's rows, starting in the table with this index, and returns where to go on. It
-/// continues across tables until the step is full, since most tables are empty in one bucket and
-/// each step costs a commit.
+/// Reseals a storage bucket's rows under its new key, starting after the key `after` in the
+/// table with the index `table`. Returns the stage from which to go on. It continues across
+/// tables until the step is full, since most tables are empty in one bucket and each step costs
+/// a commit.
 fn reseal_rows(
     tx: &mut Tx<'_>,
     bucket: u8,
@@ -93,6 +94,7 @@ impl Job {
                     after => tx.put(key, &Self::NotifyFollowers { after }),
                 }
             }
+            // This kind of job has no work. An earlier release may have stored one.
             Self::Pack { .. } => tx.delete(key),
             // It needs the sessions, so the engine's state runs it.
             Self::ResumeGifts { .. } => {}
@@ -118,6 +120,7 @@ impl Job {
                 after,
                 lender,
             } => {
+                // Each step handles one page of the first selector that is left.
                 let Some((selector, epoch)) = below.first().copied() else {
                     tx.delete(key);
                     if let Some(lender) = lender {
@@ -169,8 +172,8 @@ impl Job {
     }
 }
 
-/// Deletes one step's worth of the cells that we hold under these selectors. Returns whether those
-/// were the last.
+/// Deletes one step's worth of the cells that we hold under these selector indexes of a grant.
+/// Returns `true` if none are left.
 fn delete_cells(
     tx: &mut Tx<'_>,
     lender: RelationshipId,
@@ -221,8 +224,9 @@ fn finish_purge(
     Ok(())
 }
 
-/// Deletes the cells from before `epoch` in one page of a selector's cells. Returns the cursor of
-/// the next page. After the last page, it destroys the keys of those epochs too.
+/// Deletes the cells whose key epoch is below `epoch`, in one page of a selector's cells. Returns
+/// the cursor of the next page. After the last page, it destroys the keys of those epochs too, and
+/// returns `None`.
 fn drop_older_cells(
     tx: &mut Tx<'_>,
     grant: Scoped<GrantId>,
@@ -281,7 +285,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Moves the round of resealing on. The next step of the jobs plans the bucket after this one.
+    /// Starts to reseal the next storage bucket that waits for its turn in a large company. The
+    /// timer for the bucket after it is set when the next job runs.
     pub(super) fn advance_reseal_round(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_reseal = None;
         Ok(ResealRound::advance(tx)?)

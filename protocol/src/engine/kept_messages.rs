@@ -1,5 +1,8 @@
 //! Posts kept messages for peers that are offline, and receives theirs (`docs/PROTOCOL.md` §27.4).
 //!
+//! A *kept message* is a sync message that a market stores until its peer collects it. The code
+//! calls a box at a market a *mailbox*.
+//!
 //! A post can't be withdrawn: a market may deliver any that it has ever seen, at any time. So what
 //! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
 //! any other, which is safe to repeat, except that it never counts as a sign that the peer is
@@ -51,21 +54,22 @@ use crate::{
 const CHECK_WITHIN: Duration = Duration::from_secs(3_600);
 /// How often uses are reported without a session, so that frequent reads do not fill the post.
 const REPORT_EVERY: Duration = Duration::from_secs(3_600);
-/// After so many failed posts an answer is no longer owed. The peer may have closed its mailboxes
+/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes
 /// for good.
 const ANSWER_ATTEMPTS_MAX: u32 = 10;
 
 /// A kept message that is ready to be sealed.
 struct Draft {
     kept: KeptMessage,
-    /// Identifies its contents, so that the same are not posted twice.
+    /// A hash of its contents, which shows whether a market has the same message already.
     digest: Hash,
-    /// How far it carries our log.
+    /// The sequence of the last entry of our log that it carries.
     through: u64,
 }
 
 impl EngineState {
-    /// Schedules a check of whether a peer needs a post, if it has mailboxes that we can post to.
+    /// Schedules a check of whether a message has to be posted to a peer's market boxes. It does
+    /// nothing if we share no market with the peer.
     pub(super) fn schedule_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.boxes.has_shared_market() {
             self.post_scheduler
@@ -73,7 +77,8 @@ impl EngineState {
         }
     }
 
-    /// Replaces a peer's post at once, because something was revoked or removed.
+    /// Schedules an urgent post to a peer's market boxes, which replaces the one stored there. It
+    /// is called when something was revoked or removed.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.boxes.has_shared_market() {
             self.post_scheduler
@@ -81,8 +86,8 @@ impl EngineState {
         }
     }
 
-    /// The stage at which a reply starts to wait for a post. A post helps only if the peer is
-    /// offline and has mailboxes.
+    /// Whether a command's reply should wait for a post to a market (`Scheduled`) or not
+    /// (`Skipped`). A post helps only if the peer is offline and shares a market with us.
     pub(super) fn initial_post_stage(
         relationship: &Relationship,
         hindrance: DeliveryObstacle,
@@ -94,7 +99,7 @@ impl EngineState {
         }
     }
 
-    /// Stops replies from waiting for posts that will not be written at once.
+    /// Stops commands' replies from waiting for market posts that are not due yet.
     pub(super) fn skip_delayed_posts(&mut self, tx: &mut Tx<'_>) {
         for id in self.replies.peers_awaiting_posts() {
             if !self.post_scheduler.is_due(id, tx.now.running) {
@@ -104,7 +109,9 @@ impl EngineState {
         }
     }
 
-    /// Checks whether the next peer that is due needs a post, and writes it.
+    /// Takes the next peer whose check is due, and posts a message to its market boxes if it needs
+    /// one. A peer that answers in a session gets none. Replies that wait for the post go on
+    /// waiting only if it carries all that the peer lacks.
     pub(super) fn post_next_kept_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.post_scheduler.take_due(tx.now.running) else {
             return Ok(());
@@ -131,8 +138,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts a kept message to a peer if one is due, and otherwise schedules the next check.
-    /// Returns whether it made a post that carries all that the peer lacks.
+    /// Posts our unacknowledged entries and our head to a peer's market boxes if a post is due, and
+    /// otherwise schedules the next check. `failures` counts the posts that failed before. Returns
+    /// whether it made a post that carries all that the peer lacks.
     fn post_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -147,6 +155,7 @@ impl EngineState {
         let relationship = Relationship::load(tx, id)?;
         let postings = Postings::load_or_default(tx, id)?;
         let own_log = log::load_own(tx, &relationship)?;
+        // A peer whose home was rolled back has less than it once acknowledged.
         let first = own_log
             .acknowledged
             .min(postings.went_back_to.unwrap_or(u64::MAX))
@@ -207,8 +216,8 @@ impl EngineState {
         Ok(is_complete)
     }
 
-    /// Schedules the next check of a peer that needs no post now, if it will need one or has uses
-    /// to be reported.
+    /// Schedules the next check of a peer that needs no post now. `due_in` is the time until it
+    /// needs one. Without that, a check is scheduled only if there are uses to report to the peer.
     fn schedule_next_check(
         &mut self,
         tx: &Tx<'_>,
@@ -225,8 +234,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Appends the entries that a session would send at its beginning, as far as they fit into a
-    /// post.
+    /// Prepares our log for a post to an offline peer. It appends what a session would send at its
+    /// beginning, as far as that fits into a post: changed values, use reports, key changes, our
+    /// capabilities and our profile.
     fn append_pending_entries(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let relationship = Relationship::load(tx, id)?;
         for mut grant in delivery::grants_due_to(tx, id)? {
@@ -258,7 +268,7 @@ impl EngineState {
         self.send_profile_if_changed(tx, Relationship::load(tx, id)?)
     }
 
-    /// Seals a kept message, and posts it to the peer's mailboxes. `failures` counts the posts that
+    /// Seals a kept message, and posts it to the peer's boxes. `failures` counts the posts that
     /// failed before it.
     fn send_kept_message(
         &mut self,
@@ -304,7 +314,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Handles a market's answer to a post.
+    /// Handles the result of posting a kept message. It tells the waiting replies, and records what
+    /// the market has stored. We stop owing the peer an answer if the post acknowledged all its
+    /// entries, or too many posts have failed.
     pub(super) fn on_post_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -341,8 +353,9 @@ impl EngineState {
         Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
     }
 
-    /// Receives a post from the mailbox that we have for a peer. Anybody may have put it there, so
-    /// one that does not open is dropped.
+    /// Receives a post from the market box that we have for a peer: a kept sync message, or else a
+    /// recall. Anybody may have put it there, so one that does not decrypt is dropped. If the
+    /// message calls for an answer, a sync or a post of ours is scheduled.
     pub(super) fn on_post_collected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -361,6 +374,7 @@ impl EngineState {
             return self.receive_posted_recall(tx, Some(id), post);
         };
 
+        // A message that is no newer than the last may be a replay.
         let is_fresh = Postings::load_or_default(tx, id)?.last_received_at < at
             && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let has_entries = !sync.entries.is_empty();
@@ -402,6 +416,7 @@ impl EngineState {
             row.pending_reply = row.pending_reply.max(owed);
             if is_fresh {
                 row.last_received_at = at;
+                // A peer that has less than it acknowledged before was rolled back.
                 row.went_back_to = have.filter(|have| *have < acknowledged);
             } else if acknowledged > acknowledged_before {
                 row.went_back_to = None;
@@ -413,8 +428,8 @@ impl EngineState {
     }
 }
 
-/// The key for a post to this peer; none if it can't be posted to. It is of the generation that our
-/// hellos use, which the peer has even in the middle of a change of keys.
+/// The key that seals a market post to this peer, or `None` if we can't post to it. The key is of
+/// the generation that our hellos use, which the peer has even in the middle of a change of keys.
 fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
     let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.has_shared_market())
     else {
@@ -436,8 +451,9 @@ fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKe
         .map(|(_, key)| key))
 }
 
-/// What this peer's posts are bound to. A restored home has a new log, so it opens none of those
-/// that could revive what has ended since its backup.
+/// The associated data under which a peer's posts to us are sealed. It names both logs. A restored
+/// home has a new log, so it can't open old posts, which could revive what has ended since its
+/// backup.
 fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<KeptBinding> {
     let writers_log = log::load_peer(tx, peer)?.log;
     let readers_log = log::load_own(tx, peer)?.log;
@@ -466,7 +482,9 @@ fn has_space_in_post(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bo
     Ok(bytes < KEPT_AHEAD_MAX_BYTES)
 }
 
-/// A hash that tells one post from another, apart from its time and its `have`.
+/// A hash of a post's contents: its target boxes, whether it has a head, and its entries with or
+/// without their payloads. The time and the acknowledgement are left out, so a mere repetition has
+/// the same hash.
 fn post_digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
     let mailbox_names: Vec<u8> = relationship
         .boxes

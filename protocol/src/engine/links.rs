@@ -69,7 +69,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Starts a handshake with a peer over a link, with the keys whose turn it is.
+    /// Starts a session handshake with a peer over a link. It uses the present keys, or after every
+    /// other failed hello the restore keys.
     pub(super) fn send_hello(
         &mut self,
         tx: &mut Tx<'_>,
@@ -150,7 +151,9 @@ impl EngineState {
         self.fail_searches_on_link(tx, link)
     }
 
-    /// Handles a hello that was refused or not answered.
+    /// Handles a hello that was refused or not answered. It backs off from the peer, closes the
+    /// link if nothing else uses it, and answers the reads that waited. A new relationship whose
+    /// peer has refused us for a week may be erased.
     pub(super) fn on_hello_failed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -177,8 +180,8 @@ impl EngineState {
         self.release_delayed_reads(tx, id)
     }
 
-    /// Returns a new relationship whose peer has refused us for so long that its user must have
-    /// cancelled the pairing, or never confirmed it.
+    /// Returns the relationship if it should be erased: it is new, and its peer has refused us for
+    /// so long that its user must have cancelled the pairing, or never confirmed it.
     fn find_if_peer_forgot_us(
         &self,
         tx: &Tx<'_>,
@@ -208,8 +211,8 @@ impl EngineState {
         Ok(may_be_unconfirmed.then_some(peer))
     }
 
-    /// Records a refused hello. Where a company has shards, that says nothing about the one that
-    /// knows us.
+    /// Records a refused hello in the dialler. A company with shards counts as unreachable instead,
+    /// since the refusal may come from a shard that never knew us.
     pub(super) fn record_refused_hello(
         &mut self,
         tx: &mut Tx<'_>,
@@ -258,7 +261,8 @@ impl EngineState {
         });
     }
 
-    /// Ends the outbound request if it declined a pairing, and returns whether it did.
+    /// If this request was our decline of a pairing, forgets it and closes its link unless that is
+    /// in use. Returns whether it was such a request.
     pub(super) fn finish_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
         let Some(link) = self.declines.remove(&outbound_id) else {
             return false;
@@ -310,8 +314,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no
-    /// longer sees when and where we are online.
+    /// Disconnects from the peer of a closed relationship once nothing is left to exchange, so that
+    /// it no longer sees when and where we are online.
     pub(super) fn disconnect_if_settled(
         &mut self,
         tx: &Tx<'_>,

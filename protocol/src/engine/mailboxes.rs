@@ -1,7 +1,9 @@
-//! Reaches peers through markets, and keeps our mailboxes there open (`docs/PROTOCOL.md` §27).
+//! Reaches peers through markets, and keeps our boxes there open (`docs/PROTOCOL.md` §27).
 //!
-//! A link through a mailbox is an ordinary link, with two differences. It serves only the peer that
-//! its mailbox is for, or two peers could find out that they know the same node. And a failure on
+//! The names here call a box at a market a *mailbox*. It has nothing to do with email.
+//!
+//! A link through a box is an ordinary link, with two differences. It serves only the peer that
+//! its box is for, or two peers could find out that they know the same node. And a failure on
 //! it may be the market's, so it never counts as a refusal by the peer.
 
 use super::EngineState;
@@ -32,11 +34,11 @@ use crate::{
 /// How many relationships one step of a review looks at.
 const REVIEW_PAGE_SIZE: usize = 100;
 
-/// A pass over all relationships with mailboxes, after a start or a change of our markets.
+/// A pass over all relationships with boxes, after a start or a change of our markets.
 #[derive(Clone, Copy)]
 pub(super) struct MailboxReview {
     after: Option<RelationshipId>,
-    /// Whether this is the pass after a start, when the driver knows none of the mailboxes yet.
+    /// Whether this is the pass after a start, when the driver knows none of the boxes yet.
     is_first: bool,
 }
 
@@ -47,7 +49,7 @@ impl MailboxReview {
     };
 }
 
-/// The effect that dials these addresses and, if there are any, these mailboxes.
+/// The effect that dials these addresses and, if there are any, these market boxes.
 pub(super) fn dial_effect(
     outbound_id: OutboundId,
     addresses: Vec<String>,
@@ -67,7 +69,7 @@ pub(super) fn dial_effect(
     }
 }
 
-/// Dials these addresses, and the mailboxes that an invitation or a counter code names.
+/// Dials these addresses, and the boxes that an invitation or a counter code names.
 pub(super) fn dial_inviter(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
@@ -81,7 +83,7 @@ pub(super) fn dial_inviter(
     Ok(())
 }
 
-/// Dials a person who chose an offer. Anybody can choose, so only their mailboxes at our own
+/// Dials a person who chose an offer. Anybody can choose, so only their boxes at our own
 /// markets are dialled.
 pub(super) fn dial_chooser(
     tx: &mut Tx<'_>,
@@ -100,7 +102,9 @@ pub(super) fn dial_chooser(
     Ok(())
 }
 
-/// Opens and closes a relationship's mailboxes, so that they match our markets and its state.
+/// Opens and closes our market boxes for one relationship, so that they match our markets and its
+/// state. Boxes at removed markets and those of an earlier release stay open while we hold grants
+/// of the peer, who may leave a revocation there.
 pub(super) fn update_mailboxes(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -140,8 +144,9 @@ pub(super) fn update_mailboxes(
     Ok(())
 }
 
-/// Has the driver open, after a start, those `previous` mailboxes that a relationship still uses,
-/// and its legacy ones.
+/// Has the driver open a relationship's market boxes again after a start: those at the `previous`
+/// markets that it still uses, and those that an earlier release made. Boxes at new markets have
+/// been opened already.
 fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<MarketAccess>) {
     let serves = BoxAudience::Peer(relationship.id);
     previous.retain(|mailbox| relationship.boxes.own_markets.contains(mailbox));
@@ -152,7 +157,9 @@ fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: 
 }
 
 impl EngineState {
-    /// Gives a relationship mailboxes if it needs them, before this profile is sent to the peer.
+    /// Gives a relationship market boxes if it needs them, before this profile is sent to the peer.
+    /// It needs them if neither side has an address that everybody can dial, or if its session goes
+    /// through a market.
     pub(super) fn provide_mailboxes(
         &self,
         tx: &mut Tx<'_>,
@@ -170,8 +177,8 @@ impl EngineState {
         update_mailboxes(tx, relationship)
     }
 
-    /// Moves the mailboxes of pairings to our present markets, and restarts the review of all
-    /// others.
+    /// Moves the boxes of invitations and of the counter to our present markets, and restarts the
+    /// pass that does the same for all relationships.
     pub(super) fn on_markets_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         invitation_boxes::apply_market_changes(tx)?;
         self.mailbox_review = Some(MailboxReview {
@@ -181,7 +188,8 @@ impl EngineState {
         self.review_mailboxes(tx)
     }
 
-    /// Updates the mailboxes of the review's next page of relationships.
+    /// Updates the market boxes of the next page of relationships, in the pass that follows a start
+    /// or a change of our markets. It does nothing if no pass is running.
     pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
             return Ok(());
@@ -211,7 +219,7 @@ impl EngineState {
             if is_first {
                 reopen_mailboxes(tx, &relationship, previous);
             } else if previous != relationship.boxes.own_markets {
-                // The peer may be reachable now, and has to learn our new mailboxes.
+                // The peer may be reachable now, and has to learn our new boxes.
                 tx.note_has_news(id);
             }
         }
@@ -225,8 +233,9 @@ impl EngineState {
             .is_some_and(|session| session.link.is_through_market())
     }
 
-    /// Whether we answer this peer's hello over a link that came through one of our mailboxes.
-    /// `None` for other links.
+    /// Whether we answer this peer's hello over a link that came through one of our market boxes. A
+    /// relationship's box admits only its own peer, and the counter's box admits all. `None` if the
+    /// link came through no box of ours.
     pub(super) fn mailbox_admits(
         &self,
         tx: &Tx<'_>,
@@ -244,7 +253,8 @@ impl EngineState {
         })
     }
 
-    /// Whether a link may carry this pairing request. An invitation's mailbox serves no other
+    /// Whether a link may carry this pairing request. A direct link and the counter's market box
+    /// carry any, and a relationship's box carries none. An invitation's box serves no other
     /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
         match (self.mailbox_links.get(&link), request) {
@@ -264,8 +274,9 @@ impl EngineState {
         }
     }
 
-    /// Tries the mailboxes of a pairing at whose address a stranger answered. Returns whether there
-    /// are any to try.
+    /// Starts a scanner's pairing over through the market boxes that its invitation names, because
+    /// a stranger may have answered at its address. Returns `false` if there are no boxes left to
+    /// try.
     pub(super) fn retry_pairing_through_mailboxes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -282,7 +293,7 @@ impl EngineState {
         Ok(true)
     }
 
-    /// Closes the mailboxes of finished invitations, except those that still carry a session.
+    /// Closes the boxes of finished invitations, except those that still carry a session.
     pub(super) fn close_invitation_mailboxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let mailbox_links = &self.mailbox_links;
         let protected_links = &self.protected_links;

@@ -50,7 +50,7 @@ pub(super) struct Search {
 }
 
 impl EngineState {
-    /// Dials an invitation's addresses and mailboxes in search of a known peer. The invitation's
+    /// Dials an invitation's addresses and boxes in search of a known peer. The invitation's
     /// secret is not used, so it may have expired.
     pub(super) fn search_moved_peer(
         &mut self,
@@ -118,6 +118,8 @@ impl EngineState {
         }
     }
 
+    /// Sends a hello to the peer that a search looks for, and registers the search under that
+    /// request's id. If no hello can be sent, the search moves on or fails.
     fn send_search_hello(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
         let Some(relationship) = Relationship::find(tx, search.peer)? else {
             return self.retry_or_fail_search(tx, search);
@@ -135,8 +137,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Handles a search's result. `answer` is the answer to its hello, or `None` if the dial or the
-    /// hello failed.
+    /// Handles the result of dialling a moved peer at its new addresses. `answer` is the answer to
+    /// our hello, or `None` if the dial or the hello failed. A refused hello is repeated once with
+    /// the restore keys, before the search moves on or fails.
     pub(super) fn on_search_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -213,8 +216,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Gives up the addresses that were dialled. After a refusal it dials the next endpoint, if
-    /// there is one. Otherwise the command is refused.
+    /// Handles a failed attempt to find a moved peer. If some node has refused a hello, it dials
+    /// the next host and port alone, if there is one. Otherwise the command is refused.
     fn retry_or_fail_search(&mut self, tx: &mut Tx<'_>, mut search: Search) -> StepResult<()> {
         if let Some((link, _)) = search.hello {
             self.close_link_if_unused(tx, link, None);
@@ -251,8 +254,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file.
-    /// Both are retried sooner while the end of a grant is undelivered.
+    /// Handles a failed attempt to reach a peer, or the loss of its link. Replies stop waiting for
+    /// it, and a fetch of its domain's file is scheduled, which may list a new address. The dial
+    /// and the fetch are repeated sooner while a revocation or a removal is undelivered.
     pub(super) fn on_peer_unreached(
         &mut self,
         tx: &mut Tx<'_>,

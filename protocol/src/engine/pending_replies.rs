@@ -47,7 +47,7 @@ pub struct RecallProgress {
     pub awaits_receipt: bool,
 }
 
-/// How far a kept message with a command's entries has come.
+/// How far the market post that carries a command's entries has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PostStage {
     /// None will be stored in time.
@@ -91,9 +91,10 @@ pub struct CopiesRead {
     pub reason: String,
 }
 
-/// A `PendingGet` command that waits for live values.
+/// A `Get` command that waits for live values.
 struct PendingGet {
     ticket: Ticket,
+    /// The values of the reply, with `None` for each live value that has not arrived.
     views: Vec<Option<FieldView>>,
     copies: CopiesRead,
     peer: String,
@@ -114,17 +115,21 @@ pub struct LiveRead {
     pub path: String,
 }
 
-/// All replies that wait.
+/// The replies to commands that wait for a peer. Each is removed when it is sent, at its deadline
+/// at the latest.
 #[derive(Default)]
 pub struct PendingReplies {
     replies: Vec<PendingReply>,
     gets: BTreeMap<u64, PendingGet>,
+    /// The live reads under way, by their nonce.
     reads: BTreeMap<[u8; 16], LiveRead>,
     next_get: u64,
 }
 
 impl PendingReplies {
-    /// Replies once all connected peers have acknowledged their entry, or at the deadline.
+    /// Replies to a command with its output and the status of each delivery. It replies once each
+    /// delivery is acknowledged or can make no more progress, which may be at once, and at the
+    /// latest after a timeout.
     pub fn reply_when_delivered(
         &mut self,
         tx: &mut Tx<'_>,
@@ -148,7 +153,8 @@ impl PendingReplies {
         }
     }
 
-    /// Records that a peer has acknowledged our log up to `through`.
+    /// Marks the awaited entries to a peer up to the sequence `through` as delivered, and sends the
+    /// replies that are then ready.
     pub fn on_acknowledged(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, through: u64) {
         for (pending, delivery) in self.deliveries_to(relationship) {
             if pending.sequence.is_some_and(|sequence| sequence <= through) {
@@ -169,7 +175,8 @@ impl PendingReplies {
             .collect()
     }
 
-    /// Moves the replies that wait for a post to this peer from one stage to the next.
+    /// Moves each awaited market post to this peer from the stage `from` to `to`, and sends the
+    /// replies that are then ready. A stored post raises its delivery's status to `Kept`.
     pub fn advance_post(
         &mut self,
         tx: &mut Tx<'_>,
@@ -207,7 +214,8 @@ impl PendingReplies {
         self.send_replies_where(tx, PendingReply::is_ready);
     }
 
-    /// Records a peer's receipt of all that we have recalled.
+    /// Marks the awaited revocations to a peer as delivered, since it has confirmed our recall.
+    /// Sends the replies that are then ready.
     pub fn on_recall_confirmed(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         for (_, delivery) in self.recalls_to(relationship) {
             *delivery = Delivery::Delivered;
@@ -215,6 +223,7 @@ impl PendingReplies {
         self.send_replies_where(tx, PendingReply::is_ready);
     }
 
+    /// The deliveries to one peer in all waiting replies, each with its status so far.
     fn deliveries_to(
         &mut self,
         relationship: RelationshipId,
@@ -225,6 +234,7 @@ impl PendingReplies {
             .filter(move |(pending, _)| pending.relationship == relationship)
     }
 
+    /// The progress and the status so far of each awaited delivery to this peer that has a recall.
     fn recalls_to(
         &mut self,
         relationship: RelationshipId,
@@ -233,7 +243,8 @@ impl PendingReplies {
             .filter_map(|(pending, delivery)| Some((pending.recall.as_mut()?, delivery)))
     }
 
-    /// Stops waiting for a peer that disconnected, and fails the live reads from it.
+    /// Stops waiting for the acknowledgements of a peer that can no longer send them, as after a
+    /// disconnect, and fails the live reads from it.
     pub fn stop_waiting_for(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         for (pending, _) in self.deliveries_to(relationship) {
             pending.sequence = None;
@@ -267,7 +278,8 @@ impl PendingReplies {
         }
     }
 
-    /// Registers a command that reads several values, some of them live. Returns its id.
+    /// Registers a `Get` command that waits for live values, and returns its id. `views` has `None`
+    /// in the place of each live value.
     pub(crate) fn start_get(
         &mut self,
         tx: &Tx<'_>,
@@ -308,8 +320,9 @@ impl PendingReplies {
             .cloned()
     }
 
-    /// Fills in the value of a live read. If that completes its command, it replies, and returns
-    /// the peer and the stored copies in the reply, which count as used only now.
+    /// Fills in the value of the live read with this nonce. If that was the last one of its
+    /// command, it sends the reply. Only then does it return the lender and the stored copies in
+    /// that reply, whose use the caller has to count.
     pub fn complete_live_read(
         &mut self,
         tx: &mut Tx<'_>,
@@ -362,7 +375,7 @@ impl PendingReplies {
         }
     }
 
-    /// When the next answer is due.
+    /// The earliest deadline of a waiting command, on the monotonic clock.
     #[must_use]
     pub fn next_at(&self) -> Option<Duration> {
         let replies = self.replies.iter().map(|reply| reply.deadline);
@@ -380,7 +393,8 @@ impl PendingDelivery {
         self.sequence.is_none() && self.post_stage.is_final() && is_recall_settled
     }
 
-    /// What a reply says of this delivery, which has reached `state`.
+    /// The status to report for this delivery, which has reached `state`. It includes the obstacle
+    /// unless the entry has arrived.
     fn into_status(self, state: Delivery) -> DeliveryStatus {
         let post_stage = match self.recall {
             Some(recall) => recall.post_stage,

@@ -52,8 +52,9 @@ impl EngineState {
         self.dial_peers_with_stale_address(tx, None)
     }
 
-    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per
-    /// tick. A person dials all peers anyway.
+    /// Queues a dial to each offline peer that knows an outdated address of ours, for the page of
+    /// relationships after `after`. It sets the cursor from which the next tick continues. A person
+    /// dials all peers anyway, and skips this.
     pub(super) fn dial_peers_with_stale_address(
         &mut self,
         tx: &mut Tx<'_>,
@@ -82,7 +83,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Whether the profile that a peer last got has no address, or one that we have left.
+    /// Whether the profile that we last sent to a peer has no address, or one that we no longer
+    /// listen on. It is `false` while our network is down.
     fn knows_stale_address(&self, peer: &Relationship) -> bool {
         let Some(sent) = &peer.announced_profile else {
             return false;
@@ -113,8 +115,8 @@ impl EngineState {
         dialable_addresses(&self.listen_addresses)
     }
 
-    /// Our profile for this peer. Each peer gets a random `mailbox`, which is the topic for its
-    /// hints, since a shared one would let peers link us.
+    /// Our profile for this peer. Its `mailbox` is the number of the gossip topic for hints. Each
+    /// peer gets a random one, since a shared one would let peers link us.
     pub(super) fn profile_for(&self, relationship: &Relationship) -> Profile {
         let mut profile = self.profile_with_mailbox(relationship.mailbox);
         // A remote peer cannot use a loopback address, and companies could link us by its port.
@@ -129,13 +131,14 @@ impl EngineState {
         profile
     }
 
-    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after
-    /// confirmation, before any hint.
+    /// Our profile during pairing. Its `mailbox`, the gossip topic for hints, is a random
+    /// placeholder. The real one follows after confirmation, before any hint.
     pub(super) fn pairing_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let [mailbox] = tx.random_bytes();
         self.profile_with_mailbox(mailbox % MAILBOXES)
     }
 
+    /// Our profile, with `mailbox` as the number of the gossip topic for hints.
     fn profile_with_mailbox(&self, mailbox: u8) -> Profile {
         Profile {
             name: self.settings.name.clone(),

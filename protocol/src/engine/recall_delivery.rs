@@ -2,7 +2,7 @@
 //! (`docs/PROTOCOL.md` §15.4).
 //!
 //! A recall goes over each link that we dial for its peer, over the link of a session, to the
-//! addresses that the peer had before a restore, and into its present and former mailboxes. Where a
+//! addresses that the peer had before a restore, and into its present and former boxes. Where a
 //! session carries the revocation in the log, the recall waits a few seconds, and is then usually
 //! unnecessary.
 
@@ -40,7 +40,8 @@ use crate::{
 /// The longest time between two attempts. They begin [`POST_DELAY`] apart, and the time doubles.
 const REPEATED_WITHIN: Duration = Duration::from_secs(3_600);
 
-/// The recalls that are planned or under way.
+/// The recalls that are planned or under way. It is in memory only, and [`Self::resume`] plans the
+/// stored recalls again at each start.
 pub(super) struct RecallSender {
     /// Plans the attempts, and tracks their posts.
     pub(super) scheduler: PostScheduler,
@@ -49,6 +50,7 @@ pub(super) struct RecallSender {
     /// The peers whose recall has not been posted since the start. A market may have lost the last
     /// post unnoticed.
     unposted: BTreeSet<RelationshipId>,
+    /// The running dials to peers' addresses from before a restore.
     dials: BTreeMap<OutboundId, RelationshipId>,
     requests: BTreeMap<OutboundId, PendingRecall>,
 }
@@ -81,6 +83,7 @@ impl RecallSender {
         Ok(())
     }
 
+    /// Forgets the recalls that waited for a receipt over a link that has closed.
     pub(super) fn on_link_down(&mut self, link: Link) {
         self.requests.retain(|_, request| request.link != link);
     }
@@ -92,6 +95,7 @@ impl RecallSender {
             || self.scheduler.contains(outbound_id)
     }
 
+    /// Whether a recall waits for its receipt over this link.
     pub(super) fn uses_link(&self, link: Link) -> bool {
         self.requests.values().any(|request| request.link == link)
     }
@@ -105,6 +109,7 @@ impl EngineState {
                 continue;
             };
 
+            // If a session can deliver the revocation in the log, the recall waits for that first.
             let is_log_enough = !peer.is_doubted()
                 && !peer.is_paused_by_peer()
                 && !recalls::may_lack_grants(tx, &peer)?;
@@ -121,8 +126,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Sends the recall of the next peer that is due by every route, and schedules the next
-    /// attempt.
+    /// Sends the recall of the next peer that is due by every route: its session, its addresses
+    /// from before a restore if it is doubted, and its market boxes. If nothing was posted, it
+    /// schedules the next attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recall_sender.scheduler.take_due(tx.now.running) else {
             return Ok(());
@@ -146,6 +152,7 @@ impl EngineState {
 
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;
         if !is_posted {
+            // Waiting for as long as the recall is old doubles the interval each time.
             let age = tx
                 .wall()
                 .since(Recalls::load_or_default(tx, id)?.changed_at);
@@ -222,7 +229,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Posts a recall to the peer's mailboxes if that is needed and due. Returns whether it did.
+    /// Posts a recall to the peer's market boxes if that is needed and due. `failures` counts the
+    /// posts that failed before. Returns whether it posted.
     fn post_recall_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -255,6 +263,8 @@ impl EngineState {
             sealed,
         }
         .encode();
+        // The type is shared with kept messages. For a recall, `through` holds its version, and
+        // `log` and `acknowledges` are not used.
         let flight = PostInFlight {
             peer: peer.id,
             digest,
@@ -332,8 +342,8 @@ impl EngineState {
         self.on_recall_post_ended(tx, outbound_id, PostOutcome::Failed)
     }
 
-    /// Handles the answer to a recall. Anybody may have answered, so one that does not verify is
-    /// dropped.
+    /// Handles the answer to a recall, and stores the receipt in it. Anybody may have answered, so
+    /// one that does not verify is dropped.
     pub(super) fn on_recall_answer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -375,8 +385,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Answers a recall that came over a link. All failures look the same, so that nobody learns
-    /// which routes exist.
+    /// Applies a recall that came over a link, and answers with a signed receipt. All failures are
+    /// answered with `Unknown`, so that nobody learns which routes exist.
     pub(super) fn answer_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -405,8 +415,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Applies a post if it is a recall. The mailbox of one peer accepts only the recalls of
-    /// `only_from`, and that of the counter accepts anybody's.
+    /// Applies a market post if it is a valid recall. `only_from` is the peer whose box the post
+    /// came from, and no other peer's recall is accepted there. It is `None` for the counter's box,
+    /// which accepts the recall of any peer.
     pub(super) fn receive_posted_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -423,6 +434,8 @@ impl EngineState {
     }
 }
 
+/// Encrypts our recall for a peer. It is addressed by the route id from the pairing, which even a
+/// restored copy of the peer knows.
 fn seal_recall(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> StoreResult<Vec<u8>> {
     let route = incarnation::their_first_route(tx, peer)?;
     Ok(recall.seal(route, &peer.recall_binding(Direction::Given), tx.rng))

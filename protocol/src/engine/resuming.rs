@@ -43,8 +43,9 @@ struct RestoreSession {
 }
 
 impl EngineState {
-    /// Handles a session message. Under the restore keys nothing counts until one side has offered
-    /// its new log.
+    /// Handles a decrypted session message: an objection to the session, a dismissal by a full
+    /// company, or a sync. In a session under the restore keys, no sync is processed until one side
+    /// has offered its new log.
     pub(super) fn on_session_message(
         &mut self,
         tx: &mut Tx<'_>,
@@ -69,6 +70,8 @@ impl EngineState {
             return Ok(());
         };
 
+        // We have objected to this session, so its content is ignored. A message under the keys
+        // from before a restore proves that the replaced home still runs.
         if let Some(ours) = state.objection {
             if ours == Objection::Replaced {
                 claim::freeze_as_contested(tx, &mut relationship)?;
@@ -80,8 +83,9 @@ impl EngineState {
         }
 
         if let Some(theirs) = objection {
-            // The restore keys are in every backup, so they must not be enough to freeze the
-            // relationship.
+            // `Replaced` freezes the relationship, so it is ignored under the restore keys, which
+            // are in every backup. The other objections answer the offer of a log, and count only
+            // there.
             if resuming != (theirs == Objection::Replaced) {
                 claim::on_objection(tx, &mut relationship, theirs)?;
             }
@@ -90,7 +94,7 @@ impl EngineState {
         }
 
         if let Some(dismissal) = dismissal {
-            // Nor must they be enough to keep us away.
+            // The restore keys must not be enough to keep us away either.
             if !resuming {
                 self.on_dismissed(tx, id, dismissal)?;
             }
@@ -139,8 +143,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Decides whether to believe a peer that offers a new log (`docs/PROTOCOL.md` §7.3), and
-    /// accepts or rejects the offer.
+    /// Decides whether to believe a restored peer that offers a new log (`docs/PROTOCOL.md` §7.3),
+    /// and accepts or rejects the offer.
     fn on_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -149,6 +153,7 @@ impl EngineState {
         offer: &LogOffer,
         sync: SyncMessage,
     ) -> StepResult<()> {
+        // An offer was accepted in this session already, so this can only be its repetition.
         if !context.resuming {
             return self.accept_log_offer(tx, context, relationship, offer, sync, None);
         }
@@ -188,8 +193,9 @@ impl EngineState {
         self.accept_log_offer(tx, context, relationship, offer, sync, admitted)
     }
 
-    /// Switches to the offered log, processes the message that came with it, and makes the session
-    /// an ordinary one.
+    /// Switches to the log that a restored peer offers, processes the message that came with it,
+    /// and makes the session an ordinary one. `admitted` is the decision to accept a new log, which
+    /// may pause the peer. It is `None` if the offer needed no such decision.
     fn accept_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -250,7 +256,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Rejects the offer of a log, and sends the reason to its sender.
+    /// Rejects a restored peer's offer of a log, and sends it the objection. If the reason is that
+    /// another node is connected as this peer, it also checks that the other node is alive.
     fn reject_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -263,13 +270,14 @@ impl EngineState {
         if objection == Objection::InUse {
             self.sessions.challenge(id);
         }
+        // If the peer sent the request, our answer carries the objection.
         if requester == Requester::Us {
             self.send_objection(tx, session);
         }
         self.dial_again_later(tx, id);
     }
 
-    /// Sends a request in a session that was set aside, which then carries only our objection.
+    /// Sends a request that carries only our objection, in a session to which we have objected.
     pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         let outbound_id = self.new_outbound_id();
         let link = session.link;
@@ -291,8 +299,9 @@ impl EngineState {
         }
     }
 
-    /// Records that two nodes claim to be the peer, if this answer shows that the connected one is
-    /// alive after another offered to replace it.
+    /// Records that two nodes claim to be the peer, if that follows from the answer to our request
+    /// `counter`. It does if the request checked that the connected node is alive, after another
+    /// node offered to replace it.
     pub(super) fn detect_rival(
         &mut self,
         tx: &mut Tx<'_>,
@@ -307,7 +316,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Forgets our log's first chain value once the peer has acknowledged the first entry.
+    /// Deletes the secret with which we offered our new log after a restore (its first chain
+    /// value), once the peer has acknowledged that log's first entry.
     fn forget_offer_if_acknowledged(
         &mut self,
         tx: &mut Tx<'_>,

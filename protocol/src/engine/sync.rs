@@ -64,7 +64,9 @@ pub(super) enum Presence {
 }
 
 impl EngineState {
-    /// Marks a session as authenticated, once the peer has shown that it holds the keys.
+    /// Marks a session as authenticated, once the peer has shown that it holds the keys, and sends
+    /// the peer what is pending. A session under the restore keys only starts a sync, in which a
+    /// new log can be offered.
     pub(super) fn on_session_authenticated(
         &mut self,
         tx: &mut Tx<'_>,
@@ -92,6 +94,7 @@ impl EngineState {
         };
 
         self.clear_denials(tx, id)?;
+        // Our ordinary dials send the recall as soon as their link is up.
         if !self.outbound_links.contains_key(&link) {
             self.send_recall(tx, &relationship, link)?;
         }
@@ -169,19 +172,21 @@ impl EngineState {
         Ok(())
     }
 
-    /// Appends the due changes of all our grants to a peer.
+    /// Appends the queued changes of each of our grants to a peer, as far as they fit into one
+    /// entry for each grant. A grant whose last values are unacknowledged is skipped.
     pub(super) fn deliver_all_due(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
         for mut grant in delivery::grants_due_to(tx, relationship.id)? {
-            delivery::cut_next_entry(tx, relationship, &mut grant)?;
+            delivery::append_next_entry(tx, relationship, &mut grant)?;
         }
         Ok(())
     }
 
-    /// Schedules the renewal of our head at half of the shortest lease that we lend to this peer.
+    /// Schedules how often a connected peer gets a newly signed head, which extends the leases on
+    /// its copies. The interval is half of the shortest lease among our active grants to it.
     pub(super) fn schedule_head_renewal(
         &mut self,
         tx: &Tx<'_>,
@@ -202,8 +207,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Starts or stops asking a lender for a new head. A head from the future renews no lease, and
-    /// by itself the lender sends the next one only after half a lease.
+    /// Starts to ask a lender regularly for a new head if its last one was dated too far ahead of
+    /// our clock, and stops otherwise. Such a head renews no lease, and by itself the lender sends
+    /// the next one only after half a lease.
     pub(super) fn schedule_head_requests(
         &mut self,
         tx: &Tx<'_>,
@@ -224,7 +230,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Sends our profile if it changed since this peer last got it.
+    /// Appends our profile to a peer's log if anything in it has changed since we last sent it,
+    /// including our market boxes, our domain and the terms that we accept.
     pub(super) fn send_profile_if_changed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -286,8 +293,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Puts a connected company that lacks entries on the waiting list. Unlike a person, it would
-    /// not dial us again if we crashed now.
+    /// If we are a company, puts a connected peer on the stored list of peers to dial, provided
+    /// that it is a company too and lacks entries of ours. Unlike a person, it would not dial us
+    /// again if we crashed now.
     pub(super) fn add_company_to_waiting_list(
         &mut self,
         tx: &mut Tx<'_>,
@@ -331,6 +339,8 @@ impl EngineState {
         // Only an answer to a request of ours shows that the peer got our acknowledgement. After
         // that, the two can disconnect.
         state.needs_request = std::mem::take(&mut state.is_unconfirmed) || is_settled(tx, id)?;
+        // The answer carries this peer's news. Those of the other peers are put back for the end of
+        // the step.
         for other in tx.take_peers_with_news() {
             if other == id {
                 self.add_company_to_waiting_list(tx, id)?;
@@ -358,8 +368,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our
-    /// revocations. A pending peer is exempt, since it writes one entry at most.
+    /// Whether this peer's entries are limited to a small quota of writes. That applies while the
+    /// disk is nearly full, so that no peer can fill it and block our revocations. A pending peer
+    /// is exempt, since it writes one entry at most.
     pub(super) fn is_held_to_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
         if !self.is_disk_low {
             return Ok(false);
@@ -368,7 +379,8 @@ impl EngineState {
             .is_some_and(|relationship| relationship.state != PeerState::Pending))
     }
 
-    /// Updates the in-memory state from the notes that the step has left so far.
+    /// Acts on the [`Note`]s that the step has left so far. Lower layers can't reach the engine's
+    /// in-memory state, so they leave a note in the transaction for each change that concerns it.
     pub(super) fn apply_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for note in tx.take_notes() {
             match note {
@@ -422,7 +434,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Records that our user confirmed that the words match.
+    /// Confirms a pairing on our side: it appends our `Paired` entry, and completes the pairing if
+    /// the peer has confirmed too. It does nothing if we have confirmed already.
     pub(super) fn confirm_pairing_locally(
         &mut self,
         tx: &mut Tx<'_>,
@@ -474,7 +487,8 @@ impl EngineState {
     }
 
     /// Checks that a lender's answer matches our live read, and queues its value or refusal for the
-    /// waiting command.
+    /// waiting command. `value` is the result of decrypting the answer's payload, if it had one. An
+    /// answer that no read waits for is ignored.
     fn on_live_read_answer(
         &mut self,
         tx: &Tx<'_>,
@@ -551,8 +565,9 @@ impl EngineState {
     }
 }
 
-/// Does the upkeep that has to wait until a peer is known to be online: it forgets a lost mailbox,
-/// and gives a relationship of an earlier release its live keys.
+/// Does the upkeep that has to wait for a message from the peer, which it wrote at `written_at`. It
+/// clears the record that our market box for the peer was lost, and gives a relationship of an
+/// earlier release the live keys, which no backup holds.
 pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,

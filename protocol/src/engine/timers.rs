@@ -153,6 +153,7 @@ fn until_wall_time(at: Option<Timestamp>, now: Now) -> Option<Duration> {
     at.map(|at| at.since(now.wall))
 }
 
+/// The time until a timer is due that has no schedule: zero if it has work, and otherwise `None`.
 fn immediately_if(has_work: bool) -> Option<Duration> {
     has_work.then_some(Duration::ZERO)
 }
@@ -194,21 +195,28 @@ impl EngineState {
         Ok(())
     }
 
+    /// Requests a sync in each session whose signed head is due for renewal, and sets the timer for
+    /// the next.
     fn renew_heads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
         Ok(())
     }
 
+    /// Schedules the dials to the full companies that had dismissed us, once it is time to return.
     fn begin_visits(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.dialler.begin_visits(tx.now);
         Ok(())
     }
 
+    /// Acts on the stored deadlines that have passed, such as the ends of grants, and sets the
+    /// timer for the next.
     fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_deadline = cases::run_due_deadlines(tx)?;
         Ok(())
     }
 
+    /// Computes the next page of the tags by which we recognise gossip hints. They change every
+    /// hour.
     fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.are_hints_stale = self.hints.refresh(tx)?;
         Ok(())
@@ -232,6 +240,8 @@ impl EngineState {
         Ok(())
     }
 
+    /// The time until our addresses are to be announced: zero while pages of peers are left, and
+    /// otherwise the time until a change has settled.
     fn next_announcement_in(&self, now: Now) -> Option<Duration> {
         immediately_if(self.announce_cursor.is_some())
             .or(until_monotonic(self.addresses_settle_at, now))

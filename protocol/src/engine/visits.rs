@@ -30,14 +30,17 @@ const RECHECK_AFTER: Duration = Duration::from_millis(500);
 const AWAY_MIN: Duration = Duration::from_secs(1);
 
 impl EngineState {
-    /// When to end sessions. `None` unless this is a company with too many.
+    /// When to dismiss idle sessions next, on the monotonic clock. `None` unless this is a company
+    /// with too many sessions.
     pub(super) fn next_dismissal(&self) -> Option<Duration> {
         let is_overfull = self.settings.kind == NodeKind::Company
             && self.sessions.surplus(self.protected_links.len()) > 0;
         is_overfull.then_some(self.dismissals_resume_at)
     }
 
-    /// Ends the idle sessions that are too many.
+    /// Ends idle sessions while a company has too many. A peer is told when to return, unless its
+    /// program can't read that, in which case it is just disconnected. If too few sessions are
+    /// idle, it checks again shortly.
     pub(super) fn dismiss_surplus_sessions(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.sessions.drop_spares();
         self.clean_up_ended_sessions(tx)?;
@@ -104,7 +107,8 @@ impl EngineState {
         self.sessions.remove_peer(peer);
     }
 
-    /// Notes when to return to a peer that is about to disconnect.
+    /// Schedules our return to a full company that is about to disconnect us. The wait that it asks
+    /// for is clamped to our own bounds.
     pub(super) fn on_dismissed(
         &mut self,
         tx: &Tx<'_>,
@@ -119,14 +123,15 @@ impl EngineState {
         Ok(())
     }
 
-    /// Whether our entries are expected to reach a peer within moments: it is connected, or we left
-    /// only because it was full.
+    /// Whether our entries are expected to reach a peer within moments: it is connected, or it is a
+    /// full company that dismissed us and that we can dial again.
     pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
         self.sessions.is_connected(peer) || self.dialler.next_visit(peer).is_some()
     }
 
-    /// Whether a peer may be online although it is not connected, because one of the two sides is
-    /// full.
+    /// Whether a peer may be online although it is not connected, because one side may have
+    /// dismissed the other for lack of room. That is so if we are a company with many sessions, or
+    /// the peer has told us when to return.
     pub(super) fn may_be_visiting(&self, peer: RelationshipId) -> bool {
         let is_nearly_full = self.settings.kind == NodeKind::Company
             && self.sessions.connected_count() > IDLE_SESSIONS_MAX / 2;
@@ -154,7 +159,8 @@ fn classify_guest(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<GuestKind> {
     )
 }
 
-/// A quarter of the shortest lease in either direction, and [`VISIT_WITHIN`] at most.
+/// The longest time that a dismissed peer may stay away: a quarter of the shortest lease in either
+/// direction, and [`VISIT_WITHIN`] at most.
 fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Duration> {
     let grants = Grant::load_open_with(tx, peer)?;
     let leases = grants

@@ -77,6 +77,7 @@ impl Task for NotifyBreach {
                 ignore_peer_too_old(log::append(tx, peer, &notice, None))?;
             }
         }
+        // Only a full page can have a next one.
         Ok((names, page.get(PEERS_PER_PAGE - 1).map(|last| last.id)))
     }
 }
@@ -130,11 +131,13 @@ pub struct Breach {
 
 impl Coded for Breach {}
 
+/// The key prefix of the breach notices that we received from this peer.
 fn notices_key(peer: RelationshipId) -> Key {
     Key::table(Table::Breaches).join(peer.as_bytes())
 }
 
-/// Stores a peer's notice, limited to our grants to that peer. A repeated notice is stored once.
+/// Stores a peer's breach notice, limited to our grants to that peer. Other kinds of notice are
+/// ignored, and so is a repetition of one that the user has not dealt with yet.
 pub(crate) fn store_notice(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -190,6 +193,7 @@ pub(crate) fn store_notice(
     Ok(())
 }
 
+/// The id of a breach notice as users see it: the first four bytes, in hexadecimal.
 fn short_id(id: [u8; 16]) -> String {
     hex(&id[..4])
 }

@@ -79,24 +79,28 @@ pub enum DeviceEntry {
     },
 }
 
-/// The row of a relationship that our person has marked.
+/// The state of the link with another device of our user. [`MarkDevice`] creates it, so a
+/// relationship is "marked" as a device exactly if it has this row.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct DeviceRow {
+    /// Whether we have sent [`DeviceEntry::Marked`].
     has_sent_mark: bool,
+    /// Whether we have received [`DeviceEntry::Marked`].
     is_marked_there: bool,
     /// The digest of the state that we last sent, and the sequence of its entry.
     sent: Option<(Hash, u64)>,
-    /// What it last showed, and when that came.
+    /// The state that the device last sent, and when it arrived.
     their_state: Option<(DeviceState, Timestamp)>,
     /// Its grants that we have asked it to revoke, for as long as it lists them.
     requested: Vec<GrantId>,
+    /// Whether our side closed the relationship.
     is_blocked_here: bool,
-    /// The fields of the details that we had when we last looked.
+    /// The names of our own [`DETAILS`] that had a value at the last sync.
     our_fields: Vec<String>,
     /// The details that we have removed, and when. What the device wrote before that is not stored
     /// here.
     removed: Vec<(String, Timestamp)>,
-    /// Which of the grants in its state have not reached their holders, or whose end has not.
+    /// The grants in `their_state` whose creation or revocation has not reached the holder.
     undelivered: Vec<UndeliveredGrant>,
 }
 
@@ -117,6 +121,8 @@ impl DeviceRow {
         Ok(devices)
     }
 
+    /// Whether the link with this device is waiting for its confirmation, established, or ended for
+    /// good. A restore on either side ends it, as does a closed or frozen relationship.
     fn link_state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
         // A restore on either side begins a new log.
         let has_first_logs = log::load_own(tx, peer)?.log == peer.my_first_log
@@ -129,15 +135,16 @@ impl DeviceRow {
         })
     }
 
-    /// Drops our last state, in case the peer has not fetched it yet.
+    /// Drops the payload of our last [`DeviceEntry::State`], so that the peer no longer gets it if
+    /// it has not fetched it yet. The caller saves the row.
     fn drop_sent_state(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
         if let Some((_, sequence)) = self.sent.take() {
             log::drop_payload(tx, peer.id.scope(peer.my_first_log), sequence);
         }
     }
 
-    /// Notes the details that we have removed since the last look, and drops the device's values of
-    /// them.
+    /// Records which of our own contact details the user has removed since the last call, and
+    /// deletes the same fields from our copy of the other device's state.
     fn follow_removals(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         let fields = state::load_details(tx)?
             .into_iter()
@@ -175,14 +182,16 @@ impl DeviceRow {
         self.their_state = Some((state, now));
     }
 
-    /// Saves a row that has lost values, which then go from the store's old bytes too.
+    /// Saves the row after values were removed from it, and schedules a rotation of its storage
+    /// key, so that the old values cannot be recovered from the disk.
     fn save_shredding(&self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         tx.put(&Key::device(id), self);
         Job::schedule_reseal(tx, Key::device(id).bucket())
     }
 }
 
-/// If this entry of ours carries our latest state to a device, whether that is still linked.
+/// Checks whether `entry`, given as log and sequence, is our latest [`DeviceEntry::State`] to this
+/// peer. Returns `None` if it is not, and otherwise whether the device is still linked.
 pub fn state_sent_in(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -198,8 +207,8 @@ pub fn state_sent_in(
     Ok(Some(row.link_state(tx, peer)? == LinkState::Linked))
 }
 
-/// Handles our own end of a relationship. A device's grants stay listed, since its owner may have
-/// lost it.
+/// If the peer is a device, records that we closed the relationship, and deletes our copy of its
+/// contact details. Its grants stay listed, since its owner may have lost it.
 pub(crate) fn handle_closed_by_us(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(mut row) = DeviceRow::find(tx, peer.id)? else {
         return Ok(());
@@ -212,8 +221,8 @@ pub(crate) fn handle_closed_by_us(tx: &mut Tx<'_>, peer: &Relationship) -> Store
     row.save_shredding(tx, peer.id)
 }
 
-/// Handles the peer's end of a relationship. This may be the lost device, so it retains nothing of
-/// the other.
+/// If the peer is a device and has closed the relationship, deletes our copy of its state. We may
+/// be the device that was lost, and so must retain nothing of the other.
 pub(crate) fn handle_closed_by_peer(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(mut row) = DeviceRow::find(tx, peer.id)? else {
         return Ok(());
@@ -239,6 +248,8 @@ impl EntryHandler for DeviceEntry {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
+    /// Accepts entries only from a peer that our user marked as a device: `Marked` while the link
+    /// is waiting, and the others once it is established.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let Some(row) = DeviceRow::find(tx, peer.id)? else {
             return Ok(None);
@@ -260,6 +271,7 @@ impl EntryHandler for DeviceEntry {
         let mut row = DeviceRow::find(tx, peer.id)?.unwrap_or_default();
         match (entry.body(), entry.payload()) {
             (Self::TakeBack { grant }, _) => return revoke_for_device(tx, *grant),
+            // The device dropped this payload, since it has a newer state.
             (Self::State, None) => return Ok(()),
             (Self::State, Some(payload)) => {
                 let state = DeviceState::decode(payload)
@@ -290,7 +302,8 @@ impl EntryHandler for DeviceEntry {
     }
 }
 
-/// Revokes a grant as if our person had asked here. One that has ended meanwhile is left as it is.
+/// Revokes one of our grants at the request of a linked device, as if the user had asked here. A
+/// grant that has ended meanwhile is left as it is.
 fn revoke_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
     let Some((holder, mut grant)) = state::active_grants(tx)?
         .into_iter()

@@ -74,7 +74,8 @@ pub struct OwnOfferView {
     pub takes_terms: bool,
     /// Why it can no longer be chosen.
     pub ended: Option<Ending>,
-    /// The markets that it is for, each with whether it has the offer, or else its withdrawal.
+    /// The markets that it is posted to, each with whether the market has received the current
+    /// post. That is the offer, or its withdrawal once it was withdrawn.
     pub markets: Vec<(MarketUrl, bool)>,
     /// Up to a thousand of those who chose it, newest first.
     pub chosen_by: Vec<ChosenBy>,
@@ -91,6 +92,8 @@ pub struct ChosenBy {
     pub at: Timestamp,
 }
 
+/// Builds the seller's view of an offer or quote: whom it is for, how far it was delivered, and who
+/// chose it.
 fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
     let mut chosen_by = Vec::new();
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
@@ -285,7 +288,8 @@ impl Task for ListStandingOffers {
     }
 }
 
-/// Does what is due for an offer: its end, or its removal.
+/// Handles an offer's deadline: drops its post if that has expired, takes an expired offer off the
+/// list of standing offers, and deletes the offer once its retention time is over.
 pub(crate) fn handle_deadline(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     let Some(mut own) = OwnOffer::find(tx, id)? else {
         return Ok(());
@@ -302,7 +306,8 @@ pub(crate) fn handle_deadline(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     own.remove_when_due(tx)
 }
 
-/// Drops the wishes and the following of a relationship that is closed.
+/// Deletes the wishes, the subscription to offers and our promise to sign terms of a relationship
+/// that was closed.
 pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     terms::promised::delete(tx, peer.id)?;
     for wish in PeerWish::load_open_with(tx, peer.id)? {

@@ -40,6 +40,8 @@ impl EntryHandler for Paired {
         Ok(Some(()))
     }
 
+    /// Records that the peer has confirmed the pairing, and stores the profile, the live key and
+    /// the capabilities that came with the confirmation.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -143,7 +145,8 @@ fn handle_closed_by_peer(
                 if grant.is_revocable() {
                     revoke(tx, relationship, &mut grant, &indexes)?;
                 }
-                // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
+                // `Closed` does not confirm a purge. But if the holder's `Purged` came before it,
+                // the purge may be complete now.
                 grant.mark_purged(tx, &[]);
             }
         }
@@ -159,8 +162,8 @@ fn handle_closed_by_peer(
         crate::exchanges::devices::handle_closed_by_peer(tx, relationship)?;
     }
 
-    // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause
-    // another.
+    // `Note::Ended` can cause a post at a market, which the peer's quota does not limit. So a
+    // repeated `Closed` causes one only if we have appended entries.
     if !was_closed || log::load_own(tx, relationship)?.next_sequence > next_sequence_before {
         tx.note(Note::Ended(relationship.id));
     }

@@ -89,7 +89,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-/// Appends a step to our log, and returns its bytes for the transcript.
+/// Appends one message of the key rotation to our log, and returns its bytes for the transcript.
 fn send_step(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -151,7 +151,8 @@ pub(crate) fn handle_step(
     }
 }
 
-/// The scanner answers `Start`, or stores it for [`reply_if_due`] if it comes too early.
+/// Handles the inviter's `Start` of a key rotation, on the scanner's side. Replies at once, or
+/// stores it for [`reply_if_due`] if rotations come too often.
 fn handle_start(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -221,6 +222,8 @@ fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> StepResult<(Vec<u8>, SecretKey
     Ok((ciphertext.to_vec(), secret))
 }
 
+/// Recovers the secret that the peer encapsulated for our X-Wing key. A bad ciphertext is the
+/// peer's misbehaviour.
 fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> StepResult<SecretKey> {
     let ciphertext = ciphertext.try_into().map_err(|_| Misbehaviour::Malformed)?;
     let opened = XWingSecret::from_bytes(secret.bytes()).decapsulate(ciphertext);
@@ -262,7 +265,9 @@ fn send_reply(
     Ok(())
 }
 
-/// The inviter answers `Reply`: it has both secrets, and its log continues in the new chain.
+/// Handles the scanner's `Reply` in a key rotation, on the inviter's side. With both new secrets
+/// known, it sends `Finish`, derives the new keys, and switches our log to its new key chain. The
+/// peer's log switches when `Done` arrives.
 fn send_finish(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -305,7 +310,9 @@ fn send_finish(
     Ok(())
 }
 
-/// The scanner answers `Finish`: both logs continue in the new chains.
+/// Handles the inviter's `Finish` in a key rotation, on the scanner's side. It derives the new
+/// keys, sends `Done` as the last entry under the old ones, and switches both logs to their new key
+/// chains.
 fn send_done(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -425,8 +432,8 @@ pub(crate) fn drop_older_generations(
     Ok(())
 }
 
-/// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry
-/// per grant.
+/// Rotates the field keys of each active grant of ours to this peer that delivers updates. The
+/// fresh random keys are sent in one entry per grant.
 pub(crate) fn rotate_field_keys(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     for mut grant in Grant::load_open_with(tx, relationship.id)? {
         let is_following = grant.mode.delivers_updates() && grant.is_lending(tx.wall());

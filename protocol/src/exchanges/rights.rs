@@ -72,7 +72,8 @@ id!(
     /// The id of a rights request.
     RequestId, "r-");
 
-/// One request's row, on either side.
+/// The stored state of one rights request, on either side. It is created when the request is sent
+/// or arrives, and deleted once it has ended and is no longer retained as proof.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
     pub(crate) relationship: RelationshipId,
@@ -103,8 +104,11 @@ impl Coded for Request {}
 /// What the next deadline is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Alarm {
+    /// The company's answer is due.
     AnswerDue,
+    /// The answer is overdue, and the two sides of a closed relationship stop dialling each other.
     StopCalling,
+    /// No deadline is left.
     None,
 }
 
@@ -151,8 +155,9 @@ impl Request {
         }
     }
 
-    /// The last second for the answer. Without a receipt the month runs from the request, so that a
-    /// silent company gains no time.
+    /// The last second at which the company may answer: one month after its receipt, three if it
+    /// extended the deadline, or 14 days for a refund. Without a receipt the time runs from the
+    /// request, so that a silent company gains no time.
     #[must_use]
     pub fn answer_due(&self) -> Timestamp {
         let start = self.body.received.unwrap_or(self.body.asked);
@@ -174,13 +179,17 @@ impl Request {
         }
     }
 
+    /// Whether the company may extend its deadline at the time `at`. It may do so once, before the
+    /// deadline, and never for cancelling a contract or withdrawing from a purchase.
     fn can_be_extended(&self, at: Timestamp) -> bool {
         !matches!(self.body.right, Right::Cancel | Right::Undo)
             && !self.body.extended
             && at < self.answer_due()
     }
 
-    /// Records a step of either side.
+    /// Applies a receipt, an extension or an ending to the request, whichever side wrote it, and
+    /// saves the request. An ending also shreds the request's temporary data, and schedules the
+    /// deletion of the request itself.
     pub(crate) fn record_step(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
         if !self.is_ours {
             self.note_own_answer(tx, step.step)?;
@@ -207,7 +216,9 @@ impl Request {
         Ok(())
     }
 
-    /// Updates a company's audit trail and downloads for a step of an incoming request.
+    /// Records a step of a customer's request in the company's audit trail. A completed erasure
+    /// also marks the downloaded files that contain this customer as due for deletion, and erases
+    /// the customer's audit trail if the request covered everything.
     fn note_own_answer(&self, tx: &mut Tx<'_>, step: RequestStep) -> StoreResult<()> {
         if self.body.right == Right::Erase
             && matches!(step, RequestStep::Done | RequestStep::Partly)
@@ -250,18 +261,21 @@ impl Request {
         Some(end.at.max(received).after(PROOF_RETENTION))
     }
 
+    /// Appends the request to our log, with the public key for its answer if it has one. Returns
+    /// the entry's sequence number.
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         let extras = Extras::from_option(self.answer_key.as_ref());
         log::append_with_extras(tx, peer, &self.body, &extras, None)
     }
 
-    /// The extras of the answer that carried it out.
+    /// The extras for the log entry of the answer: what the company's node did, and what its other
+    /// systems did.
     pub(crate) fn answer_extras(&self) -> Extras {
         Extras::from_option(self.outcome.as_ref()).with_optional(self.covered.clone())
     }
 
-    /// Whether the company changed records of its own for it. Restoring an older backup undoes
-    /// that.
+    /// Whether the company erased or corrected its own records in answer to this request, not
+    /// counting lent copies. Restoring an older backup undoes such a change.
     fn has_changed_records(&self) -> bool {
         let changed = |outcome: &Outcome| outcome.done.iter().any(|tally| !tally.lent);
         !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
@@ -279,7 +293,7 @@ impl Request {
         Ok(LogLine::new(line).fact("id", shown))
     }
 
-    /// A step that needs no explanation.
+    /// Builds the body of a step of this request, with an empty explanation.
     pub(crate) fn plain_step(&self, step: RequestStep, at: Timestamp) -> Answered {
         Answered {
             request: self.body.request,
@@ -289,7 +303,7 @@ impl Request {
         }
     }
 
-    /// Whether one more request may be opened by this side.
+    /// Whether `asker` has fewer than [`OPEN_MAX`] open requests in this relationship.
     fn is_below_open_limit(tx: &Tx<'_>, peer: &Relationship, asker: Asker) -> StoreResult<bool> {
         let is_ours = asker == Asker::Us;
         let open = Self::load_open_with(tx, peer.id)?;
@@ -301,8 +315,8 @@ impl Request {
     }
 }
 
-/// Appends an entry, unless the peer cannot read it or we are an older copy of a home, which would
-/// fork the log.
+/// Appends an entry to our log, and returns its sequence number. Returns `None` and appends nothing
+/// if the peer cannot read it, or if we are an older copy of a home, which would fork the log.
 fn append_if_possible(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -326,7 +340,8 @@ pub(crate) fn resend_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<
     Ok(())
 }
 
-/// When we last asked a peer to erase what it has about us.
+/// The latest time at which a request of ours to this peer for erasure was made or ended. `None` if
+/// we made none.
 pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     let mut last = None;
     for request in Request::load_all_with(tx, peer)? {
@@ -378,6 +393,8 @@ impl Case for Request {
         }
     }
 
+    /// At the first deadline, reports that the answer is overdue. At the second, stops staying in
+    /// contact with the peer for this request, which remains open.
     fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.alarm == Alarm::AnswerDue {
             watch_event::emit_for_case(tx, peer, "right_overdue", self.shown_id);
@@ -391,6 +408,8 @@ impl Case for Request {
         Ok(())
     }
 
+    /// Deletes an ended request, its parcel and its list of received fields once it is no longer
+    /// retained as proof.
     fn on_deadline_after_end(self, _: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.proof_until().is_some_and(|until| until <= tx.wall()) {
             for ended in [
@@ -417,7 +436,9 @@ impl Case for Request {
         }
     }
 
-    /// Each side resends what the other may have lost. A restore alone never ends a request.
+    /// After a restore, each side resends what the other may have lost: the person their request or
+    /// its end, and the company its receipt, extension and answer. `theirs` is `None` if the peer
+    /// does not list the request as open. A restore alone never ends a request.
     fn reconcile(
         mut self,
         theirs: Option<&OpenCase>,
@@ -460,6 +481,8 @@ impl Case for Request {
         Ok(())
     }
 
+    /// Whether our row and the peer's row of a request are consistent, once both sides have all
+    /// entries. The simulator checks this.
     fn agrees_with(&self, theirs: &Self) -> bool {
         let our_end = self.end.as_ref().map(|end| (end.step, &end.explanation));
         let their_end = theirs.end.as_ref().map(|end| (end.step, &end.explanation));
@@ -488,7 +511,7 @@ fn period_end(start: Timestamp, months: u8) -> Timestamp {
 
 /// The last second of this day since 1970, or of the next Monday if it falls on a weekend.
 fn end_of_working_day(day: u64) -> Timestamp {
-    // Day 0 was a Thursday.
+    // Day 0 was a Thursday, so 2 is a Saturday and 3 is a Sunday.
     let days_to_monday = match day % 7 {
         2 => 2,
         3 => 1,

@@ -2,8 +2,8 @@
 //!
 //! A rule either refuses asks from anybody, or lends a named company what the person already lent
 //! it by hand. It is one of our records, of the kind `rule`, and names a company by its
-//! relationship's id. The record only says whom the rule is for. The module `again` works out what
-//! it may lend for each ask. An ask that no rule answers waits for the person.
+//! relationship's id. The record only says whom the rule is for. The module `precedents` works out
+//! what it may lend for each ask. An ask that no rule answers waits for the person.
 
 mod flags;
 mod precedents;
@@ -86,6 +86,7 @@ impl Rule {
         self.purposes.is_empty() || self.purposes.iter().any(|named| named == purpose)
     }
 
+    /// Whether the rule covers the ask's peer, its purpose, and at least one of its selectors.
     fn applies_to(&self, ask: &Ask) -> bool {
         self.peer
             .as_ref()
@@ -149,8 +150,9 @@ fn subject_matches(subject: &str, selector: &Selector) -> bool {
     is_same_kind && is_same_record && is_same_field
 }
 
-/// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses.
-/// Refusing rules take precedence.
+/// Finds the rule that answers an ask automatically. Returns the rule's id with the terms of the
+/// grant to make, or with `None` if the rule refuses. Refusing rules take precedence. If no rule is
+/// returned, the user has to answer.
 pub(crate) fn decide(
     tx: &Tx<'_>,
     peer: &Relationship,

@@ -105,7 +105,8 @@ pub struct Message {
     pub number: u64,
     /// When it was written.
     pub at: Timestamp,
-    /// An acknowledgement writes no row, so a stored `Waiting` is only true while our log agrees.
+    /// How far it has come. An acknowledgement does not update this row, so a stored `Waiting` must
+    /// be checked against our log.
     pub state: MessageState,
     /// Its plain text.
     pub text: String,
@@ -115,14 +116,16 @@ pub struct Message {
 
 impl Coded for Message {}
 
-/// The stored state of the thread with one peer.
+/// The stored state of the message thread with one peer. It is created by the first message or by
+/// muting. The messages have rows of their own.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct Thread {
     is_muted: bool,
     awaits_answer: bool,
     /// The number of the newest message.
     last_number: u64,
-    /// Its rank among all threads, and when it got that. A thread without messages has none.
+    /// The thread's rank in the list of threads, where the highest is the newest, and the time of
+    /// its last message. `None` if it has no messages.
     listed: Option<(u64, Timestamp)>,
     /// The day that the two counts are for.
     day: u64,
@@ -208,7 +211,8 @@ impl Thread {
         Ok(())
     }
 
-    /// Those of `recent` that the peer has not acknowledged.
+    /// Our recent messages that the peer has not acknowledged, each as its entry's sequence and its
+    /// number in the thread.
     fn unacknowledged(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(u64, u64)>> {
         let acknowledged = log::load_own(tx, peer)?.acknowledged;
         Ok(self
@@ -231,12 +235,12 @@ impl EntryHandler for MessageEntry {
     const LINES: LogMessages = &[("log-message", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Beyond the day's number not even a notice is sent, or the peer could grow our log without
-    /// limit.
+    /// Accepts a peer's message up to a daily limit. Beyond that limit not even a notice is sent,
+    /// or the peer could grow our log without bound.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        // An older copy of our home acknowledges a message, so it shows it too. In any other frozen
-        // or closed relationship an entry of ours has informed the writer that no more are
-        // accepted.
+        // If we are frozen as the older copy of a home, we still acknowledge messages, so we must
+        // show them too. In any other frozen or closed relationship, an entry of ours has told the
+        // writer that no more are accepted.
         let is_accepted = match peer.state {
             PeerState::Frozen => peer.is_superseded(),
             PeerState::Closed => false,
@@ -247,6 +251,8 @@ impl EntryHandler for MessageEntry {
             .then_some(()))
     }
 
+    /// Stores the peer's message in its thread. If the text is invalid, the peer is muted or its
+    /// storage budget is used up, tells the peer that the message was dropped.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -306,7 +312,8 @@ pub(crate) fn handle_notice(
     }
 }
 
-/// Withdraws the messages that wait, because our log ends or the peer accepts no more of them.
+/// Stops sending our messages that the peer has not acknowledged, and marks them as unconfirmed. It
+/// is called when our log ends, or when the peer accepts no more messages.
 pub(crate) fn withdraw_waiting(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let mut thread = Thread::load_or_default(tx, peer.id)?;
     if thread.recent.is_empty() && thread.unsent.is_empty() {
@@ -321,7 +328,7 @@ pub(crate) fn withdraw_waiting(tx: &mut Tx<'_>, peer: &Relationship) -> StoreRes
     thread.recent.clear();
 
     if peer.state == PeerState::Restored {
-        // They may have been sent since our backup was made.
+        // We were restored, and the queued messages may have been sent after our backup was made.
         for number in std::mem::take(&mut thread.unsent) {
             settle_waiting(tx, peer.id, number, MessageState::Unconfirmed)?;
         }
@@ -329,13 +336,14 @@ pub(crate) fn withdraw_waiting(tx: &mut Tx<'_>, peer: &Relationship) -> StoreRes
     thread.save(tx, peer.id)
 }
 
-/// Queues those of our messages again that the backup of a restored peer lacks. Those up to
-/// `erased_through` stay out, since the peer was asked to erase them.
+/// After the peer was restored, queues for resending the messages of ours that its backup lacks.
+/// Messages written up to `erased_through` are left out, since we asked the peer to erase them.
 pub(crate) fn resend_lost(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     erased_through: Option<Timestamp>,
 ) -> StepResult<()> {
+    // The first entry of the peer's new log acknowledges the last entry of ours in its backup.
     let Some(first) = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)? else {
         return Ok(());
     };
@@ -377,8 +385,9 @@ pub(crate) fn resend_lost(
     send_unsent(tx, peer)
 }
 
-/// Sends the messages that waited for the end of a pause, as far as the limits of a day and of
-/// waiting ones allow.
+/// Sends our queued messages, which were held back after a restore of the peer, once the peer may
+/// receive values again. It stays within the limits on messages per day and on unacknowledged
+/// messages.
 pub(crate) fn send_unsent(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     // Only a restore makes messages wait, and it ends the first log.
     if !peer.may_receive_values() || log::load_own(tx, peer)?.log == peer.my_first_log {
@@ -412,7 +421,7 @@ pub(crate) fn send_unsent(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()
     Ok(thread.save(tx, peer.id)?)
 }
 
-/// Gives a message that is still waiting its final state.
+/// Sets the state of our message with this number, if it is still `Waiting`.
 fn settle_waiting(
     tx: &mut Tx<'_>,
     peer: RelationshipId,
@@ -435,7 +444,8 @@ pub(crate) fn total_count(tx: &Tx<'_>) -> StoreResult<u64> {
     Ok(rank)
 }
 
-/// Deletes the messages that a peer wrote, for a backup that they would crowd out.
+/// Deletes all messages that this peer wrote. It is for a backup in which they would take too much
+/// room.
 pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     let messages = tx.scan_all::<Message>(&Key::messages_of(peer))?;
     let received: Vec<_> = messages

@@ -142,6 +142,8 @@ pub struct DealView {
     pub state: DealState,
 }
 
+/// Builds the view of one of our wishes, and derives its state from its choice and from the markets
+/// and companies that have received it.
 fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let mut sent = Vec::new();
     for copy in PeerWish::load_open(tx, &wish.copies)? {
@@ -201,6 +203,7 @@ fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     })
 }
 
+/// Builds the view of the user's choice of an offer.
 fn deal_view(tx: &Tx<'_>, deal: Deal) -> StepResult<DealView> {
     let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
     let takes_terms = true;
@@ -295,7 +298,7 @@ fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
     }
 
     if wishes.len() >= STORED_MAX {
-        // One whose box still has to be closed goes last.
+        // A wish whose market box still has to be closed is evicted last.
         let ended = wishes.iter().filter(|wish| wish.ended.is_some());
         if let Some(oldest) = ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)) {
             oldest.remove(tx)?;

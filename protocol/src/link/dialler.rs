@@ -58,6 +58,7 @@ pub enum DialProblem {
 }
 
 impl DialProblem {
+    /// The id of the text that describes this problem in the message catalogues.
     const fn message_id(self) -> &'static str {
         match self {
             Self::Unreachable => "peer-unreachable",
@@ -67,14 +68,16 @@ impl DialProblem {
     }
 }
 
-/// The state of dialling one peer.
+/// The state of dialling one peer. It is created when the peer is added, and dropped when the peer
+/// is removed or evicted.
 #[derive(Debug, Default)]
 struct Contact {
     /// Consecutive failures, which set the backoff.
     failures: u32,
     /// Consecutive hellos that it refused.
     refusals: u32,
-    /// Hellos through a market that failed since the last sync. The market may have failed them.
+    /// Hellos through a market that failed since the last sync. They are not refusals, since the
+    /// market may be at fault.
     unanswered: u32,
     /// Whether a company has answered since the last sync that it does not know a hello's keys.
     was_denied: bool,
@@ -102,13 +105,17 @@ struct Visit {
     /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop
     /// sleeps.
     at: Timestamp,
+    /// Whether the dial has become due or has started, so that the engine needs no wake-up for
+    /// `at`.
     is_begun: bool,
 }
 
-/// The peers that this node wants to be connected to.
+/// The peers that this node wants to be connected to, and when to dial each. It is created when the
+/// engine starts, and lives only in memory.
 #[derive(Debug, Default)]
 pub struct Dialler {
     contacts: BTreeMap<RelationshipId, Contact>,
+    /// The dials in flight, each with its peer.
     dials: BTreeMap<OutboundId, RelationshipId>,
     /// Whether peers are evicted for others, as a company's are. A person has few, and keeps them.
     takes_turns: bool,
@@ -133,7 +140,9 @@ impl Dialler {
         }
     }
 
-    /// Adds a peer to those to dial. One that was not listed yet is due at once.
+    /// Adds a peer to those to dial, and makes a new one due at once. If memory is full, a company
+    /// first evicts the peers that have had their turn. A peer that still does not fit is not
+    /// added, and a company finds it in the store later.
     pub fn add(&mut self, peer: RelationshipId, running: Duration) {
         if self.contacts.len() >= CONTACTS_MAX && !self.contacts.contains_key(&peer) {
             self.schedule_turn(running);
@@ -143,6 +152,8 @@ impl Dialler {
             }
         }
 
+        // The dials of earlier rounds are counted, so that each round starts at another of the
+        // peer's addresses.
         let calls = self.rounds.saturating_mul(DIALS_PER_TURN);
         self.contacts.entry(peer).or_insert(Contact {
             dial_count: calls,
@@ -151,7 +162,8 @@ impl Dialler {
         });
     }
 
-    /// Schedules a read of the store, where more peers may wait than are in memory.
+    /// Makes a company read the next waiting peers from the store now, unless such a read is
+    /// scheduled already. More peers may wait there than fit in memory.
     pub(crate) fn schedule_turn(&mut self, running: Duration) {
         if self.takes_turns {
             self.next_turn.get_or_insert(running);
@@ -166,8 +178,12 @@ impl Dialler {
         is_due.then_some(self.last_turn)
     }
 
-    /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer
-    /// at the end.
+    /// Adds as many peers of `next` as fit in memory, and schedules the following read of the
+    /// store.
+    ///
+    /// `next` is a page of the store's list of peers that lack entries of ours. It holds
+    /// [`TURNS_MAX`] peers, or fewer at the end of the list. A round is one pass through the whole
+    /// list.
     pub(crate) fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
         if self.contacts.len() >= TURNS_MAX {
             self.evict_finished_turns();
@@ -198,8 +214,9 @@ impl Dialler {
         }
     }
 
-    /// Drops the peers that have had their turn. The store still lists those with undelivered
-    /// entries.
+    /// Frees a company's memory of the peers that have had their turn: those that have synced, and
+    /// those whose dials failed [`DIALS_PER_TURN`] times. The store still lists the peers with
+    /// undelivered entries.
     fn evict_finished_turns(&mut self) {
         if self.takes_turns {
             let had_its_turn = |contact: &Contact| {
@@ -210,7 +227,8 @@ impl Dialler {
         }
     }
 
-    /// Dials a peer now, whatever its backoff.
+    /// Resets a peer's backoff and makes its dial due now. It starts no dial while the peer is
+    /// connected or being dialled.
     pub fn dial_now(&mut self, peer: RelationshipId, running: Duration) {
         self.add(peer, running);
         if let Some(contact) = self.contacts.get_mut(&peer) {
@@ -232,7 +250,8 @@ impl Dialler {
         self.contacts.remove(&peer);
     }
 
-    /// Takes the peer whose dial has been due the longest, unless too many dials are in flight.
+    /// Returns the peer whose dial has been due the longest, and unschedules that dial, which the
+    /// caller is to start. `None` if no dial is due, or too many are in flight.
     pub(crate) fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
         if self.dials.len() >= DIALS_MAX {
             return None;
@@ -244,6 +263,7 @@ impl Dialler {
             .filter(|(_, contact)| contact.next_dial.is_some_and(|next| next <= running));
         let (peer, contact) = due.min_by_key(|(_, contact)| contact.next_dial)?;
         contact.next_dial = None;
+        // This dial is also our return to a peer that dismissed us.
         if let Some(visit) = &mut contact.visit {
             visit.is_begun = true;
         }
@@ -258,8 +278,9 @@ impl Dialler {
         }
     }
 
-    /// A counter that selects the first address to try. Each is first twice in a row, because the
-    /// second hello uses other keys.
+    /// A counter by which the caller rotates through a peer's addresses. It grows with every second
+    /// dial since the last sync. So each address is tried first twice in a row, because the second
+    /// hello uses the restore keys.
     #[must_use]
     pub fn address_turn(&self, peer: RelationshipId) -> usize {
         self.contacts
@@ -277,14 +298,15 @@ impl Dialler {
             .is_some_and(|contact| contact.refusals > 0 || contact.brief_connections > 1)
     }
 
-    /// Shortens the wait after a failure, because the end of a grant has to reach the peer. This
-    /// lasts about forty minutes.
+    /// Brings a peer's next dial forward to about [`URGENT_BACKOFF`] from now, because the end of a
+    /// grant has to reach the peer. After [`URGENT_DIALS_MAX`] failures, which take about forty
+    /// minutes, the usual backoff applies again.
     pub fn shorten_backoff(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.contacts.get_mut(&peer)
             && contact.failures <= URGENT_DIALS_MAX
             && let Some(next) = contact.next_dial
         {
-            // A share of the wait is kept, and with it the jitter.
+            // A sixteenth of the scheduled wait is added, which preserves its randomness.
             let jitter = next.saturating_sub(running) / 16;
             contact.next_dial = Some(next.min(running + URGENT_BACKOFF + jitter));
         }
@@ -322,6 +344,7 @@ impl Dialler {
             contact.problem = Some((problem, now.wall));
             contact.visit = None;
             contact.next_dial = Some(now.running + wait);
+            // A scheduled turn means that more peers may wait in the store.
             if self.next_turn.is_some() && contact.failures >= DIALS_PER_TURN {
                 self.contacts.remove(&peer);
             }
@@ -343,8 +366,9 @@ impl Dialler {
         }
     }
 
-    /// Resets the backoff at the first denial. A company that was away for long may be back from a
-    /// backup, and the next hello has the keys for that.
+    /// Records a denial: a company's answer that it does not know the keys of our hello. The first
+    /// denial since the last sync resets the backoff, because the company may have been restored
+    /// from a backup, and our next hello uses the restore keys.
     pub(crate) fn record_denial(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.contacts.get_mut(&peer)
             && !contact.was_denied
@@ -354,7 +378,8 @@ impl Dialler {
         }
     }
 
-    /// Records that a hello through a market failed, which is no refusal.
+    /// Records a hello through a market that failed. It is a failed dial but not a refusal, since
+    /// the market may be at fault.
     pub(crate) fn record_unanswered_hello(
         &mut self,
         peer: RelationshipId,
@@ -411,6 +436,8 @@ impl Dialler {
     pub fn record_sync(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.contacts.get_mut(&peer) {
             contact.synced_at.get_or_insert(running);
+            // Brief connections still count as failures, so that a peer that keeps hanging up is
+            // dialled less and less often.
             contact.failures = contact.brief_connections;
             contact.dial_count = 0;
             contact.refusals = 0;
@@ -424,8 +451,9 @@ impl Dialler {
         }
     }
 
-    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer
-    /// may be refusing our entries.
+    /// Records that a peer has disconnected, and schedules the next dial unless one is scheduled.
+    /// The backoff starts over only if the connection lasted [`BRIEF_CONNECTION`] beyond its first
+    /// sync. Otherwise it grows, as the peer may be refusing our entries.
     pub fn record_disconnect(
         &mut self,
         peer: RelationshipId,
@@ -459,8 +487,8 @@ impl Dialler {
         contact.visit = None;
     }
 
-    /// Records that the peer is about to disconnect, and expects us back after `wait`. Any later
-    /// sync undoes this.
+    /// Records a dismissal: the peer is full, is about to disconnect, and expects us to dial again
+    /// after `wait`. Any later sync undoes this.
     pub(crate) fn record_dismissal(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
         if let Some(contact) = self.contacts.get_mut(&peer) {
             contact.dismissal = Some(Now {
@@ -470,8 +498,9 @@ impl Dialler {
         }
     }
 
-    /// Called after [`Self::record_disconnect`]. If the peer dismissed us and has all our entries,
-    /// the visit replaces the backoff.
+    /// Schedules a visit in place of the backoff, if the peer dismissed us and has all our entries.
+    /// A visit is a dial at the time that the dismissal named. The caller calls this after
+    /// [`Self::record_disconnect`].
     pub(crate) fn schedule_visit_if_dismissed(
         &mut self,
         peer: RelationshipId,
@@ -500,7 +529,8 @@ impl Dialler {
         Some(self.contacts.get(&peer)?.visit?.at)
     }
 
-    /// When the first visit is due on the wall clock.
+    /// The earliest wall-clock time at which we have to dial a peer that dismissed us. Dials that
+    /// have already become due are left out.
     #[must_use]
     pub(crate) fn first_visit(&self) -> Option<Timestamp> {
         let visits = self.contacts.values().filter_map(|contact| contact.visit);
@@ -510,7 +540,8 @@ impl Dialler {
             .min()
     }
 
-    /// Schedules the dials of the visits that are due on the wall clock.
+    /// Makes the dial due now for each peer that dismissed us and whose time to return has come on
+    /// the wall clock. The monotonic clock may lag, since it stops while a laptop sleeps.
     pub(crate) fn begin_visits(&mut self, now: Now) {
         for contact in self.contacts.values_mut() {
             if let Some(visit) = contact.visit.as_mut().filter(|visit| visit.at <= now.wall) {
@@ -536,8 +567,8 @@ impl Dialler {
 }
 
 impl Contact {
-    /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which
-    /// limits the rate.
+    /// Resets the backoff, and moves a scheduled dial to `at`. A dial that is due within a second
+    /// stays as it is, which limits the rate. If no dial is scheduled, none is added.
     fn reset_backoff(&mut self, running: Duration, at: Duration) {
         self.failures = 0;
         self.brief_connections = 0;
@@ -552,6 +583,7 @@ impl Contact {
 
 /// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
+    // 2^9 seconds already exceed `BACKOFF_MAX`, and the cap keeps the shift from overflowing.
     let interval = BACKOFF_MIN
         .saturating_mul(1 << failures.min(9))
         .min(BACKOFF_MAX);

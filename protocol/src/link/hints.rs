@@ -24,15 +24,19 @@ const PAGE_SIZE: usize = 250;
 /// Relationships whose latest hint is remembered at once.
 const REMEMBERED_PEERS_MAX: usize = 4_096;
 
-/// The tags of the hints that our peers send to us.
+/// The tags by which we recognise our peers' hints, and the rate limits of hints. A hint is a
+/// gossip message that asks us to dial its sender. All of this lives only in memory, and the tags
+/// are rebuilt every hour.
 #[derive(Debug, Default)]
 pub struct Hints {
     /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an
     /// idle node's memory.
     tags: HashMap<[u8; 16], u32>,
     peers: Vec<RelationshipId>,
+    /// The hour for which the tags are computed, counted from 1970.
     hour: Option<u64>,
-    /// How far the tags of this hour are computed; none if all are.
+    /// The last relationship whose tags are computed. It is `Some(None)` before the first page, and
+    /// `None` after the last.
     cursor: Option<Option<RelationshipId>>,
     /// When we last sent a hint to each peer.
     last_sent: BTreeMap<RelationshipId, Duration>,
@@ -82,6 +86,8 @@ impl Hints {
         }
     }
 
+    /// Caches the tags of a peer's hints in `hour` and in the hours before and after it. `side` is
+    /// our own side of the pairing.
     fn add_tags(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
         let sender = side.role().other();
         let current_tag = hint::tag(key, hour, sender);
@@ -127,8 +133,9 @@ impl Hints {
         Some(self.peers[index])
     }
 
-    /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from
-    /// this peer.
+    /// Detects replayed hints by their expiry. Returns `true`, and remembers `expires`, if the hint
+    /// is newer than all unexpired ones from this peer. While the table is full, a hint from a
+    /// further peer is treated as a replay.
     fn record_if_new(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
         if self.newest_expiry.len() >= REMEMBERED_PEERS_MAX {
             self.newest_expiry
@@ -145,8 +152,9 @@ impl Hints {
         is_new
     }
 
-    /// Makes a hint for a peer that is not connected, unless it had one recently. Returns the topic
-    /// and the bytes to publish.
+    /// Makes a hint, which is a gossip message that asks a disconnected peer to dial us. Returns
+    /// the gossip topic and the bytes to publish. `None` if the peer got a hint recently, or we
+    /// announced no address to it.
     pub fn make_hint(
         &mut self,
         tx: &Tx<'_>,
@@ -171,8 +179,9 @@ impl Hints {
     }
 }
 
-/// Records a hint and returns `true`, unless the peer had one within [`HINT_EVERY`]. Older entries
-/// are evicted, so the table stays bounded.
+/// Returns whether a hint to or from this peer is allowed now, and records its time if so. It is
+/// not allowed within [`HINT_EVERY`] of the last one, nor while the table is full of other peers'
+/// recent hints.
 fn pass_rate_limit(
     last_hints: &mut BTreeMap<RelationshipId, Duration>,
     relationship: RelationshipId,

@@ -111,7 +111,9 @@ fn check_peer_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     Ok(())
 }
 
-/// Whether a log ended in this very step, which allows another to begin.
+/// Whether this step is the one that lists `log` among a relationship's former logs, as happens
+/// after a restore. Only then may another log replace it. `key` is any key that starts with the
+/// relationship's id.
 fn has_log_just_ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
     let key = Key::incarnation(key.relationship_id());
     let lists_as_former = |row: Option<Incarnation>| {
@@ -155,7 +157,9 @@ fn check_grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     Ok(())
 }
 
-/// Checks that a payload belongs to an active grant of ours to this very peer.
+/// Checks a written `FlightRow`, which links an undelivered entry of ours to the grant whose values
+/// or keys its payload carries. That grant has to be ours, active, and made to the peer that reads
+/// this log.
 fn check_payload(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(row) = tx.get::<FlightRow>(key)? else {
         return Ok(());
@@ -182,6 +186,7 @@ fn check_payload(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let is_log_to_holder = tx
         .get::<OwnLog>(&Key::own_log(id))?
         .is_some_and(|own| own.log == log);
+    // Nothing is lent if the entry is in the holder's log and its payload has been deleted.
     if !is_log_to_holder || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
         let grant = load_unrevoked_grant(tx, id, row.grant)?;
         assert!(
@@ -232,7 +237,8 @@ pub(crate) fn may_send_payload(
         return Ok(grant.is_active(tx.wall()));
     }
 
-    // Only these kinds of payloads need no grant.
+    // Only these payloads need no grant: a part of the answer to a rights request, a wish, our
+    // state for a linked device, and a message.
     let peer = relationship.id;
     let entry = (own.log, sequence);
     if parcel::is_part_entry(tx, peer, entry)? || PeerWish::is_open_wish_entry(tx, peer, entry)? {

@@ -8,7 +8,7 @@ use crate::{
     wire::{body::Acknowledged, header::WireEntry, session::SyncMessage},
 };
 
-/// How many bytes of entries a message takes.
+/// The limit on the total size of the entries in one message.
 #[derive(Clone, Copy)]
 pub(crate) struct EntryBudget {
     pub(crate) bytes: usize,
@@ -16,7 +16,8 @@ pub(crate) struct EntryBudget {
     pub(crate) allows_oversized_first: bool,
 }
 
-/// Our entries from `first` on, as many as fit.
+/// Loads the entries of our log to a peer for sending, from the sequence `first` on, as many as fit
+/// in `budget` and in one message.
 pub(crate) fn load_entries(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -50,13 +51,16 @@ pub(crate) fn load_entries(
     Ok(entries)
 }
 
-/// A message with these entries, our head, and how far we have the peer's log.
+/// Builds a sync message with these entries, the freshly signed head of our log, and our
+/// acknowledgement of the peer's log.
 pub(crate) fn build_sync(
     tx: &Tx<'_>,
     relationship: &Relationship,
     entries: Vec<WireEntry>,
 ) -> StoreResult<SyncMessage> {
     let their_log = log::load_peer(tx, relationship)?;
+    // The peer may rely on the head until this time, which renews the leases of our grants. In any
+    // state but `Paired` the head expires at once.
     let is_head_reliable = relationship.state == PeerState::Paired;
     let until = if is_head_reliable {
         tx.wall().after(LEASE_MAX)

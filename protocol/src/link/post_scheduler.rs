@@ -1,4 +1,5 @@
-//! Decides when to check whether a peer needs a kept message (`docs/PROTOCOL.md` §27.4).
+//! Decides when to check whether a peer needs a kept message (`docs/PROTOCOL.md` §27.4). That is a
+//! sync message which we post to the box of an offline peer, and which the market stores for it.
 //!
 //! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
 //! seconds after a session or a start, so that a session has time to begin. Only the end of a grant
@@ -59,7 +60,8 @@ struct Plan {
     failures: u32,
 }
 
-/// The peers that may need a post.
+/// The offline peers that may need a kept message, and the posts in flight. It lives only in
+/// memory, from the engine's start.
 #[derive(Debug)]
 pub(crate) struct PostScheduler {
     started: Duration,
@@ -72,6 +74,7 @@ pub(crate) struct PostScheduler {
 }
 
 impl PostScheduler {
+    /// Creates an empty scheduler. `running` is the engine's start on the monotonic clock.
     pub(crate) fn new(running: Duration) -> Self {
         Self {
             started: running,
@@ -82,12 +85,14 @@ impl PostScheduler {
         }
     }
 
-    /// Schedules a check of a peer by this time, or as soon after it as the delays allow.
+    /// Schedules a check of whether a peer needs a post, at `at` or as soon after it as the delays
+    /// between posts and the peer's byte quota allow. An earlier check stays.
     pub(crate) fn schedule(&mut self, peer: RelationshipId, at: Duration) {
         self.schedule_urgently(peer, at.max(self.earliest_post(peer)));
     }
 
-    /// Schedules a check of a peer by this time, whatever the delays.
+    /// Schedules a check of whether a peer needs a post, at `at`, ignoring the delays and quotas.
+    /// An earlier check stays.
     pub(crate) fn schedule_urgently(&mut self, peer: RelationshipId, at: Duration) {
         self.update_plan(peer, |plan| {
             plan.at = Some(plan.at.map_or(at, |planned| planned.min(at)))
@@ -109,8 +114,9 @@ impl PostScheduler {
         self.schedule(peer, running);
     }
 
-    /// Takes a peer that is due, with the number of its posts that have failed in a row. It is
-    /// forgotten unless it is scheduled again or gets a post.
+    /// Removes and returns a peer whose check is due, with the number of posts to it that have
+    /// failed in a row. The scheduler forgets the peer unless the caller schedules it again or
+    /// starts a post.
     pub(crate) fn take_due(&mut self, running: Duration) -> Option<(RelationshipId, u32)> {
         if self.next_at()? > running {
             return None;
@@ -121,7 +127,8 @@ impl PostScheduler {
         Some((peer, plan.failures))
     }
 
-    /// Records a post, which follows so many failed ones.
+    /// Records that a post is in flight, which suspends the checks of its peer. `failures` is the
+    /// count that [`Self::take_due`] returned.
     pub(crate) fn start_post(
         &mut self,
         outbound_id: OutboundId,
@@ -140,8 +147,9 @@ impl PostScheduler {
         });
     }
 
-    /// Ends a post, and schedules the next check. Returns the post, and how many in a row have
-    /// failed.
+    /// Records how a post ended, and schedules the peer's next check, with exponential backoff
+    /// after failures. A stored post is charged to the peer's byte quota. Returns the post and how
+    /// many in a row have failed, or `None` for an unknown id.
     pub(crate) fn finish_post(
         &mut self,
         outbound_id: OutboundId,
@@ -190,7 +198,8 @@ impl PostScheduler {
         peers_delay.max(start_delay).max(self.shares.free_at(peer))
     }
 
-    /// Whether this peer is checked as soon as its last post has ended.
+    /// Whether the time of this peer's next check has come. If a post to it is in flight, the check
+    /// follows as soon as that ends.
     pub(crate) fn is_due(&self, peer: RelationshipId, running: Duration) -> bool {
         self.plans
             .get(&peer)

@@ -4,6 +4,11 @@
 //! Nothing here is stored, and a session lives as long as its link. Each side has one sync request
 //! in flight at a time, and answers the other's whenever they come. [`Sessions::build_message`]
 //! builds a message after the commit that it depends on.
+//!
+//! A link is one connection to another node, and a hello is the first message of a handshake. A
+//! peer can have several sessions at once, for example if both sides dialled. The one that we use
+//! is called its "newest". The restore keys date from the pairing, and serve only to resume after
+//! one side was restored from a backup. Every `running` is the present time on the monotonic clock.
 
 mod dismissal;
 mod handshake;
@@ -47,7 +52,8 @@ const FIRST_BUDGET_BYTES: usize = 48 * 1024;
 /// Peers whose newest signed time is kept in memory.
 const PEER_TIMES_MAX: usize = 4_096;
 
-/// One live session.
+/// One live session. It is created by a handshake, and dropped when its link closes or it is
+/// evicted.
 #[derive(Debug)]
 pub struct Session {
     /// The peer at its other end.
@@ -59,6 +65,7 @@ pub struct Session {
     keys: SessionKeys,
     /// The counter of our next request.
     counter: u64,
+    /// The counters of the peer's requests, for refusing replays.
     window: ReplayWindow,
     /// The other side showed that it holds the session's keys.
     pub is_authenticated: bool,
@@ -66,13 +73,14 @@ pub struct Session {
     pub has_request_in_flight: bool,
     /// A sync request should be sent.
     pub needs_request: bool,
-    /// How far the other side has our log.
+    /// The sequence of the last entry of our log that the peer has acknowledged.
     pub have: u64,
-    /// How far we sent it in this session.
+    /// The sequence of the last entry of our log that we sent in this session.
     sent: u64,
     /// The value of `have` when our newest request was built.
     have_at_request: u64,
-    /// The peer has ended a pause, so entries that it refused just before are sent once more.
+    /// The peer has ended the pause that followed our restore, so the entries that it refused just
+    /// before are sent once more.
     is_pause_over: bool,
     /// The other side has sent its `have` in this session.
     has_peer_position: bool,
@@ -82,11 +90,13 @@ pub struct Session {
     /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for
     /// one that we can rely on.
     pub lacks_head: bool,
-    /// When we last signed a head here, on the monotonic clock.
+    /// When we last built a message in this session, on the monotonic clock. Each message carries a
+    /// freshly signed head.
     pub renewed_at: Duration,
     /// The peer's pairing is not confirmed yet.
     is_pending: bool,
-    /// When it began, or the peer's session that it followed.
+    /// When it began, on the monotonic clock. If the peer was connected already, it inherits the
+    /// time of that session.
     since: Duration,
     /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
     pub is_resuming: bool,
@@ -95,7 +105,7 @@ pub struct Session {
     pub is_unconfirmed: bool,
     /// Some of its entries were skipped because the disk was nearly full.
     pub has_skipped_entries: bool,
-    /// Recent use reports, sent or delayed.
+    /// How many use reports were sent or delayed in the current hour.
     reports: u32,
     /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's
     /// session.
@@ -113,7 +123,7 @@ pub struct Session {
     dismissal: DismissalState,
 }
 
-/// All sessions, and the hellos that wait for an answer.
+/// All sessions, and the hellos that wait for an answer. It is empty when the engine starts.
 #[derive(Debug, Default)]
 pub struct Sessions {
     live: BTreeMap<SessionRef, Session>,
@@ -137,8 +147,9 @@ pub struct Sessions {
 }
 
 impl Sessions {
-    /// Marks a session whose other side has proved its keys as the one to use. `have` is how far
-    /// the peer has acknowledged our log. Returns whether this was the first proof.
+    /// Records that the peer has proved that it holds a session's keys. Returns whether this was
+    /// the first proof, which makes the session the one that we use with the peer. `have` is the
+    /// last sequence of our log that the peer has acknowledged.
     pub fn mark_authenticated(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
@@ -160,14 +171,15 @@ impl Sessions {
         is_first_proof
     }
 
-    /// Returns a session, and marks it as changed.
+    /// Returns a session, and queues it for [`Self::take_due_requests`], since the caller may make
+    /// a request due.
     pub fn get_mut(&mut self, id: SessionRef) -> Option<&mut Session> {
         let session = self.live.get_mut(&id)?;
         self.changed.push(id);
         Some(session)
     }
 
-    /// Returns the session that we use with a peer, and marks it as changed.
+    /// Like [`Self::get_mut`], for the session that we use with a peer.
     pub(crate) fn newest_mut(&mut self, peer: RelationshipId) -> Option<&mut Session> {
         self.get_mut(self.newest(peer)?)
     }
@@ -177,7 +189,8 @@ impl Sessions {
         self.live.get(&id).map(|session| session.relationship)
     }
 
-    /// Notes that both sides have confirmed a pairing.
+    /// Records that both sides have confirmed a pairing, so the peer's sessions leave the limit for
+    /// unconfirmed ones.
     pub(crate) fn mark_paired(&mut self, peer: RelationshipId) {
         for session in self.live.values_mut() {
             if session.relationship == peer {
@@ -193,7 +206,8 @@ impl Sessions {
         }
     }
 
-    /// The sessions in which a peer has proved the present keys.
+    /// A peer's established sessions: those that are authenticated, and do not still wait for a
+    /// restored side to announce its new log.
     fn established(
         &mut self,
         peer: RelationshipId,
@@ -203,7 +217,8 @@ impl Sessions {
         })
     }
 
-    /// Whether a peer is connected under the present keys.
+    /// Whether a peer has an authenticated session that does not still wait for a restored side to
+    /// announce its new log.
     pub(crate) fn is_established(&mut self, peer: RelationshipId) -> bool {
         self.established(peer).next().is_some()
     }
@@ -214,8 +229,9 @@ impl Sessions {
             .any(|(id, _)| !id.link.is_through_market())
     }
 
-    /// Called after an answer, when both sides have proved a session. If it is direct and the
-    /// peer's newest, drops those through a market.
+    /// Drops a peer's established sessions through a market, if `id` is a direct session and the
+    /// one that we use. The caller calls this after an answer, when both sides have authenticated
+    /// `id`.
     pub(crate) fn drop_detours(&mut self, id: SessionRef) {
         let Some(session) = self.live.get(&id).filter(|session| !session.is_resuming) else {
             return;
@@ -229,10 +245,12 @@ impl Sessions {
         }
     }
 
-    /// Checks that a connected peer is alive. If its node is gone, the request fails and the
-    /// session ends.
+    /// Schedules a request that tests whether a connected peer is still alive, after another node
+    /// claimed to be its restored copy. If the peer's node is gone, the request fails and the
+    /// session ends. [`Self::take_met_challenge`] recognises an answer.
     pub(crate) fn challenge(&mut self, peer: RelationshipId) {
         let newest = self.newest(peer);
+        // The session in use is preferred, and any other established one will do.
         let Some((&id, session)) = self
             .established(peer)
             .max_by_key(|(id, _)| Some(**id) == newest)
@@ -246,8 +264,9 @@ impl Sessions {
         self.changed.push(id);
     }
 
-    /// Asks for a request in each established session of a peer that a filter picks. Two of them
-    /// may lead to two copies of its home.
+    /// Schedules a sync request in each established session of a peer that `filter` accepts, also
+    /// in sessions that we don't use. Two sessions may lead to two running copies of the peer's
+    /// home, which their answers reveal.
     fn force_requests_where(
         &mut self,
         peer: RelationshipId,
@@ -263,19 +282,22 @@ impl Sessions {
         self.changed.extend(asked);
     }
 
-    /// Asks for a request in every session of a peer.
+    /// Schedules a sync request in every established session of a peer, not only in the one that we
+    /// use.
     pub(crate) fn force_requests(&mut self, peer: RelationshipId) {
         self.force_requests_where(peer, |_, _| true);
     }
 
-    /// Asks for a request in the other sessions of this one's peer.
+    /// Schedules a sync request in the other established sessions of this session's peer, which may
+    /// lead to another running copy of its home.
     pub(crate) fn force_requests_in_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.peer_of(id) {
             self.force_requests_where(peer, |other, _| other != id);
         }
     }
 
-    /// Like [`Self::force_requests_in_others`], but at most once for each session.
+    /// Schedules a sync request in the other established sessions of this session's peer, to detect
+    /// a second running copy of its home. Each session is probed at most once in its life.
     pub(crate) fn probe_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.peer_of(id) {
             self.force_requests_where(peer, |other, session| {
@@ -284,8 +306,9 @@ impl Sessions {
         }
     }
 
-    /// Ends a pending [`Self::challenge`] if the answer to this request meets it. Returns whether
-    /// it did.
+    /// Whether the answer to our request `counter` shows that the peer is alive, because the
+    /// request was sent after a [`Self::challenge`] of this session. If so, the challenge is
+    /// cleared.
     pub(crate) fn take_met_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
@@ -296,7 +319,9 @@ impl Sessions {
             .is_some()
     }
 
-    /// Sets a session aside: from here on it carries only this objection.
+    /// Rejects a session whose other side we don't accept as the peer after a restore. From here on
+    /// it carries only `objection`, which gives the reason. If it was the session in use, another
+    /// established one takes its place.
     pub fn set_objection(&mut self, id: SessionRef, objection: Objection) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
@@ -320,8 +345,8 @@ impl Sessions {
         self.newest.get(&relationship).copied()
     }
 
-    /// Since when our request to a connected peer has been without an answer; none if no request is
-    /// under way.
+    /// When we last built a message for a peer that has not answered our request yet, on the
+    /// monotonic clock. `None` if the session in use has no request in flight.
     #[must_use]
     pub(crate) fn unanswered_since(&self, relationship: RelationshipId) -> Option<Duration> {
         self.live
@@ -348,8 +373,9 @@ impl Sessions {
         self.newest.keys().copied().collect()
     }
 
-    /// Counts a use report, and returns whether it may go to the peer now: the peer is connected,
-    /// and has had few lately.
+    /// Counts a report to a lender that we used its values, and returns whether it may be sent now.
+    /// It may if the peer is connected and has had fewer than `USED_REPORTS_AT_ONCE` in this hour.
+    /// Other reports wait for the hourly batch.
     pub fn admit_report(&mut self, relationship: RelationshipId) -> bool {
         let session = self
             .newest(relationship)
@@ -360,7 +386,8 @@ impl Sessions {
         })
     }
 
-    /// Starts a new hour of use reports. If any were delayed in the last one, batching continues.
+    /// Resets the hourly count of the use reports for a peer. If reports were delayed in the last
+    /// hour, the count starts at its limit, so that batching continues.
     pub fn reset_report_count(&mut self, relationship: RelationshipId) {
         if let Some(session) = self
             .newest(relationship)
@@ -374,7 +401,8 @@ impl Sessions {
         }
     }
 
-    /// The links of sessions with skipped entries. The peer resends those only in a new session.
+    /// The links of the sessions in which we skipped entries because the disk was nearly full. The
+    /// peer resends those entries only in a new session.
     #[must_use]
     pub(crate) fn links_with_skipped_entries(&self) -> Vec<Link> {
         self.live
@@ -384,7 +412,9 @@ impl Sessions {
             .collect()
     }
 
-    /// Drops a session. [`Self::take_ended`] reports it, so that it is cleaned up in one place.
+    /// Drops a session and its requests in flight. If it was the one in use, another authenticated
+    /// session of the peer takes over. [`Self::take_ended`] reports the end, so that it is cleaned
+    /// up in one place.
     pub fn remove(&mut self, id: SessionRef) {
         let Some(Session {
             relationship,
@@ -448,7 +478,7 @@ impl Sessions {
     }
 
     /// Drops all sessions and hellos of a closed link. Returns the peers that had not answered our
-    /// hello.
+    /// hello on it, and that have neither another session nor another pending hello.
     pub fn remove_link(&mut self, link: Link) -> Vec<RelationshipId> {
         let hellos = self
             .hellos
@@ -584,8 +614,9 @@ impl Sessions {
         session.decode(&plain)
     }
 
-    /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other
-    /// sessions. `own_log_began` says that our log is new too, so the peer has none of it.
+    /// Turns a session under the restore keys into an ordinary one, once the peer has announced its
+    /// new log. It becomes the session in use, and the peer's other sessions and hellos are
+    /// dropped. `own_log_began` means that our log is new too, so the peer has none of it.
     pub fn finish_resuming(&mut self, id: SessionRef, own_log_began: bool) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
@@ -664,9 +695,11 @@ impl Sessions {
         Ok(Some(request.encode()))
     }
 
-    /// Records how far the peer has our log, whose next entry will have the sequence `next`.
-    /// Returns whether to send more. Entries that it received but did not accept are resent only
-    /// after it has made progress.
+    /// Records that the peer has acknowledged our log up to the sequence `have`. `next` is the
+    /// sequence that our next entry will get. Returns whether to send another message with entries.
+    ///
+    /// Entries that the peer received but did not accept are resent only after it has made
+    /// progress.
     pub fn record_acknowledgement(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
@@ -697,7 +730,8 @@ impl Sessions {
         has_more
     }
 
-    /// Resends the entries that a peer did not accept while it had paused us.
+    /// Schedules a resend of the entries that a peer ignored during its pause. A peer pauses after
+    /// our restore from a backup, until it believes that we are not a thief.
     pub fn resend_after_pause(&mut self, relationship: RelationshipId) {
         if let Some(session) = self
             .newest(relationship)
@@ -708,7 +742,8 @@ impl Sessions {
         }
     }
 
-    /// Records the time of the head that we rely on. It goes back when a longer log comes from a
+    /// Records the time `at` of the peer's signed head that we rely on, and when it arrived, for
+    /// [`Self::peer_time`]. It also replaces a later time, since a longer log may come from a
     /// corrected clock.
     pub fn record_peer_time(
         &mut self,
@@ -748,7 +783,9 @@ impl Sessions {
         Some(signed_at.after(running.saturating_sub(*received)))
     }
 
-    /// Requests a sync in each session whose head is due for renewal. Returns when the next is due.
+    /// Schedules a sync request in each session in use whose heads are due for renewal. A fresh
+    /// head of ours extends the leases that we give, and we keep asking a lender whose last head
+    /// was unusable. Returns when the next renewal is due, on the monotonic clock.
     pub fn request_due_renewals(&mut self, running: Duration) -> Option<Duration> {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
@@ -787,8 +824,12 @@ pub struct EndedSession {
 }
 
 impl Session {
-    /// Encodes the next message, which is a request unless it `answers` one, and records what it
-    /// carries as sent.
+    /// Encodes the plaintext of this session's next message, and records the entries in it as sent.
+    /// `answers` is the counter of the peer's request if the message is an answer, and `None` if it
+    /// is a request.
+    ///
+    /// The message is our objection if the session has one, a `Resumption` under the restore keys,
+    /// and otherwise a `SyncMessage`.
     fn next_plaintext(
         &mut self,
         tx: &Tx<'_>,
@@ -803,9 +844,12 @@ impl Session {
         } else {
             None
         };
+        // This holds from our restore from a backup until we have received the peer's new log.
         let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::awaits_peer);
 
         let first = self.have.max(self.sent) + 1;
+        // The side that was not restored sends no entries until the other has announced its new
+        // log.
         let is_silent = (self.is_resuming && !are_we_restored) || self.objection.is_some();
         let entries = if is_silent {
             Vec::new()
@@ -839,6 +883,8 @@ impl Session {
         } else if self.is_resuming {
             sync = SyncMessage::empty();
         }
+        // The offer announces our new log. A restored side sends it first, and the other side in
+        // reply.
         let offer = match incarnation {
             Some(incarnation) if are_we_restored || !self.is_resuming => {
                 incarnation.offer(own_log.log)
@@ -848,8 +894,11 @@ impl Session {
         Ok(Resumption::new(offer, sync).encode())
     }
 
-    /// The budget of a message whose entries start at the sequence `first`. One entry may exceed
-    /// it, but in the session's first request only a log's first entry may.
+    /// The limit on the size of the entries in our next message, which start at the sequence
+    /// `first`. `answers` is `None` for a request.
+    ///
+    /// A request before the peer's first acknowledgement has to be small, and only the first entry
+    /// of a log may exceed its limit. In other messages, any single entry may.
     fn entry_budget(&self, first: u64, answers: Option<u64>) -> EntryBudget {
         let is_first_request = answers.is_none() && !self.has_peer_position;
         if is_first_request {
@@ -865,7 +914,9 @@ impl Session {
         }
     }
 
-    /// Decodes an opened message: an objection, a dismissal, or a sync within the limits.
+    /// Decodes a decrypted message: an objection, a dismissal, or a sync within the limits. All
+    /// three come as a `Resumption`, in which only a message under the restore keys can announce a
+    /// new log.
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
         let objection = Objection::from_bytes(plain);
         let dismissal = Dismissal::from_bytes(plain);

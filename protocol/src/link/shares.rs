@@ -1,8 +1,10 @@
-//! Divides what a market lets our address post among our peers (`docs/PROTOCOL.md` §27.4 and §28).
+//! Divides the bytes that a market lets our address post among our peers (`docs/PROTOCOL.md` §27.4
+//! and §28).
 //!
-//! A peer decides how much we send it, by asking again and acknowledging nothing. So each has a
-//! share, and all together have one too. Once that is spent, each peer's share shrinks instead of
-//! ending: a crowd of strangers then gets little, and a peer that has used nothing is still served.
+//! A peer decides how much we send it, by asking again and acknowledging nothing. So each peer has
+//! a quota, its share, which is a token bucket. All peers together have one too. Once that is used
+//! up, each peer's share shrinks instead of ending: a crowd of strangers then gets little, and a
+//! peer that has used nothing is still served.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -21,7 +23,7 @@ struct Rate {
 }
 
 impl Rate {
-    /// The time in which these bytes are earned.
+    /// How long a quota at this rate takes to refill by `bytes`.
     fn cost(self, bytes: u32) -> Duration {
         DAY * bytes / self.bytes_per_day
     }
@@ -58,7 +60,8 @@ pub(crate) const KEPT_MESSAGE_RATES: Rates = Rates {
     },
 };
 
-/// Until when each share is spent, on the monotonic clock.
+/// The byte quotas of all peers, as token buckets in memory. Each is stored as the time on the
+/// monotonic clock at which it is full again, and a peer without a time has a full one.
 #[derive(Debug)]
 pub(crate) struct Shares {
     rates: Rates,
@@ -75,7 +78,8 @@ impl Shares {
         }
     }
 
-    /// Counts what was sent to a peer.
+    /// Deducts `bytes` that were sent to a peer from its quota, and from the quota of all peers.
+    /// While the latter is used up, each byte costs the peer [`SCARCITY_FACTOR`] times as much.
     pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
         let Rates { per_peer, total } = self.rates;
         let bytes = u32::try_from(bytes).expect("a message has a megabyte or two");
@@ -93,7 +97,8 @@ impl Shares {
         *spent_until = running.max(*spent_until) + per_peer.cost(bytes) * price;
     }
 
-    /// From when more may be sent to this peer, on the monotonic clock.
+    /// The time from which this peer's quota allows sending again, on the monotonic clock. It is in
+    /// the past unless the peer has used up its burst.
     pub(crate) fn free_at(&self, peer: RelationshipId) -> Duration {
         let burst = self.rates.per_peer.cost(self.rates.per_peer.burst_bytes);
         self.spent_until

@@ -53,8 +53,8 @@ pub fn is_loopback(address: &str) -> bool {
     address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
 }
 
-/// Those of a node's addresses at which others can dial it. Loopback ones are included only if
-/// there are no others.
+/// Selects the addresses to announce among a node's `own` multiaddrs: up to [`ADDRESSES_MAX`] at
+/// which others can dial it. Loopback addresses are included only if there are no others.
 #[must_use]
 pub fn dialable_addresses(own: &[String]) -> Vec<String> {
     // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC
@@ -98,6 +98,8 @@ pub fn group_by_host_and_port(multiaddrs: &[String]) -> Vec<Vec<String>> {
 pub fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(v4) => {
+            // These are "this network", loopback, multicast and reserved addresses, then
+            // carrier-grade NAT, IETF protocol assignments and benchmarking.
             let is_special = matches!(
                 v4.octets(),
                 [0 | 127 | 224..=255, ..]
@@ -140,6 +142,8 @@ pub fn any_is_open_to_all(multiaddrs: &[String]) -> bool {
     hosts.any(|host| is_public_host(&host) && !matches!(host, Host::Ip6(_)))
 }
 
+/// Whether a host is a public IP address, or a name with a dot whose last label is not one for
+/// local networks.
 fn is_public_host(host: &Host) -> bool {
     match host {
         Host::Ip4(ip) => is_public((*ip).into()),

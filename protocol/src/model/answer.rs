@@ -1,5 +1,6 @@
 //! The paths of computed answers, and the month for which their values hold (`docs/PROTOCOL.md`
-//! §10).
+//! §10). A computed answer is a rounded value, such as an age band, that a person lends in place of
+//! the data behind it.
 
 use serde::{Deserialize, Serialize};
 
@@ -44,7 +45,8 @@ impl Kind {
 }
 
 impl ComputedAnswer {
-    /// The answer at this path.
+    /// The computed answer that a path such as `answer/age/band` names, or `None` for any other
+    /// path.
     #[must_use]
     pub fn from_path(path: &FieldPath) -> Option<Self> {
         if !path.record.kind.is_computed() {
@@ -70,7 +72,7 @@ impl ComputedAnswer {
         }
     }
 
-    /// Its path.
+    /// The path of this computed answer, such as `answer/age/band`.
     #[must_use]
     pub fn path(self) -> FieldPath {
         self.as_str()

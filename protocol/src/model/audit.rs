@@ -80,8 +80,8 @@ pub enum AuditAction {
 }
 
 impl AuditAction {
-    /// Whether it only means that a screen was shown. That is recorded only for employees, and once
-    /// an hour, since an open screen refreshes by itself.
+    /// Whether the action only means that a screen was shown. Such an action is recorded only for
+    /// employees, and once an hour, since an open screen refreshes by itself.
     #[must_use]
     pub(crate) fn is_screen_view(self) -> bool {
         matches!(self, Self::Opened | Self::Viewed)
@@ -125,7 +125,8 @@ impl Actor {
         (self.kind == ActorKind::Login).then(|| self.id.into())
     }
 
-    /// The name under which its lines are listed.
+    /// The name under which the audit log lists this actor: that of the login or API key, or
+    /// `computer`.
     #[must_use]
     pub fn listed_name(&self) -> &str {
         if self.kind == ActorKind::Computer {

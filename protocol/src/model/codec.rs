@@ -121,7 +121,9 @@ pub(crate) fn decode_prefix<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// Like [`decode_prefix`], for what we encoded and sealed ourselves, which need not be compared.
+/// Reads one value from the front of `bytes`, and leaves the rest there. Unlike [`decode_prefix`]
+/// it does not check that the encoding is canonical, so it is only for bytes that we encoded and
+/// sealed ourselves.
 pub(crate) fn decode_stored_prefix<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
     let (value, consumed) = bincode::serde::decode_from_slice(bytes, CONFIG).ok()?;
     *bytes = &bytes[consumed..];
@@ -156,6 +158,7 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
     });
     let (row, consumed) = decoded.map_err(|_| DecodeError::Malformed)?;
 
+    // Trailing bytes are refused. The count is larger than the row if appended zeros were read.
     if consumed < fields.len() {
         Err(DecodeError::Malformed)
     } else {
@@ -193,6 +196,7 @@ pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, 
     Ok(array)
 }
 
+/// Encodes a value into `writer`, without a version.
 fn write<T: Serialize>(value: &T, writer: &mut impl Writer) {
     bincode::serde::encode_into_writer(value, writer, CONFIG)
         .expect("wire types are within the cap and always encode");

@@ -186,7 +186,7 @@ impl Link {
 pub struct Scoped<Id>([u8; 16], PhantomData<Id>);
 
 impl<Id> Scoped<Id> {
-    /// Takes it from the key of a stored row.
+    /// Wraps bytes that are scoped already, because they come from the key of a stored row.
     #[must_use]
     pub const fn from_stored(bytes: [u8; 16]) -> Self {
         Self(bytes, PhantomData)
@@ -200,12 +200,13 @@ impl<Id> Scoped<Id> {
 }
 
 impl RelationshipId {
-    /// Binds an id to this relationship. No peer knows the relationship's id, so none can search
-    /// for a collision.
+    /// Binds an id that a peer may have chosen to this relationship, for use in store keys. No peer
+    /// knows the relationship's id, so none can search for a collision.
     #[must_use]
     pub fn scope<Id: Into<[u8; 16]>>(self, id: Id) -> Scoped<Id> {
         let mut bytes = id.into();
         let hash = sha256(&[b"allod/scope/1", &self.0, &bytes]);
+        // The first byte stays, since it selects the bucket of the id's rows.
         bytes[1..].copy_from_slice(&hash[..15]);
         Scoped::from_stored(bytes)
     }
@@ -260,8 +261,8 @@ pub fn abbreviate_ids(text: &str) -> String {
     shortened
 }
 
-/// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they
-/// name records.
+/// Returns `word` without trailing full stops if it is a full id with a one-letter prefix, such as
+/// `g-` and 26 letters. Pseudonyms (`p-`) are excluded, since they name records.
 fn as_full_id(word: &str) -> Option<&str> {
     let id = word.trim_end_matches('.');
     let (prefix, letters) = id.split_once('-')?;
@@ -283,7 +284,8 @@ const DIGITS: [u8; 256] = {
     digits
 };
 
-/// Decodes the leading bytes of an id that these first letters fully determine.
+/// Decodes the first Base32 letters of an id, without its prefix, into the leading bytes that they
+/// fully determine. `None` if no id starts with these letters.
 pub(crate) fn decode_leading_bytes(letters: &str) -> Option<Vec<u8>> {
     const LETTERS: usize = 26;
     if letters.is_empty() {

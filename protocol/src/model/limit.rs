@@ -26,7 +26,7 @@ impl Limit {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()

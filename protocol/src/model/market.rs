@@ -64,7 +64,7 @@ impl Category {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -113,13 +113,14 @@ pub enum ComputedAnswer {
 }
 
 impl ComputedAnswer {
-    /// The word on the command line and in JSON.
+    /// The answer's path, such as `answer/age/band`, which names it on the command line and in
+    /// JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the path that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -133,7 +134,7 @@ impl ComputedAnswer {
 pub struct Area(String);
 
 impl Area {
-    /// Reads an area in either case.
+    /// Parses an area such as `FR` or `fr-69`, in upper or lower case.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         Self::try_from(text.to_ascii_uppercase()).ok()
@@ -151,7 +152,7 @@ impl Area {
         Self(self.0[..2].to_owned())
     }
 
-    /// Whether some place lies in both.
+    /// Whether two areas overlap: they are equal, or one is the country that the other lies in.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         self.0.starts_with(&other.0) || other.0.starts_with(&self.0)
@@ -218,7 +219,7 @@ impl BoardKind {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -247,7 +248,8 @@ impl Board {
         }
     }
 
-    /// Reads the written form, and no other spelling.
+    /// Parses a board's name, such as `offers/energy/FR`. A country in lower case or with a region
+    /// is refused.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_once('/')?;
@@ -305,6 +307,7 @@ impl MarketUrl {
     /// Its host, without scheme and port.
     #[must_use]
     pub fn host(&self) -> &str {
+        // `https://host` splits into the scheme, two empty parts and the host.
         self.0.split(['/', ':']).nth(3).unwrap_or_default()
     }
 }
@@ -312,6 +315,8 @@ impl MarketUrl {
 impl TryFrom<String> for MarketUrl {
     type Error = &'static str;
 
+    /// Accepts only the canonical spelling of a market's address, which leaves out the default
+    /// port 443.
     fn try_from(text: String) -> Result<Self, Self::Error> {
         let (scheme, rest) = text.split_once("://").unwrap_or_default();
         let (host, port) = match rest.split_once(':') {
@@ -381,8 +386,8 @@ impl BoxSecret {
         Self(*SecretKey::random(rng).expose())
     }
 
-    /// The secret of a seed's box at this market. It differs between markets, so that none can open
-    /// a box at another.
+    /// Derives the secret of a box at this market from `seed`. It differs between markets, so that
+    /// no market can open our box at another.
     #[must_use]
     pub fn derive(seed: &SecretKey, market: &MarketUrl) -> Self {
         Self(hmac32(
@@ -391,8 +396,8 @@ impl BoxSecret {
         ))
     }
 
-    /// The secret of a home's backup at this market. The 24 words give the same one without the
-    /// home.
+    /// The secret of the box that holds a home's backup at this market. The recovery phrase yields
+    /// the same secret without the home.
     #[must_use]
     pub fn for_backup(backup_key: &SecretKey, market: &MarketUrl) -> Self {
         Self::derive(&backup_key.derive(b"allod/backup-box/1"), market)

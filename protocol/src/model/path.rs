@@ -18,7 +18,8 @@ use crate::model::limits::{NAME_MAX_BYTES, RECORD_ID_MAX_BYTES};
 /// The built-in field that holds a record's own id.
 pub const ID_FIELD: &str = "id";
 
-/// The suffix of the field that holds the criteria of a concluded field.
+/// The suffix of the field that holds the criteria by which a company inferred another field's
+/// value.
 pub const CONCLUDED: &str = ".concluded";
 
 /// The kind of what a person fills in for one company alone. A record's id is that of the
@@ -83,6 +84,7 @@ macro_rules! name {
     };
 }
 
+/// Whether a text may name a kind or a field: `[a-z][a-z0-9_.-]{0,63}`.
 fn is_name(text: &str) -> bool {
     let mut bytes = text.bytes();
     text.len() <= NAME_MAX_BYTES
@@ -176,6 +178,7 @@ fn escape_character(character: char) -> String {
         .collect()
 }
 
+/// Whether a text has the length and the characters of a record's id. It does not check for NFC.
 fn is_id(text: &str) -> bool {
     (1..=RECORD_ID_MAX_BYTES).contains(&text.len()) && text.chars().all(is_allowed_in_id)
 }
@@ -356,8 +359,8 @@ impl Selector {
         }
     }
 
-    /// Whether it names one record of the kind [`ONLY_FOR`]. Those are only asked for and lent
-    /// under a `*`.
+    /// Whether it names one record of the kind [`ONLY_FOR`], which holds what a person fills in for
+    /// one company alone. Such records may be asked for and lent only with `*` as the id.
     #[must_use]
     pub fn names_only_for_record(&self) -> bool {
         matches!(self, Self::Field(path) if path.record.kind.as_str() == ONLY_FOR)

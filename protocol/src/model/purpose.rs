@@ -50,7 +50,8 @@ impl Purpose {
         TERMS.iter().map(|(term, _)| *term)
     }
 
-    /// Each of these terms with its first short word.
+    /// Each known term, with the first of the short words that people can type for it, such as
+    /// `("DeliveryOfGoods", "delivery")`.
     pub fn terms_with_short_words() -> impl Iterator<Item = (&'static str, &'static str)> {
         TERMS.iter().map(|(term, words)| (*term, words[0]))
     }
@@ -121,7 +122,8 @@ fn nearest_terms(word: &str) -> Vec<&'static str> {
     scored.into_iter().take(3).map(|(_, term)| term).collect()
 }
 
-/// How different two words are, from 0 if one contains the other to 100 if they share no trigram.
+/// How different two words are, from 0 to 100. It is 0 if one contains the other and `word` has at
+/// least three letters, and 100 if they share no trigram.
 fn distance(word: &str, candidate: &str) -> usize {
     if word.len() > 2 && (candidate.contains(word) || word.contains(candidate)) {
         0

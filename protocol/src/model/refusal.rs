@@ -66,13 +66,13 @@ impl Code {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
     }
 
-    /// The exit code of a command that ends with it.
+    /// The process's exit code when a command fails with this error.
     #[must_use]
     pub const fn exit_code(self) -> u8 {
         match self {
@@ -501,7 +501,7 @@ refusals! {
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
-    /// A record of the kind `remove_forbidden_controls` can be selected only by `*`.
+/// A record of the kind `only_for` can be selected only by `*`.
     OnlyForByName { name: Text } = "only-for-by-name", Usage;
     /// A computed answer can't be written or removed.
     AnswersAreComputed { } = "answers-are-computed", Usage;
@@ -668,7 +668,8 @@ refusals! {
 }
 
 impl Refusal {
-    /// Refuses a beginning that fits all these ids.
+    /// The refusal for an abbreviated id, `beginning`, that matches all of `ids`. It lists the
+    /// first five.
     pub(crate) fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
         Self::Ambiguous {
             beginning: beginning.to_owned(),
@@ -702,7 +703,7 @@ impl Refusal {
         }
     }
 
-    /// Refuses a text of more than `most` bytes.
+    /// Refuses a text of more than `max_bytes`. `what` names the text in the message.
     pub(crate) fn check_length(what: &str, text: &str, max_bytes: usize) -> Result<(), Self> {
         if text.len() > max_bytes {
             Err(Self::TextTooLong {

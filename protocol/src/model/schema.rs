@@ -153,9 +153,11 @@ impl Schema {
         self.field(name).map(|field| field.value_type)
     }
 
-    /// Whether the schema marks this field as sensitive, or its record as another person's.
+    /// Whether the schema makes a field of the record `id` sensitive: it lists the field, or the
+    /// record is about another person than the owner.
     fn marks_sensitive(&self, id: &str, field: &FieldName) -> bool {
         let is_about_another = self.delicate_except.as_ref().is_some_and(|own| own != id);
+        // `email_2` and `email.concluded` are as sensitive as `email`.
         let base = field.as_str().split('.').next().unwrap_or_default();
         let base = strip_number_suffix(base).unwrap_or(base);
         is_about_another || self.delicate.iter().any(|marked| marked == base)
@@ -184,6 +186,7 @@ fn has_sensitive_word(kind: &Kind, id: &str, field: &FieldName) -> bool {
         file.words.iter().map(|word| format!("_{word}_")).collect()
     });
 
+    // Underscores surround every word on both sides of the comparison, so only whole words match.
     let names = format!("_{kind}_{id}_{field}_")
         .to_lowercase()
         .replace(['-', '.'], "_");
@@ -205,8 +208,8 @@ impl Selector {
 }
 
 impl Kind {
-    /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for,
-    /// lent or given.
+    /// Whether Allod itself uses this kind, for a person's private bookkeeping such as rules and
+    /// wishes. Such records can't be asked for, lent or given.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
         matches!(

@@ -1,7 +1,8 @@
 //! Suggestions for a mistyped name.
 
-/// The name closest to the typed one, if any is close enough. Swapping two neighbouring letters is
-/// one edit.
+/// The one of `names` that is closest to `typed` by edit distance, ignoring case. `None` if each
+/// needs more than two edits, and more than a third of the typed length. Swapping two neighbouring
+/// letters is one edit.
 pub(crate) fn nearest_name<'a>(
     typed: &str,
     names: impl Iterator<Item = &'a str>,

@@ -58,7 +58,7 @@ impl Type {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -177,6 +177,8 @@ impl Decimal {
         Some(Self::new(sum, scale))
     }
 
+    /// Whether the scale is within its limit and there are no trailing zeros. A decoded decimal may
+    /// break either rule.
     fn is_canonical(self) -> bool {
         self.scale <= Self::SCALE_MAX && Self::new(self.coefficient, self.scale) == self
     }
@@ -224,6 +226,7 @@ impl Date {
         Self::new(year, month, day)
     }
 
+    /// Whether the calendar has this day, and its year is 0 to 9999.
     fn exists(self) -> bool {
         (0..=9999).contains(&self.year)
             && (1..=12).contains(&self.month)
@@ -368,14 +371,17 @@ pub(crate) fn months_later(day: u64, months: u8) -> u64 {
     days_since_1970(later).unsigned_abs()
 }
 
-/// The number of the calendar month that a day lies in.
+/// A running number of the calendar month that `day` lies in, so that consecutive months differ by
+/// one. `day` is counted from 1970.
 pub(crate) fn month_number(day: u64) -> i32 {
     let date = civil_from_days(day.min(LAST_DAY).cast_signed());
     i32::from(date.year) * 12 + i32::from(date.month)
 }
 
-/// Days from civil, by Howard Hinnant's algorithm.
+/// The number of days from 1970-01-01 to `date`, by Howard Hinnant's algorithm `days_from_civil`.
 fn days_since_1970(date: Date) -> i64 {
+    // Years start in March here, so that a leap day comes last. An era is 400 years or 146,097
+    // days, and 719,468 days lie between 0000-03-01 and 1970-01-01.
     let year = i64::from(date.year) - i64::from(date.month <= 2);
     let month = i64::from(date.month);
     let day = i64::from(date.day);
@@ -385,8 +391,10 @@ fn days_since_1970(date: Date) -> i64 {
     era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468
 }
 
-/// The inverse of [`days_since_1970`], by Howard Hinnant's algorithm.
+/// The date that is `days` after 1970-01-01, by Howard Hinnant's algorithm of this name.
 fn civil_from_days(days: i64) -> Date {
+    // Days are counted from 0000-03-01 here, so that a leap day ends its year. An era is 400 years
+    // or 146,097 days.
     let days = days + 719_468;
     let era = days.div_euclid(146_097);
     let day_of_era = days.rem_euclid(146_097);
@@ -512,6 +520,7 @@ impl Scalar {
         })
     }
 
+    /// Whether the value is valid and in its only allowed form, which decoding does not check.
     fn is_canonical(&self) -> bool {
         match self {
             Self::Decimal(decimal) => decimal.is_canonical(),
@@ -537,6 +546,7 @@ impl fmt::Display for Scalar {
     }
 }
 
+/// Cuts a text to 60 characters and an ellipsis, for quoting it in an error.
 fn shorten(text: &str) -> String {
     let mut short: String = text.chars().take(60).collect();
     if short.len() < text.len() {

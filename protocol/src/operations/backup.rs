@@ -25,8 +25,8 @@ use crate::{
     },
 };
 
-/// The bucket of [`Table::Domains`] in which earlier releases kept signatures that would end a
-/// pause.
+/// The bucket of [`Table::Domains`] that may hold unsent proofs of a restore. They would end a
+/// peer's pause, so no backup may have them.
 const UNSENT_PROOFS: u8 = 4;
 
 /// The stored form in which a backup holds a row, or `None` if the row stays out.

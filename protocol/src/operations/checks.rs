@@ -109,8 +109,8 @@ impl Check {
     }
 }
 
-/// Refuses what was just written unless it is exactly a complete result, so that no token or
-/// signature of a proof is stored.
+/// Refuses the age check that `items` have just written to `record`, unless it has all the fields
+/// of a result and no others. So no token or signature of a proof is stored.
 pub(crate) fn require_complete(
     tx: &Tx<'_>,
     record: &RecordPath,
@@ -181,8 +181,8 @@ fn load_own_checks(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreRe
     Ok(checks)
 }
 
-/// The person's copies, without those that they changed or that the company says it has erased
-/// since.
+/// Loads the age checks that this company gave to the user. Leaves out those that the user has
+/// changed, and those that the company has since reported as erased.
 fn load_given_checks(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Check>> {
     let has_erased = |request: &Request| {
         let mut done = request.outcome.iter().flat_map(|outcome| &outcome.done);

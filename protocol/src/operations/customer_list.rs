@@ -31,7 +31,8 @@ use crate::{
 /// The field in which a record carries its customer number.
 pub const NUMBER_FIELD: &str = "customer_number";
 
-/// The one customer who has this number. Customers who left count, and names never do.
+/// Finds the customer to whom the company gave this customer number. Returns `None` if no customer
+/// or several have it. Customers who have left are included, and a name never matches.
 fn find_by_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
     let mut found = Vec::new();
     for peer in Relationship::find_by_label(tx, number)? {
@@ -82,7 +83,7 @@ pub(crate) fn link_records(
     assign_subjects(tx, &links)
 }
 
-/// Stores whom each record is about, and notes the grants to which that makes changes due.
+/// Stores whom each record is about, and queues delivery for the grants that this affects.
 fn assign_subjects(tx: &mut Tx<'_>, links: &[(RecordPath, RecordSubject)]) -> StepResult<()> {
     let marked = reassign::reassign_records(tx, links, &[])?;
     tx.due_grants.extend(marked);
@@ -217,6 +218,7 @@ impl Task for LinkStatuses {
     }
 }
 
+/// Whom a record is linked to, or else which customer its customer number suggests.
 fn link_status(tx: &Tx<'_>, record: &RecordPath) -> StepResult<LinkStatus> {
     Ok(match subject::load_subject(tx, record)? {
         RecordSubject::Peer(id) => LinkStatus::Linked(id, Relationship::load(tx, id)?.petname),

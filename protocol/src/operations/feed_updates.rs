@@ -30,7 +30,7 @@ use crate::{
     },
 };
 
-/// Prepares the feed at the start of a company's node. A home from before the feed gets one with
+/// Prepares the feed when a company's node starts. If the home has no feed yet, creates one with
 /// all its customers.
 pub(crate) fn prepare(tx: &mut Tx<'_>) -> StoreResult<()> {
     match FeedHead::find(tx)? {
@@ -71,7 +71,8 @@ pub(crate) fn restart_after_restore(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Ends a step: moves the customers whom it changed to the end of the feed.
+/// Updates a company's feed at the end of a step. It looks at the rows that the step wrote, and
+/// moves each customer who changed, or who renewed a lease, to the end of the feed.
 pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
     let (rows_written, _) = tx.write_totals();
     if rows_written == 0 || !subject::is_company(tx)? {
@@ -191,8 +192,10 @@ fn apply_relationship_change(
     Ok(())
 }
 
-/// Notes from when a new head moves a customer: after a third of the shortest lease. A lender
-/// renews after half of it, so each such renewal reaches the systems before their copy runs out.
+/// Recomputes the time from which a new signed head of this customer's log counts as a lease
+/// renewal, and so moves them to the end of the feed. That is a third of the shortest lease after
+/// their last head. A lender renews after half of it, so each such renewal reaches the systems
+/// before their copy expires.
 fn update_renewal_time(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(listed) = tx.get::<FeedEntry>(&Key::feed_position_of(peer.id))? else {
         return Ok(());

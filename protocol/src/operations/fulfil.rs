@@ -60,10 +60,13 @@ enum Ownership {
 
 /// All that a company holds about the person who made a request.
 struct Inventory {
+    /// The company's own records about the person.
     own: Vec<HeldRecord>,
     /// The records that each system has put in, in the order of [`Plan::systems`].
     of_systems: Vec<Vec<HeldRecord>>,
+    /// Each open grant from the person, with our copies of its values.
     grants: Vec<(Grant, Vec<HeldRecord>)>,
+    /// The person's wishes, quotes, choices and messages, each also in the form of a record.
     shopping: Vec<(PersonalItem, HeldRecord)>,
 }
 
@@ -101,7 +104,7 @@ pub struct Plan {
     pub is_reply_only: bool,
     /// The systems that have given their part.
     pub systems: Vec<SystemOutcome>,
-    /// The systems that have not.
+    /// The names of the systems whose part is still missing.
     pub waiting_for: Vec<String>,
     /// For an erasure or a correction: those to whom lent values were passed on, and who have to be
     /// notified (GDPR, Article 19).
@@ -114,6 +117,9 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Works out what answering a rights request would disclose, erase or correct, without changing
+    /// anything. `step` is the answer, `Done` or `Partly`, and `keep` lists the paths that the
+    /// company leaves out. Refuses a path in `keep` that matches no data.
     fn prepare(
         tx: &Tx<'_>,
         peer: &Relationship,
@@ -177,6 +183,8 @@ impl Plan {
         Ok(plan)
     }
 
+    /// Plans an erasure within `scope`: the company's own records, the grants to give back, and the
+    /// person's wishes, quotes, choices and messages.
     fn add_erasure(&mut self, inventory: Inventory, step: RequestStep, scope: Scope<'_>) {
         // A partial erasure that names nothing to keep erases none of the company's own records.
         let own_kinds: Vec<String> = inventory
@@ -267,8 +275,9 @@ impl Plan {
         Ok(())
     }
 
-    /// Narrows a record to what is asked for and not kept, and counts both. `None` if nothing is
-    /// left.
+    /// Narrows a record to the fields that the request asks for and the company does not keep back.
+    /// Adds those fields to the answer's tally of what was done, and the others that were asked for
+    /// to its tally of what was kept. Returns `None` if no field is left.
     fn select_fields(
         &mut self,
         mut holding: HeldRecord,
@@ -301,9 +310,11 @@ impl Plan {
         }
     }
 
-    /// Decides on records that can only be erased together, and counts them. Returns whether to
-    /// erase them: the request names something of them, and nothing of them is kept. `has_path`
-    /// says whether a path names something of them.
+    /// Decides whether to erase records that can only be erased together. Returns `true` if the
+    /// request covers any part of them and the company keeps no part. `has_path` tests whether a
+    /// path names a part of them.
+    ///
+    /// If the request covers them, they are added to the answer's tally of what was done or kept.
     fn decide_all_or_nothing(
         &mut self,
         records: &[HeldRecord],
@@ -335,8 +346,8 @@ impl Plan {
 
     /// Adds the erasure of the company's own records about the person.
     fn add_own_erasures(&mut self, own: Vec<HeldRecord>, scope: Scope<'_>) {
-        // Checks go all together or not at all. Otherwise a customer could have a later "no"
-        // erased, and keep a "yes".
+        // Age checks are erased all together or not at all. Otherwise a customer could have a later
+        // "no" erased, and keep a "yes".
         let (checks, others): (Vec<_>, Vec<_>) = own
             .into_iter()
             .partition(|holding| holding.record.kind.as_str() == CHECK_KIND);
@@ -356,7 +367,8 @@ impl Plan {
         }
     }
 
-    /// Adds the erasure of a quote request or a choice, which can only be erased whole.
+    /// Plans the erasure of a wish, a quote, a subscription, a choice or a message, which can only
+    /// be erased whole.
     fn add_shopping_erasure(
         &mut self,
         personal: PersonalItem,
@@ -383,8 +395,8 @@ impl Plan {
     /// Matches the values that the person sent to the company's fields, and adds the corrections
     /// that are not kept.
     fn add_corrections(&mut self, own: &[HeldRecord], items: Vec<Item>, keep: &[String]) {
-        // Only a new check changes a result. Otherwise the customer's own claim would stand beside
-        // the issuer's name.
+        // The result of an age check is never corrected, only replaced by a new check. Otherwise
+        // the customer's own claim would appear under the issuer's name.
         let (checks, items): (Vec<_>, Vec<_>) = items
             .into_iter()
             .partition(|item| item.path.record.kind.as_str() == CHECK_KIND);
@@ -435,7 +447,8 @@ impl Plan {
         }
     }
 
-    /// Erases, gives back, corrects and seals what the plan says. Returns the outcome to sign.
+    /// Executes the plan: erases records, gives grants back, writes corrections, and stores the
+    /// disclosed values as a sealed parcel for the person to fetch. Returns the outcome to sign.
     fn carry_out(
         self,
         tx: &mut Tx<'_>,
@@ -509,7 +522,7 @@ fn seal_parts(
     Ok(parts)
 }
 
-/// Those to whom the company has passed on values that this person lent.
+/// The third parties to whom the company has passed on values that this person lent.
 fn recipients_to_notify(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Recipient>> {
     Ok(Grant::load_all_with(tx, peer.id)?
         .into_iter()
@@ -583,6 +596,8 @@ pub struct Fulfil {
 impl Task for Fulfil {
     type Output = RequestView;
 
+    /// Replies to the request. For `Done` and `Partly` it first checks that the request can be
+    /// answered, and then carries it out and signs the outcome in the same step.
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self { reply, keep, until } = self;
         let mut request = reply.load_permitted_request(tx)?;
@@ -628,6 +643,8 @@ impl Task for Fulfil {
             systems: std::mem::take(&mut plan.systems),
             given_back: Vec::new(),
         };
+        // Systems may still have copies of lent values, so these are reported as given back, and
+        // not as erased.
         if right == Right::Erase && !systems.is_empty() {
             covered.given_back = plan
                 .outcome
@@ -712,8 +729,9 @@ impl Task for LinkAndFulfil {
     }
 }
 
-/// Makes an answer partial if a system keeps something. Without a ground of its own it gets those
-/// of the systems, which an older program would not show.
+/// Changes an answer to `Partly` if one of the company's systems keeps some data. If the answer
+/// gives no ground, it gets the systems' grounds, since an older program would not show them
+/// otherwise.
 fn mark_partial_if_systems_keep(answer: &mut Answered, systems: &[SystemOutcome]) {
     let mut grounds: Vec<&str> = systems
         .iter()

@@ -186,7 +186,8 @@ impl Import {
     }
 
     /// Imports one item. Fields that it does not name are left unchanged, unless it is a newer
-    /// version of a contact card.
+    /// version of a contact card. `settled` is the item's record, if a [`Plan`] has already
+    /// determined it.
     ///
     /// # Errors
     /// `StepError::Refused` if a value or the number of fields exceeds the limits.
@@ -263,7 +264,8 @@ impl Import {
         })
     }
 
-    /// Matches an item to a record. If that exists, it also returns whom the record is about.
+    /// Finds the record that an item belongs to, or a path for a new one. Also returns whom that
+    /// record is about, or `None` if it does not exist yet.
     fn match_item(
         &self,
         tx: &Tx<'_>,
@@ -296,8 +298,9 @@ impl Import {
         Ok((matched, subject))
     }
 
-    /// Whether an item may write to a record that is about `old_subject`, although its own subject
-    /// is another. If not, the conflict is reported to the user.
+    /// Whether an item may write to an existing record that is about `old_subject`, although the
+    /// item is about somebody else. That is allowed only if the record is about nobody and may be
+    /// assigned to the item's customer. A conflict is added to the import's report.
     fn admits_other_subject(
         &mut self,
         tx: &Tx<'_>,
@@ -417,8 +420,9 @@ impl Import {
         Ok(changes)
     }
 
-    /// Returns the values that the record lacks and that the last import did not bring either. It
-    /// refuses one that exceeds the limits.
+    /// Selects the values to write: those that the record lacks, and that the last import did not
+    /// bring either, so that the user's later edits stay. Refuses a value that exceeds the limits.
+    /// A dry run also counts, per field, how many stored values would be replaced.
     fn select_new_values(
         &mut self,
         tx: &Tx<'_>,
@@ -517,8 +521,9 @@ impl Import {
         display_name(item)
     }
 
-    /// Writes and removes the fields of one group, unless one of them is lent and consent is
-    /// missing.
+    /// Writes `new_values` and removes the `obsolete` fields of one group, such as an address, and
+    /// adds that to `changes`. If a peer would see any of it and the user has not consented, the
+    /// whole group is held back and reported instead.
     fn change_group(
         &mut self,
         tx: &mut Tx<'_>,
@@ -565,7 +570,8 @@ impl Import {
         Ok(())
     }
 
-    /// Lists each of these changes once for every peer that would see it.
+    /// Lists the writes and removals that would reach a peer through a grant, once for each such
+    /// peer, with the current and the proposed value.
     fn find_lent_changes(
         &mut self,
         tx: &Tx<'_>,
@@ -688,6 +694,7 @@ fn check_value(
     }
 }
 
+/// Whether the stored record already has every value of the item.
 fn has_all_values(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     for (name, value) in &item.fields {
         if record::current_value_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
@@ -697,7 +704,8 @@ fn has_all_values(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResul
     Ok(true)
 }
 
-/// Lists held-back changes up to the limit, and counts the rest.
+/// Adds changes that wait for the user's consent to the report, up to [`HELD_BACK_MAX`]. Once the
+/// list is full, each further call is only counted.
 fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
     if view.held_back.len() < HELD_BACK_MAX {
         view.held_back.extend(held);
@@ -766,7 +774,8 @@ impl RecordEditor<'_> {
         self.import_digests.as_ref()?.get(tx, name)
     }
 
-    /// Whether the last import that knew this field brought this value.
+    /// Whether the last import that had this field brought the same value. Without a stored digest
+    /// of that import, the field's current value is compared, unless the user typed it.
     fn was_imported(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         if let Some(digest) = self.imported_digest(tx, name) {
             return Ok(digest == tx.value_tag(value));
@@ -779,15 +788,17 @@ impl RecordEditor<'_> {
         }
     }
 
-    /// Remembers that the file brought a value that the person had typed.
+    /// Records that the file has a value that the record already had, for example because the user
+    /// typed it. Later imports then treat that value as imported.
     fn note_imported(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         if let Some(digests) = &mut self.import_digests {
             digests.insert(tx, name, value);
         }
     }
 
-    /// The fields that earlier files of this type wrote and these groups lack, by group. Typed
-    /// fields are left out.
+    /// The record's fields that an earlier file with the same extension as `source` wrote, and that
+    /// the item's `groups` lack, by group. Fields that the user typed are left out. It is empty for
+    /// all kinds but contacts.
     fn missing_fields(
         &self,
         groups: &[FieldGroup],

@@ -229,8 +229,8 @@ fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown_id: [u8; 16]) {
     tx.delete(&C::key_prefix(CaseTable::Ids).join(&shown_id));
 }
 
-/// The peer that answers each of our rights requests, by the id under which the answer's values are
-/// noted.
+/// Maps each rights request to its peer. The key is the scoped id under which the values of its
+/// answer are recorded as a gift.
 fn answering_peers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
     let mut answers = BTreeMap::new();
     for (peer, request) in Request::load_all(tx)?.iter().map(Case::key) {

@@ -74,7 +74,8 @@ impl Incarnation {
             >= periods_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
 
-    /// Ends our log, withdraws its payloads, and begins a new one.
+    /// Ends our log and begins a new one after a restore. The payloads that still waited in the old
+    /// log are dropped, and so are the parcel parts and messages in flight.
     fn replace_own_log(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         let own = log::load_own(tx, relationship)?;
         for key in tx.scan_keys(&Key::flights_of(own.log))? {
@@ -126,6 +127,8 @@ impl Incarnation {
     }
 }
 
+/// Whether the relationship's state lets it continue in new logs after a restore. A pending one
+/// cannot, and a frozen one only if two nodes claim to be the peer.
 fn allows_new_log(relationship: &Relationship) -> bool {
     matches!(
         relationship.state,
@@ -232,7 +235,11 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     Ok(Some(restore_key::generate(tx)?))
 }
 
-/// Suspends a restored relationship, and begins its new log with our statement of what is open.
+/// Prepares one relationship of a home that was just restored from a backup: suspends it, and
+/// begins our new log with the statement of what is open. A pending relationship is erased, and a
+/// frozen one stays frozen unless it was only superseded by another copy of our home.
+///
+/// `signer` is a company's key for this restore.
 fn prepare_relationship(
     tx: &mut Tx<'_>,
     mut relationship: Relationship,
@@ -257,6 +264,7 @@ fn prepare_relationship(
         PeerState::Closed => {}
         _ => relationship.state = PeerState::Restored,
     }
+    // Without this row there are no restore keys, so the relationship cannot continue.
     let Some(mut incarnation) = Incarnation::load(tx, &relationship)? else {
         relationship.freeze(tx, Freeze::WeAreOlder);
         return Ok(());
@@ -268,6 +276,7 @@ fn prepare_relationship(
     incarnation.was_doubted =
         relationship.doubts.paused_until.is_some() || (was_restored && incarnation.was_doubted);
     relationship.doubts = Doubts::default();
+    // `NEVER` is later than any expiry, so this drops all of the peer's former keys.
     former_keys::FormerKeys::load_or_default(tx, relationship.id)?.expire(
         tx,
         relationship.id,
@@ -300,13 +309,16 @@ fn reset_announcements(relationship: &mut Relationship) {
     relationship.rekey = None;
     relationship.met_older_copy = false;
     relationship.rekeyed_at = Timestamp::from_millis(0);
+    // The announced profile then differs from the real one, which is therefore sent again.
     if let Some(profile) = &mut relationship.announced_profile {
         profile.addresses.clear();
         profile.name.clear();
     }
 }
 
-/// Switches to the peer's new log, and begins a new log of our own unless we already have.
+/// Accepts the peer's offer of a new log after a restore of either side: switches to that log,
+/// begins a new log of our own unless our restore already did, and derives new session keys from
+/// the two. Returns `Known`, and changes nothing, if we had switched to that log before.
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if the offered log was used before.
@@ -426,7 +438,7 @@ fn derive_session_keys(
     relationship.reserved_keys = Some(ReservedKeys::from_schedule(&keys));
     relationship.former_forward_key = None;
 
-    // What was noted of kept messages is about the logs that ended.
+    // The state of messages kept at markets is about the logs that ended.
     tx.delete(&Key::postings(relationship.id));
     relationship.hint_key = StoredKey::from_key(&keys.hint_key);
     relationship.delete_former_hint_key(tx);

@@ -79,8 +79,8 @@ impl PendingReview {
     }
 }
 
-/// Turns off all keys, logins and codes of a company's restored home, and holds its mirror, its
-/// gifts and its confirmations of purges.
+/// After a company's restore, disables all its API keys, logins and counter codes until they are
+/// reviewed. It also puts its mirror, its gifts and its confirmations of purges on hold.
 pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::load_all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::load_active(tx)?

@@ -116,7 +116,7 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
     }
 }
 
-/// A number that grows when a peer's gift or message is stored.
+/// A number that grows when a peer's gift is stored, or a message of either side.
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.

@@ -78,8 +78,8 @@ pub fn visit_page(
     Ok(None)
 }
 
-/// Visits these records, or the first of them if they hold long values. Returns how many it
-/// visited.
+/// Visits these records in order, and stops early once their long values exceed the size of a page.
+/// Returns how many it visited.
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.

@@ -71,7 +71,8 @@ impl fmt::Debug for Item {
     }
 }
 
-/// The version that this shard last agreed on. A mark has the same form.
+/// The version of an item that this shard last agreed on. The row that marks an item as unpublished
+/// has the same form, with version 0.
 #[derive(Serialize, Deserialize)]
 struct VersionRow {
     name: String,
@@ -97,6 +98,7 @@ impl<'n> ItemRef<'n> {
         })
     }
 
+    /// The key of the row that marks this item as changed here and not yet published.
     fn mark_key(&self, tx: &Tx<'_>) -> Key {
         Key::unpublished(self.sort.rank, tx.shared_tag(self.name))
     }
@@ -121,6 +123,7 @@ impl<'n> ItemRef<'n> {
         tx.put(&Key::agreed(tx.shared_tag(self.name)), &row);
     }
 
+    /// Records that this shard has changed the item, and has to publish it to the others.
     fn mark_unpublished(&self, tx: &mut Tx<'_>) {
         let row = VersionRow {
             name: self.name.to_owned(),
@@ -130,7 +133,8 @@ impl<'n> ItemRef<'n> {
     }
 }
 
-/// Ends a step: marks the shared items that it changed, apart from those that it adopted.
+/// At the end of a step on a company's shard, marks the shared items that the step changed as
+/// unpublished. Items that it only took over from other shards are left out.
 pub(crate) fn mark_changed_items(tx: &mut Tx<'_>) -> StoreResult<()> {
     let is_unchanged = tx.changed_shared_items.is_empty() && tx.changed_records.is_empty();
     if is_unchanged || !subject::is_company(tx)? || shared::load_shard(tx)?.is_none() {
@@ -152,8 +156,9 @@ pub(crate) fn mark_changed_items(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Makes this home the shard with this number, and marks what the company has never had of it. It
-/// is repeated at each start until it returns `true`.
+/// Makes this home the shard with this number, and marks as unpublished all its shared items that
+/// the company has never had. Each run does a part of that. At each start it is repeated until it
+/// returns `true`.
 #[derive(Debug)]
 pub struct Join(pub u8);
 
@@ -207,8 +212,8 @@ impl Task for ListVersions {
     }
 }
 
-/// Lists the first items that changed here, each with the version that it is to replace, and
-/// whether these are all.
+/// Lists the first shared items that changed on this shard and are not published, each with the
+/// version that it is to replace. The `bool` is `true` if no more remain.
 #[derive(Debug)]
 pub struct ListUnpublished;
 
@@ -240,8 +245,8 @@ impl Task for ListUnpublished {
     }
 }
 
-/// Notes that the company has these versions from us. An item that changed again meanwhile keeps
-/// its mark.
+/// Records that the company has stored these versions from us. An item that changed again meanwhile
+/// stays unpublished.
 #[derive(Debug)]
 pub struct MarkPublished(pub Vec<Item>);
 
@@ -317,8 +322,9 @@ impl Task for Adopt {
     }
 }
 
-/// Adopts the company's version of one item if it differs from the agreed one, or has ours
-/// republished if the company's went back.
+/// Reconciles one shared item with `remote`, the company's version of it. A newer version replaces
+/// ours, and a local change that is lost that way is reported in `outcome`. If the company's
+/// version is older than the one that we agreed on and differs from ours, ours is published again.
 fn reconcile(
     tx: &mut Tx<'_>,
     item: &ItemRef<'_>,
@@ -332,8 +338,8 @@ fn reconcile(
 
     let is_same = item.load_value(tx)? == remote.value;
     if remote.version < agreed && !is_same {
-        // The company's row went back without this shard, and must not bring back a key that was
-        // removed.
+        // The company's copy was rolled back without this shard, and must not bring back a key that
+        // was removed.
         item.save_agreed_version(tx, remote.version);
         item.mark_unpublished(tx);
         return Ok(());

@@ -203,6 +203,7 @@ pub fn peer_view(
         their_sequence: their_log.next_sequence - 1,
         our_sequence: own_log.next_sequence - 1,
         queued: own_log.next_sequence - 1 - own_log.acknowledged,
+        // Counting stops at a thousand.
         due: delivery::count_due(tx, &given, 1_000)?,
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored
@@ -234,8 +235,9 @@ fn via(link: Link) -> Via {
     }
 }
 
-/// What a peer can still read, because it has not been notified of a revocation or a removal.
-/// `None` if there is nothing.
+/// Summarises what this peer can still read because our revocation or removal has not reached it:
+/// the selectors, until when it can read them, and how far the delivery has come. `None` if there
+/// is nothing.
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
@@ -310,7 +312,8 @@ struct UndeliveredEnd {
     delivery: Delivery,
 }
 
-/// Lists the ends and removals in one of our grants that its holder has not acknowledged.
+/// Lists the revoked selectors and removed values of one of our grants whose holder has not
+/// acknowledged that. `evidence` is `None` if the caller knows that all revocations were delivered.
 fn list_undelivered(
     tx: &Tx<'_>,
     holder: &Relationship,
@@ -448,7 +451,7 @@ struct PeerFacts {
     state: PeerState,
     /// Whether our grants to it are suspended.
     suspended: bool,
-    /// The time of its newest head, and until when that holds.
+    /// When the newest signed head of its log was made, and until when it is valid.
     newest_head: Option<(Timestamp, Timestamp)>,
     last_contact: Option<Timestamp>,
 }
@@ -478,7 +481,8 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
         }
     }
 
-    /// `None` if the relationship was erased.
+    /// The cached facts about a peer, which are loaded on first use. `None` if the relationship was
+    /// erased.
     fn facts(&mut self, id: RelationshipId) -> StoreResult<Option<PeerFacts>> {
         if let Some(cached) = self.facts.get(&id) {
             return Ok(cached.clone());
@@ -603,7 +607,9 @@ pub fn field_access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>
     field_access_among(tx, path, &Grant::load_all(tx)?)
 }
 
-/// Like [`field_access`], among these grants only.
+/// Builds the views of those of `grants` under which this field is or was lent, oldest first.
+/// Grants whose copies the holder has deleted are left out, except for the latest of a peer that
+/// has no other.
 fn field_access_among(
     tx: &Tx<'_>,
     path: &FieldPath,
@@ -803,7 +809,8 @@ fn entry_cursor(view: &EntryView) -> String {
     format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))
 }
 
-/// The views of those entries of one log that `filter` accepts, from the sequence `first` on.
+/// Builds the views of the entries of one log that `filter` accepts, from the sequence `first` on.
+/// `direction` is `"sent"` for our logs, and `"received"` for the peer's.
 fn list_log_entries(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -945,8 +952,9 @@ fn add_recipients(
     Ok(())
 }
 
-/// Whether a grant may have delivered a field. A `*` from before this home's present rule covered
-/// every record.
+/// Whether this grant may have sent the field to its holder. `audience` is whom the field's record
+/// is about. A grant that is older than the stored kind of this home always may have, since its
+/// columns covered every record.
 pub(crate) fn may_have_delivered(
     tx: &Tx<'_>,
     audience: RecordSubject,

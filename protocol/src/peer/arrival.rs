@@ -43,7 +43,8 @@ pub struct PlannedAsk {
     pub clauses: Option<Vec<Clause>>,
 }
 
-/// How a relationship began.
+/// How a relationship began. The row is written when the pairing's handshake finishes, and deleted
+/// once it is empty or the relationship is erased.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Arrival {
     /// The ask that is sent once the peer has acknowledged that we are paired.
@@ -97,8 +98,8 @@ impl Arrival {
         Ok(())
     }
 
-    /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we
-    /// scanned.
+    /// Returns whether this is the first ask of a company whose counter code we scanned, and if so
+    /// stores its id. No rule may answer that ask.
     pub(crate) fn mark_if_first_ask_of_code(
         tx: &mut Tx<'_>,
         peer: &Relationship,
@@ -117,8 +118,9 @@ impl Arrival {
         Ok(true)
     }
 
-    /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as
-    /// soon as it has.
+    /// Whether our side has yet to confirm this pairing, and does so by itself once the peer has.
+    /// That applies if the peer scanned our counter code, or if the choice of an offer began the
+    /// pairing.
     pub(crate) fn confirms_automatically(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         let arrival = Self::load_or_default(tx, peer.id)?;
         let scanned_our_code = peer.side == Side::Inviter && arrival.by_code.is_some();

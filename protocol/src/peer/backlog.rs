@@ -25,7 +25,8 @@ use crate::{
     },
 };
 
-/// One relationship's row. The bodies stay in the log, and each payload has a row of its own.
+/// The entries of one peer that wait for an update of this program. The row exists only while some
+/// do. Their bodies stay in the log, and each payload has a row of its own.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Backlog {
     id: RelationshipId,
@@ -109,8 +110,8 @@ impl Backlog {
         self.remove(tx, |waiting| waiting.sequence < oldest_retained)
     }
 
-    /// Removes the matching entries, and readable ones that no unreadable entry precedes any more.
-    /// Returns all of them.
+    /// Removes the matching entries, and destroys their payloads. A readable entry that no longer
+    /// waits behind an unreadable one is removed too. Returns all that were removed.
     pub(crate) fn remove(
         &mut self,
         tx: &mut Tx<'_>,
@@ -138,7 +139,8 @@ impl Backlog {
         Ok(removed)
     }
 
-    /// Destroys all payloads. When something is revoked, we cannot tell which of them hold it.
+    /// Destroys the payloads of all waiting entries. It is called on a revocation, since we cannot
+    /// tell which of them hold the revoked values.
     pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
             for entry in &mut self.entries {

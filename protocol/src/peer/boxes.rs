@@ -27,14 +27,14 @@ use crate::{
 pub struct RelationshipBoxes {
     /// The boxes in the peer's newest profile.
     pub(crate) peer_boxes: Vec<BoxAddress>,
-    /// The markets that its invitation named and that are not ours. They serve this relationship
-    /// alone.
+    /// The markets that the peer's invitation named and that are not ours. They serve this
+    /// relationship alone.
     invitation_markets: Vec<MarketUrl>,
     /// Whether the two sides need boxes. It stays set, so that a laptop that moves between networks
     /// opens no new boxes.
     pub(crate) is_needed: bool,
-    /// Where ours are open, in ascending order. The access is kept so that a box is closed through
-    /// its proxy too.
+    /// The markets at which our boxes are open, in ascending order. The access is kept so that a
+    /// box is closed through its proxy too.
     pub(crate) own_markets: Vec<MarketAccess>,
     /// Whether the last profile that we sent lists other boxes than we have now.
     pub(crate) needs_announcing: bool,
@@ -66,7 +66,9 @@ impl RelationshipBoxes {
         self.is_needed |= !our_markets.is_empty() || !self.invitation_markets.is_empty();
     }
 
-    /// Decides at which markets we have a box, and notes if the peer has to learn of a change.
+    /// Recomputes the markets at which we have a box for this relationship: ours and those of its
+    /// invitation, and while we hold grants also the removed ones. If the list changes, it sets
+    /// `needs_announcing`. It opens and closes nothing.
     pub(crate) fn update_own_markets(&mut self, our_markets: &[Market], need: BoxNeed) {
         // A market that became ours goes when our person removes it.
         self.invitation_markets
@@ -92,7 +94,8 @@ impl RelationshipBoxes {
         self.own_markets = own;
     }
 
-    /// Our boxes at markets that we no longer use otherwise.
+    /// The markets at which we still have a box for this relationship, although they are neither
+    /// ours any more nor named by its invitation.
     pub(crate) fn at_former_markets<'a>(
         &'a self,
         our_markets: &'a [Market],
@@ -108,7 +111,8 @@ impl RelationshipBoxes {
         self.own_markets.iter().find(|access| access.url == *market)
     }
 
-    /// Our boxes, as a profile lists them.
+    /// The addresses of our boxes, which derive from `seed`, as a profile lists them. `None` if we
+    /// have none.
     pub(crate) fn to_box_list(&self, seed: &SecretKey) -> Option<BoxList> {
         (!self.own_markets.is_empty()).then(|| BoxList(derive_addresses(seed, &self.own_markets)))
     }
@@ -134,8 +138,8 @@ pub fn derive_seed(live_seed: &[u8; 32]) -> SecretKey {
     SecretKey::from_bytes(*live_seed).derive(b"allod/box-seed/1")
 }
 
-/// The slot of our kept messages for one peer. Only we and the market know it, so no stranger can
-/// replace them.
+/// The slot in a peer's box under which a market stores our message, so that a newer one replaces
+/// it. Only we and the market know the slot, so no stranger can replace the message.
 #[must_use]
 pub fn derive_slot(seed: &SecretKey) -> [u8; 16] {
     hmac16(seed, &[b"allod/kept-slot/1"])

@@ -32,7 +32,7 @@ pub(crate) const ROW_BYTES: u64 = 512;
 /// What each selector is charged in addition to its text.
 pub(crate) const SELECTOR_BYTES: u64 = 128;
 
-/// The separate budgets of one relationship.
+/// The kinds of stored data that one relationship has separate budgets for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Budget {
     TheirGrants,
@@ -53,7 +53,8 @@ struct SpentRow([u64; 7]);
 impl Coded for SpentRow {}
 
 impl Budget {
-    /// Counts these bytes if they fit, and returns the new total. Otherwise the limit is reported.
+    /// Charges `bytes` to this budget of a peer, and returns the new total. If they exceed the
+    /// budget, it charges nothing, reports that the limit was reached, and returns `None`.
     pub(crate) fn charge(
         self,
         tx: &mut Tx<'_>,
@@ -90,7 +91,8 @@ pub(crate) fn cost_bytes<'s>(
     ROW_BYTES + selector_bytes + text_bytes
 }
 
-/// The size that this peer's log may have now.
+/// The most bytes that we store of this peer's log. The limit depends on our kind of node, and
+/// grows with the age of the relationship.
 pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64> {
     let initial = if subject::is_company(tx)? {
         CUSTOMER_LOG_BYTES
@@ -102,7 +104,8 @@ pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64
     Ok(limit_after(initial, periods_since_pairing(tx, peer)))
 }
 
-/// What a peer's new log counts from the start, given the size of its former one.
+/// The size with which a restored peer's new log starts towards its limit, given the size of its
+/// former log. It is 0 except on a phone.
 ///
 /// A phone still holds the former log, so a peer must not get its whole limit again by claiming a
 /// restore. It gets enough room to resend what is open.
@@ -117,7 +120,8 @@ pub(crate) fn carried_over_bytes(
     Ok(former_bytes.min(log_max_bytes(tx, peer)? - PHONE_LOG_BYTES / BUDGET_GROWTH))
 }
 
-/// A limit after it has grown for this many periods.
+/// A limit after it has grown for this many thirty-day periods, each time by a fixed fraction of
+/// `initial`.
 fn limit_after(initial: u64, periods: u128) -> u64 {
     let periods = u64::try_from(periods).unwrap_or(u64::MAX);
     let growth = (initial / BUDGET_GROWTH).saturating_mul(periods);

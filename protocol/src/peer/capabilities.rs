@@ -15,7 +15,7 @@ use crate::{
     wire::extras::{Extras, Speaks},
 };
 
-/// One relationship's row.
+/// The kinds of entry that each side of one relationship has said it can read.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Capabilities {
     /// The peer's newest list.
@@ -40,7 +40,8 @@ impl Capabilities {
     }
 }
 
-/// The kinds that every node reads in version 1. This list never grows.
+/// Whether every node reads version 1 of the entry kind with this number (`docs/PROTOCOL.md` §9.3).
+/// This list never grows.
 fn is_base_kind(kind: u16) -> bool {
     matches!(kind, 1 | 2 | 5..=14 | 17 | 18 | 20..=23)
 }
@@ -66,7 +67,8 @@ pub(crate) fn peer_reads(
     }))
 }
 
-/// Replaces the peer's list.
+/// Stores the peer's new list of the entry kinds that it reads, and clears its earlier report that
+/// it cannot read an entry of ours.
 pub(crate) fn set_peer_capabilities(
     tx: &mut Tx<'_>,
     id: RelationshipId,

@@ -72,10 +72,12 @@ pub trait Case: Coded + Registered {
         Ok(())
     }
 
-    /// Its state, for the statement after a restore.
+    /// The state of this case, as listed in the statement of open cases that each side sends after
+    /// a restore. For a grant, that is the index and the newest key epoch of each selector that is
+    /// not revoked.
     fn stated_state(&self) -> Vec<(u16, u32)>;
 
-    /// Another case that is stated together with this one.
+    /// Another case that the statement after a restore lists because of this one, if any.
     fn implied_case(&self) -> Option<OpenCase> {
         None
     }
@@ -93,7 +95,7 @@ pub trait Case: Coded + Registered {
     /// of the other.
     fn agrees_with(&self, theirs: &Self) -> bool;
 
-    /// Where its rows are stored.
+    /// The prefix of the keys of this type of case in one of its three tables.
     fn key_prefix(section: CaseTable) -> Key {
         let table = match section {
             CaseTable::Open => Table::Cases,
@@ -103,7 +105,8 @@ pub trait Case: Coded + Registered {
         Key::table(table).join(&Self::TYPE.to_le_bytes())
     }
 
-    /// Stores a new case, with its shown id and its deadline.
+    /// Stores a new case with its deadline, and sets the id that people see. That is the wire id if
+    /// our side began the case, and is assigned here otherwise.
     fn insert(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let (relationship, id) = self.key();
         let id: [u8; 16] = id.into();
@@ -235,6 +238,8 @@ fn case_key<C: Case>(table: CaseTable, (relationship, id): (RelationshipId, C::I
         .join(&id.into())
 }
 
+/// Loads the cases of one type from these tables. `within` is the bytes of a relationship's id, or
+/// empty for all relationships.
 fn load_cases<C: Case>(tx: &Tx<'_>, tables: &[CaseTable], within: &[u8]) -> StoreResult<Vec<C>> {
     let mut cases = Vec::new();
     for table in tables {

@@ -27,7 +27,9 @@ use crate::{
 /// The stored warnings about a peer, which its messages gave rise to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredConcerns {
+    /// The warning that the peer's clock is ahead of ours or behind it, if it is.
     pub clock: Option<Concern>,
+    /// When the peer last acknowledged an entry that we never signed.
     pub(crate) false_claim_at: Option<Timestamp>,
     pub(crate) quota: Quota,
 }
@@ -46,7 +48,8 @@ impl StoredConcerns {
         Ok(tx.get(&Key::concerns(peer))?.unwrap_or_default())
     }
 
-    /// Writes the row if it changed. Nothing is noted of a pairing that may still be erased.
+    /// Writes the warnings about a peer if they differ from `before`, and deletes the row if none
+    /// are left. Nothing is stored for a pending relationship, which may still be erased.
     pub(crate) fn save_if_changed(&self, tx: &mut Tx<'_>, peer: &Relationship, before: &Self) {
         if self == before || peer.state == PeerState::Pending {
             return;
@@ -95,6 +98,7 @@ pub(crate) fn list_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Conc
     Ok(concerns)
 }
 
+/// The time since the relationship's keys were last changed.
 fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Duration> {
     if peer.rekeyed_at.as_millis() > 0 {
         return Ok(tx.wall().since(peer.rekeyed_at));

@@ -99,7 +99,9 @@ fn replace_own(tx: &mut Tx<'_>, own: Option<OwnDomain>) {
     SHARED.note_changed(tx, "");
 }
 
-/// Signs with our domain's key, if we have one. The statement is made from the domain's name.
+/// Signs a statement with our domain's key. `statement` builds the bytes from the domain's name,
+/// and `signature_domain` is the label that separates this kind of signature from others. Returns
+/// our claim and the signature, or `None` if we have no domain.
 pub(crate) fn sign(
     tx: &Tx<'_>,
     signature_domain: &'static str,
@@ -112,8 +114,9 @@ pub(crate) fn sign(
     Ok(Some((claim, signature.to_vec())))
 }
 
-/// Our proof for one side of a pairing. It never expires, since the company revokes it by removing
-/// the key from its file.
+/// Signs the proof that our domain belongs to the side `role` of the pairing with the handshake
+/// hash `tag`. `None` if we have no domain. The proof never expires, since the company revokes it
+/// by removing the key from its file.
 pub(crate) fn sign_proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Option<DomainProof>> {
     let Some(OwnDomain { claim, seed }) = load_own_domain(tx)? else {
         return Ok(None);
@@ -139,6 +142,7 @@ pub(crate) fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<
 
 /// The key of the row with the claim that we last announced to this peer.
 fn announced_claim_key(peer: RelationshipId) -> Key {
+    // The second byte of a key in this table names the type of row, and 1 is for announced claims.
     Key::bucket_prefix(Table::Domains, 1).join(peer.as_bytes())
 }
 
@@ -227,7 +231,8 @@ pub enum CheckResult {
     NoAnswer,
 }
 
-/// What we know about the claims of one peer.
+/// The results of checking one peer's claims to a domain. The row is written when the peer first
+/// claims one, and deleted when the relationship is erased.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct DomainChecks {
     /// The claim that was checked last, and the result.
@@ -255,6 +260,8 @@ struct DomainChecks {
 impl Coded for DomainChecks {}
 
 impl DomainChecks {
+    /// The key prefix of these rows. The 0 sets them apart from the other types of row in their
+    /// table.
     fn prefix() -> Key {
         Key::bucket_prefix(Table::Domains, 0)
     }
@@ -336,8 +343,9 @@ fn current_claim(tx: &Tx<'_>, peer: &Relationship) -> Option<DomainClaim> {
     })
 }
 
-/// The domain that a peer has proven and still claims. A later denial does not count, since a web
-/// site may be lost with the same disk as the peer's home.
+/// The domain that a peer has proven and still claims. It is returned even if the domain's file has
+/// since stopped naming the key, since a web site may be lost with the same disk as the peer's
+/// home.
 pub(crate) fn proven_domain(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<String>> {
     let Some(claim) = current_claim(tx, peer) else {
         return Ok(None);
@@ -353,7 +361,8 @@ pub(crate) fn has_replaced_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult
     Ok(DomainChecks::load_or_default(tx, peer)?.has_replaced_key)
 }
 
-/// Plans a check if the peer's profile holds a claim that has not had one.
+/// Schedules a fetch of the domain's file, if the peer's profile claims a domain and key that have
+/// not been checked yet.
 pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(claim) = current_claim(tx, peer) else {
         return Ok(());
@@ -379,8 +388,8 @@ pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResul
 }
 
 /// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's
-/// new address. Fetches slow down to once a day. `undelivered_end` is the time of the newest end
-/// that the peer has not received.
+/// new address. Fetches slow down to once a day. `undelivered_end` is the time of the newest
+/// revocation or removal that the peer has not received, and makes them more frequent.
 pub(crate) fn schedule_address_fetch(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -397,6 +406,7 @@ pub(crate) fn schedule_address_fetch(
     }
 
     let last_seen = log::load_peer(tx, peer)?.last_seen.unwrap_or(peer.since);
+    // The interval is a fraction of the time that the problem has lasted.
     let wait = match undelivered_end {
         Some(ended_at) => (now.since(ended_at) / 60).max(URGENT_REFETCH_INTERVAL),
         None => (now.since(last_seen) / 4).max(REFETCH_INTERVAL),
@@ -429,6 +439,7 @@ pub fn status(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>>
     let result = claim.as_ref().and_then(|claim| checks.result_for(claim));
     let was_named = matches!(checks.last, Some((_, CheckResult::Named)));
     let is_new_key = claim.as_ref().is_some_and(|claim| checks.is_new_key(claim));
+    // A proof is checked again within seven days, so one that is eight days old is stale.
     let state = match (&checks.proven, result) {
         (Some(_), None) if is_new_key && was_named => State::Checking,
         (None, None) => State::Checking,
@@ -539,8 +550,9 @@ pub fn usable_addresses(listed: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// Stores the addresses and counter boxes that the file lists for the peer, and has it dialled if
-/// an address is new.
+/// Stores the addresses and counter boxes that a domain's file lists for the peer. If the file
+/// lists shards, only the addresses of the peer's own shard count. The peer is dialled if an
+/// address is new, or if the shards have changed and its own is unknown.
 fn store_listed_addresses(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
@@ -613,7 +625,8 @@ impl Task for RecordCheck {
             store_listed_addresses(tx, &mut peer, &mut checks.shards, &listed);
         }
 
-        // No answer neither lifts a denial nor transfers an earlier proof to another claim.
+        // A failed fetch counts as `NotNamed` if the last check of this claim said so, or if the
+        // claim is new and another one was proven before.
         let keeps_denial = match previous {
             Some(previous) => previous == CheckResult::NotNamed,
             None => checks.proven.is_some(),

@@ -11,8 +11,8 @@ use crate::{
     wire::doubt::{Doubt, Objection},
 };
 
-/// The doubts of both sides, as part of a relationship's row. It is empty unless somebody restored
-/// a backup.
+/// Each side's doubts about who the other is, as part of a relationship's row. It is empty unless
+/// somebody restored a backup, or runs two copies of a home.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Doubts {
     /// The peer was restored. While this is set it gets no values, and its entries wait. It is
@@ -39,15 +39,16 @@ pub(crate) struct WaitingOffer {
 }
 
 impl Doubts {
-    /// The offer that our person has yet to approve, unless it has not been repeated for a long
-    /// time.
+    /// A restored peer's offer of a new log that our person has yet to approve. `None` also if the
+    /// peer has not repeated the offer for a long time.
     pub(crate) fn offer_awaiting_approval(&self, now: Timestamp) -> Option<WaitingOffer> {
         self.waiting_offer.filter(|offer| {
             !offer.is_accepted && now.since(offer.last_offered) < FORMER_KEYS_RETENTION
         })
     }
 
-    /// The doubts to show, apart from a freeze.
+    /// The doubts of both sides that the user is shown, each as a message id and a time. A freeze
+    /// is reported elsewhere.
     pub fn views(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
         let is_recent = |at: Timestamp| now.since(at) < FORMER_KEYS_RETENTION;
         let mut views = Vec::new();

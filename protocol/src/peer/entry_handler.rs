@@ -35,7 +35,8 @@ pub trait EntryHandler: EntryKind {
     /// Whether it still counts once the relationship is frozen or closed.
     const AFTER_END: AfterEnd;
 
-    /// Overrides [`EntryHandler::AFTER_END`] where that depends on the body.
+    /// What becomes of this entry in a frozen or closed relationship. A kind overrides this if the
+    /// answer depends on the body.
     fn after_end(&self) -> AfterEnd {
         Self::AFTER_END
     }
@@ -51,14 +52,14 @@ pub trait EntryHandler: EntryKind {
         tx: &mut Tx<'_>,
     ) -> StepResult<()>;
 
-    /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no
-    /// facts.
+    /// The line that shows this entry in the history, whichever side wrote it. The default suits a
+    /// kind with one line and no facts.
     fn log_line(&self, _names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let (id, _facts) = Self::LINES[0];
         Ok(LogLine::new(id))
     }
 
-    /// Whether it belongs to the history of this grant.
+    /// Whether this entry belongs to the history of this grant.
     fn concerns_grant(&self, _grant: GrantId) -> bool {
         false
     }
@@ -205,14 +206,15 @@ impl LogLine {
         }
     }
 
-    /// Adds a fact for its sentence.
+    /// Adds a named value, which fills the placeholder of that name in the line's message.
     #[must_use]
     pub fn fact(mut self, name: &'static str, value: impl ToString) -> Self {
         self.facts.push((name, value.to_string()));
         self
     }
 
-    /// Adds fields that it is about. Its sentence gets them as the fact `selectors`.
+    /// Adds the selectors that the entry is about. The line's message gets them as the placeholder
+    /// `selectors`.
     #[must_use]
     pub fn selectors(mut self, selectors: impl IntoIterator<Item = impl ToString>) -> Self {
         self.selectors

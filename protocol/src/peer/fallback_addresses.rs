@@ -47,12 +47,13 @@ impl FallbackAddresses {
         all
     }
 
-    /// Returns the addresses of one dial. The first that answers wins, so their order rotates with
-    /// `turn`.
+    /// Returns the addresses of one dial, from the `announced` list of the peer's profile and the
+    /// fallback lists. The first that answers wins, so their order rotates with `turn`, which
+    /// counts the attempts.
     ///
     /// The lists are interleaved, since only the first addresses are dialled and a stranger may
-    /// have written a long one. Once a stranger has answered, the lists take turns, since one who
-    /// took over an address would always win.
+    /// have written a long list. Once a stranger has answered (`met_stranger`), each dial uses one
+    /// list only, since whoever took over an address would always win.
     pub(crate) fn to_dial(
         &self,
         announced: &[String],
@@ -117,15 +118,17 @@ pub(crate) struct PeerShards {
 
 /// Whose turn it is to be dialled.
 pub(crate) enum DialTarget {
-    /// The peer's known addresses, counted without the turns of the others.
+    /// The peer's known addresses. The number counts the turns so far, without those that went to
+    /// other shards.
     Own(usize),
     /// A shard that may be the peer's.
     Other(Vec<String>),
 }
 
 impl PeerShards {
-    /// Takes what the file lists now, and returns the addresses of the peer's shard if that is
-    /// known.
+    /// Stores the addresses that the domain's file now lists for each shard. If the peer's shard is
+    /// not known yet, it is looked for by the peer's `announced` addresses. Returns the addresses
+    /// of the peer's shard, or none if that is unknown.
     pub(super) fn update(&mut self, all: Vec<Vec<String>>, announced: &[String]) -> Vec<String> {
         if self.peer_shard.is_none() {
             self.peer_shard = best_matching_shard(&all, announced);
@@ -138,14 +141,17 @@ impl PeerShards {
             .unwrap_or_default()
     }
 
-    /// Whether the file lists any.
+    /// Whether the domain's file lists any shards.
     pub(crate) fn are_listed(&self) -> bool {
         !self.all.is_empty()
     }
 
-    /// Gives every second turn to one shard after the other while the peer's is not known. Where it
-    /// is known, every fourth turn goes to them once a stranger has answered, since the file may
-    /// have been wrong when we learned it.
+    /// Decides whether the dial with the number `turn` goes to the peer's known addresses or to one
+    /// of the company's shards, which are tried in rotation.
+    ///
+    /// While the peer's shard is unknown, every second dial goes to a shard. Once it is known,
+    /// every fourth does, but only after a stranger has answered, since the file may have been
+    /// wrong when we learned it.
     pub(crate) fn dial_target(
         mut self,
         turn: usize,

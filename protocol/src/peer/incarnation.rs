@@ -22,7 +22,8 @@ use crate::{
     },
 };
 
-/// A relationship's row for restores.
+/// What one relationship needs to survive a restore of either side. The row is first written at a
+/// restore or before the first change of keys, and is deleted when the relationship is erased.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Incarnation {
     /// The routes of the pairing, which every backup holds.
@@ -46,7 +47,9 @@ pub struct Incarnation {
 impl Coded for Incarnation {}
 
 impl Incarnation {
-    /// Reads the row; none if an older program dropped the first keys without writing it.
+    /// Reads a relationship's row. If none is stored, it makes a fresh one from the keys of the
+    /// pairing. `None` if those are gone too, because an older program dropped them without writing
+    /// the row.
     pub fn load(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Self>> {
         if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
             return Ok(Some(row));
@@ -69,7 +72,9 @@ impl Incarnation {
         self.awaits_peer
     }
 
-    /// The offer of our new log, until the other side has received it.
+    /// The offer that we send after a restore: the id of our new log and its first chain value,
+    /// from which the peer derives the keys of its entries. `None` once the peer has received it,
+    /// or if there was no restore.
     #[must_use]
     pub fn offer(&self, own_log: LogId) -> Option<LogOffer> {
         self.offered_chain.as_ref().map(|chain| LogOffer {
@@ -88,7 +93,8 @@ impl Incarnation {
         }
     }
 
-    /// Replaces the chain value of our offer with random bytes, on the way into a backup.
+    /// Replaces the secret chain value of our log's offer with random bytes, in the copy of the row
+    /// that goes into a backup.
     pub(crate) fn scramble_offer(&mut self, rng: &mut dyn CryptoRng) {
         if self.offered_chain.is_some() {
             self.offered_chain = Some(StoredKey::random(rng));
@@ -126,8 +132,8 @@ pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> Sto
     })
 }
 
-/// Whether a restore keeps the peer's values from us: it has not synced since ours, or one side has
-/// paused the other.
+/// Whether a restore keeps us from reading the peer's values. That is so if the peer has not synced
+/// since our restore, or if one side has paused the other.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let has_pause = relationship.is_paused_by_peer() || relationship.doubts.paused_until.is_some();
     Ok(match relationship.state {
@@ -137,7 +143,8 @@ pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult
     })
 }
 
-/// Stores the first routes before the first key rotation deletes them.
+/// Stores the route ids of the pairing, unless they are stored already. A restore needs them, and
+/// the first key rotation removes them from the relationship's row.
 pub(crate) fn store_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::incarnation(relationship.id))?
         && let Some(row) = Incarnation::load(tx, relationship)?
@@ -147,8 +154,8 @@ pub(crate) fn store_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -
     Ok(())
 }
 
-/// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no
-/// other.
+/// Removes our route ids of the key generations before `below` from the index of routes. The route
+/// id of the pairing stays, since a restored peer knows no other.
 pub(crate) fn delete_old_routes(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -169,7 +176,8 @@ pub(crate) fn former_logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResu
     Ok(row.map(|row| row.former).unwrap_or_default())
 }
 
-/// All logs of a relationship, those that ended first: (log, `sent` or `received`).
+/// The ids of all logs of a relationship, those that ended first. Each comes with `sent` if it is
+/// ours, or `received` if it is the peer's.
 pub fn all_logs(
     tx: &Tx<'_>,
     relationship: &Relationship,

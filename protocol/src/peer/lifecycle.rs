@@ -47,7 +47,8 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Replaces its boxes, and opens or closes ours accordingly.
+    /// Replaces the relationship's market boxes and saves it, and has the driver open and close
+    /// ours accordingly.
     pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: RelationshipBoxes) {
         if boxes == self.boxes {
             return;
@@ -70,7 +71,8 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// Closes the boxes that we had before the live seed.
+    /// Closes the market boxes that an earlier release opened for this relationship, whose secrets
+    /// are in its backups.
     pub(crate) fn close_legacy_boxes(&mut self, tx: &mut Tx<'_>) {
         let open = std::mem::take(&mut self.legacy_boxes);
         boxes::move_boxes(
@@ -97,7 +99,8 @@ impl Relationship {
             && have_one_entry_each)
     }
 
-    /// Erases a relationship that at most one side confirmed.
+    /// Deletes a relationship and its rows, and closes its market boxes. It is only for a
+    /// relationship that is pending, or that may be paired on our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
             crate::peer::watch_event::emit_for_peer(tx, self, "closed");

@@ -69,9 +69,10 @@ pub struct PeerLog {
     pub head: Option<KnownHead>,
     /// When we last heard from the peer, by our clock.
     pub last_seen: Option<Timestamp>,
-    /// How far its newest entry acknowledges a log of ours.
+    /// The log of ours and the sequence that the peer's newest entry acknowledges. Later entries
+    /// must not acknowledge less.
     receipt: Option<(LogId, u64)>,
-    /// What its entries have counted towards the size that a peer's log may have.
+    /// The bytes of its entries that count towards the size limit of a peer's log.
     pub size_bytes: u64,
 }
 
@@ -81,18 +82,22 @@ impl OwnLog {
         self.acknowledged + 1 < self.next_sequence
     }
 
-    /// The sequence in this log that stands for an entry of ours. An entry of an ended log is
-    /// replaced by the statement, which is the first entry.
+    /// The sequence in our current log that the peer must acknowledge for this entry of ours to
+    /// count as delivered. That is the entry's own, unless a restore has ended its log. Then it is
+    /// 1, since the first entry of the new log states all that is still open.
     pub(crate) fn current_sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
         if log == self.log { sequence } else { 1 }
     }
 
-    /// Whether the peer has acknowledged an entry of ours, or the statement that replaced it.
+    /// Whether the peer has acknowledged an entry of ours, given by its log and sequence. For an
+    /// entry of a log that a restore ended, it has to acknowledge the first entry of the current
+    /// log.
     pub(crate) fn is_acknowledged(&self, entry: (LogId, u64)) -> bool {
         self.current_sequence_of(entry) <= self.acknowledged
     }
 
-    /// Replaces the chain value with random bytes, on the way into a backup.
+    /// Replaces the secret chain value with random bytes, in the copy of the row that goes into a
+    /// backup.
     pub(crate) fn scramble_chain(&mut self, rng: &mut dyn CryptoRng) {
         self.chain = StoredKey::random(rng);
     }
@@ -107,7 +112,8 @@ impl PeerLog {
         self.last_seen.max(self.head.map(|head| head.at))
     }
 
-    /// Replaces the chain value with random bytes, on the way into a backup.
+    /// Replaces the secret chain value with random bytes, in the copy of the row that goes into a
+    /// backup.
     pub(crate) fn scramble_chain(&mut self, rng: &mut dyn CryptoRng) {
         self.chain = StoredKey::random(rng);
     }
@@ -125,8 +131,8 @@ pub struct KnownHead {
 }
 
 impl KnownHead {
-    /// Compares sequences first, since a longer log was signed later, whatever its writer's clock
-    /// showed.
+    /// Whether this head was signed after `other`. It compares sequences first, since a longer log
+    /// was signed later, whatever its writer's clock showed.
     fn is_newer_than(self, other: Self) -> bool {
         (self.sequence, self.at, self.until) > (other.sequence, other.at, other.until)
     }
@@ -230,7 +236,8 @@ pub fn begin_own_log(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey 
     chain
 }
 
-/// Starts a new log for the other side, after a restore.
+/// Switches to the new, empty log that a restored peer has offered, with this id and first chain
+/// value.
 pub(crate) fn begin_peer_log(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -325,6 +332,8 @@ impl<'a> EntryCipher<'a> {
         (cipher, StoredKey::from_bytes(&next_chain.to_bytes()))
     }
 
+    /// The associated data that binds one part of the entry, `body` or `payload`, to its
+    /// relationship and its position in the log.
     fn aad(&self, part: &'static [u8]) -> Vec<u8> {
         entry_aad(part, self.tag, self.log, self.sequence, &self.previous)
     }
@@ -515,7 +524,7 @@ fn store_entry(
     );
 }
 
-/// From the next entry on, our log takes its keys from another chain.
+/// Replaces the chain value from which the keys of our next entries are derived.
 pub(crate) fn change_own_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -526,7 +535,7 @@ pub(crate) fn change_own_chain(
     Ok(())
 }
 
-/// From the next entry on, the other side's log takes its keys from another chain.
+/// Replaces the chain value from which the keys of the peer's next entries are derived.
 pub(crate) fn change_peer_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -540,8 +549,8 @@ pub(crate) fn change_peer_chain(
     Ok(())
 }
 
-/// Finds the chain value of the peer's log again from the offer that began it, since no backup
-/// holds it.
+/// Recomputes and stores the current chain value of the peer's log, which no backup holds. It
+/// starts from the offer that began the log, and advances once for each entry that we have.
 pub(crate) fn recover_peer_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -643,7 +652,8 @@ pub fn receive(
     })))
 }
 
-/// An entry of the other side that [`receive`] verified earlier.
+/// Loads an entry of the peer's current log that [`receive`] verified earlier. The log stores no
+/// payload of the peer's, so the caller passes it.
 pub(crate) fn reload_verified(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -673,7 +683,8 @@ pub(crate) fn open_first_entry(
     cipher.open_body(&first.body)
 }
 
-/// Stores our signed header at this sequence together with an entry that contradicts it.
+/// Stores the evidence of a fork: the peer's signed header that we hold at this sequence, and the
+/// signed header of a `second` entry that contradicts it.
 fn store_fork_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
@@ -688,7 +699,8 @@ fn store_fork_proof(
     Ok(())
 }
 
-/// Stores our signed header at this sequence together with a head that contradicts it.
+/// Stores the evidence of a fork: the peer's signed header that we hold at this sequence, and a
+/// signed head that contradicts it.
 fn store_head_fork_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,

@@ -54,6 +54,8 @@ impl MarketsRow {
         tx.get(&Key::meta("markets"))
     }
 
+    /// Stores this as the list of our markets, and has the change announced to peers and shards.
+    /// The markets that it no longer has are added to the list of removed ones.
     fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let mut removed = Removed::load(tx)?;
         removed
@@ -73,7 +75,8 @@ impl MarketsRow {
     }
 }
 
-/// The markets that were removed, and have not been found silent since. The latest is first.
+/// The markets that were removed from our list, the latest first. One is dropped when it is added
+/// again, or is found not to answer.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Removed(pub(crate) Vec<MarketUrl>);
 
@@ -122,8 +125,8 @@ pub(crate) fn load_ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     Ok(markets)
 }
 
-/// How a market that somebody named may be contacted: like our own if it is one, else only at a
-/// public address.
+/// How the market at `url` may be contacted. One of `ours` is contacted as configured, and any
+/// other only at a public address.
 #[must_use]
 pub fn access_for(ours: &[Market], url: &MarketUrl) -> MarketAccess {
     match ours.iter().find(|market| market.url == *url) {

@@ -31,8 +31,8 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Frees a label in a company's home by numbering the petname of a peer that only named itself so.
-/// Returns that peer.
+/// Makes a label available in a company's home. If a peer has it as its petname only because it
+/// called itself so, a number is appended to that petname. Returns the renamed peer, if any.
 pub(crate) fn free_label(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Relationship>> {
     let label = normalise_label(label);
     let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&label)))? else {
@@ -52,7 +52,8 @@ pub(crate) fn free_label(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Rel
     Ok(Some(peer))
 }
 
-/// Gives a peer a name that was typed here. That may be the name that it has already.
+/// Renames a peer, and stores the new name as one that our side chose. That may be the name that it
+/// has already. A company is refused a name that is another peer's label.
 pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
     let mut peer = Relationship::resolve(tx, old)?;
     let holders = ChosenLabels::peers_with_label(tx, new)?;
@@ -112,7 +113,8 @@ impl Task for SetCustomer {
     }
 }
 
-/// Finds the customer that is to get a label, and frees that label.
+/// Finds the customer who is to get an account or a customer number, validates that label, and
+/// renames any other peer that only called itself so. Returns the customer's id.
 fn prepare_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {
     if !subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());

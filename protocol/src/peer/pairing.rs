@@ -79,18 +79,20 @@ const FIRSTS_PER_SECOND: u32 = 100;
 /// Pairings that one tick times out. Each may erase a relationship.
 const TIMEOUTS_PER_TICK: usize = 64;
 
-/// All pairings of this run.
+/// All pairings of this run, with their rate limits. It is in memory only. At each start, the index
+/// of invitations is rebuilt from the store.
 #[derive(Default)]
 pub struct Pairings {
     pairings: PairingTable,
     invitations: InvitationIndex,
     counter: CounterLimiter,
     choices: by_offer::Choices,
+    /// The invitations whose market boxes are open.
     entrances: OpenInvitationBoxes,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     /// Limits the first messages of links that have sent none before.
     new_link_limiter: RateLimiter,
-    /// Limits those of all other links.
+    /// Limits the first messages of links that have sent one before.
     repeat_limiter: RateLimiter,
     /// Links over which a first message came.
     tried_links: BTreeSet<Link>,
@@ -161,7 +163,8 @@ fn open_profile(
     Profile::decode_body(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
-/// The inviter's pairing as far as its stored invitation and its relationship show it.
+/// Rebuilds the inviter's in-memory pairing from its stored invitation, and from the relationship
+/// that it led to, if any. The handshake and the words are not stored, so they are missing.
 fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>) -> Pairing {
     let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
     (pairing.stage, pairing.end_reason) = match (row.state, &peer) {
@@ -291,7 +294,8 @@ impl Pairings {
         self.counter.origins.remove(&link);
     }
 
-    /// Counts a first message or a `Fetch`, and returns whether it is within the rate limit.
+    /// Counts a request that begins a pairing (message 1 or a `Fetch`), and returns whether it is
+    /// within the rate limit. A link's first such request has a separate limit from its later ones.
     fn admit_first_message(&mut self, link: Link, running: Duration) -> bool {
         let is_new_link = self.tried_links.insert(link);
         let limiter = if is_new_link {
@@ -302,7 +306,8 @@ impl Pairings {
         limiter.try_acquire(running)
     }
 
-    /// Renames the peers that call themselves like one of these labels, and updates their pairings.
+    /// Makes these labels available for a new peer. Any peer whose petname is one of them, only
+    /// because it called itself so, gets a number appended, also in its pairing.
     fn free_labels(&mut self, tx: &mut Tx<'_>, labels: &ChosenLabels) -> StoreResult<()> {
         for label in labels.labels() {
             if let Some(renamed) = naming::free_label(tx, label)?
@@ -349,6 +354,7 @@ impl Pairings {
             .pairings
             .get_mut(id)
             .expect("the caller holds this pairing");
+        // Each side's decline carries a tag from the shared keys, so that nobody else can forge it.
         let decline_key = keys.profile_key.derive(b"allod/decline-key/1");
         let decline_tag = |role: Role| hmac16(&decline_key, &[&[role.byte()]]);
         pairing.decline_tags = Some([decline_tag(paired.role), decline_tag(paired.role.other())]);
@@ -429,7 +435,8 @@ impl Pairings {
         }
     }
 
-    /// Ends a pairing and erases what it left.
+    /// Ends a pairing for this reason, and erases its pending relationship. It does nothing if the
+    /// pairing is complete.
     fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, reason: Refusal) -> StoreResult<()> {
         let Some(pairing) = self.pairings.get(id) else {
             return Ok(());
@@ -468,7 +475,8 @@ impl Pairings {
         Ok(self.get_or_load(tx, id)?.view(id))
     }
 
-    /// Waits until a pairing has gone past `seen`, or answers at once.
+    /// Replies to the command `ticket` with the pairing's view, as soon as the pairing is past the
+    /// stage `seen` or is over. That may be at once.
     pub fn watch(
         &mut self,
         tx: &mut Tx<'_>,
@@ -488,7 +496,8 @@ impl Pairings {
         Ok(())
     }
 
-    /// Records that our person confirmed the words. Returns the relationship and the link to it.
+    /// Records that our person confirmed the words. Returns the pending relationship and the
+    /// pairing's link, or `None` if the pairing is not at the stage of comparing words.
     pub fn confirm(
         &mut self,
         tx: &mut Tx<'_>,
@@ -509,7 +518,9 @@ impl Pairings {
         Ok(peer_and_link)
     }
 
-    /// Ends a pairing because our person says that the words differ. Returns the decline to send.
+    /// Ends a pairing because our person says that the words differ, or cancels its invitation if
+    /// no words were shown yet. Returns the request that tells the other side and its link, if
+    /// there is anybody to tell.
     pub fn decline(
         &mut self,
         tx: &mut Tx<'_>,
@@ -554,7 +565,8 @@ impl Pairings {
         }
     }
 
-    /// Queues a decline, since the other person may have confirmed and be waiting for ours.
+    /// Queues the request that tells the other side that an unfinished pairing has timed out here.
+    /// The other person may have confirmed, and be waiting for our confirmation.
     fn queue_timeout_decline(&mut self, id: InvitationId) {
         if let Some(pairing) = self.pairings.get(id)
             && pairing.is_in_progress()
@@ -574,8 +586,8 @@ impl Pairings {
         std::mem::take(&mut self.finished_links)
     }
 
-    /// Closes the boxes of invitations whose pairing is over, unless a session still runs through
-    /// them.
+    /// Closes the market boxes of invitations that are used, cancelled or expired, unless a pairing
+    /// or a session still runs through them.
     pub(crate) fn close_spent_boxes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -613,7 +625,7 @@ impl Pairings {
         }
     }
 
-    /// What people see of a pairing.
+    /// The view of a pairing for the user. It is refused if the pairing is not in memory.
     pub fn view(&self, id: InvitationId) -> StepResult<PairingView> {
         let pairing = self.pairings.get(id).ok_or(Refusal::NoSuchPairing {})?;
         Ok(pairing.view(id))
@@ -636,7 +648,8 @@ impl Pairings {
             .min()
     }
 
-    /// Times out some pairings, and forgets some old pairings and invitations.
+    /// Handles the pairings whose deadline has passed, and deletes the invitations that expired a
+    /// while ago. Each call does a limited number of both.
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for _ in 0..TIMEOUTS_PER_TICK {
             match self.pairings.next_deadline() {

@@ -27,6 +27,7 @@ const STRIDE_MAX: u64 = 1_024;
 #[must_use]
 pub(crate) fn is_valid_petname(text: &str) -> bool {
     let bytes = text.as_bytes();
+    // An id is written as a letter for its type, a hyphen and the rest, as in `g-…` for a grant.
     let looks_like_id = bytes.len() > 2 && bytes[1] == b'-' && b"acgiklnoprstv".contains(&bytes[0]);
     let is_reserved = text.eq_ignore_ascii_case(EVERYBODY) || text.eq_ignore_ascii_case(NOBODY);
     let is_forbidden = |c: char| c.is_control() || c == '/' || is_invisible(c);
@@ -110,6 +111,7 @@ fn claims_verification(word: &str) -> bool {
     ];
 
     let letters: String = word.nfkd().filter(|c| c.is_alphanumeric()).collect();
+    // Trimming a final `s` and `e` removes the French endings.
     let letters = letters.to_lowercase();
     CLAIMS.contains(&letters.trim_end_matches('s').trim_end_matches('e'))
 }
@@ -174,6 +176,7 @@ fn base_name(requested: &str, needs_prefix: impl Fn(&str) -> bool) -> String {
             0
         }
     };
+    // Eight bytes stay free for the number.
     while base.len() + prefix_bytes(&base) > PETNAME_MAX_BYTES - 8 {
         base.pop();
     }
@@ -192,8 +195,8 @@ fn is_taken(tx: &Tx<'_>, name: &str) -> StoreResult<bool> {
         || !ChosenLabels::peers_with_label(tx, name)?.is_empty())
 }
 
-/// Finds 1 if that is free, or else a free number that follows a taken one. Thousands may call
-/// themselves the same, so it searches by doubling and halving.
+/// Finds a number that makes a name unique: 1 if that is free, or else a free number that follows a
+/// taken one. Thousands may call themselves the same, so it searches by doubling and halving.
 fn find_free_number(is_taken: impl Fn(u64) -> StoreResult<bool>) -> StoreResult<u64> {
     let mut taken = 0;
     let mut free = 1;

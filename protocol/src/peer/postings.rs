@@ -22,22 +22,24 @@ const RENEWAL_WAIT_MIN: Duration = Duration::from_secs(60);
 /// each other fall nearly silent.
 const REMINDER_WAIT: Duration = Duration::from_secs(3_600);
 
-/// The state of the kept messages of one relationship, in both directions.
+/// The state of the messages that one relationship exchanges through markets, in both directions.
+/// The row is first written when it differs from the default, and is deleted when the relationship
+/// is erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Postings {
     /// The digest of the last post that a market stored.
     digest: Hash,
     /// When that post was written.
     stored_at: Timestamp,
-    /// When the first post with this digest was.
+    /// When the first post with this digest was written.
     changed_at: Timestamp,
     pub(crate) pending_reply: PendingReply,
     /// When uses were last reported without a session.
     pub(crate) reported_at: Timestamp,
     /// The time in the peer's newest kept message. One that is not later is a replay.
     pub(crate) last_received_at: Timestamp,
-    /// How far that message had our log, if this is less than the peer acknowledged before. Its
-    /// home was rolled back.
+    /// The sequence of our log that the peer's newest kept message acknowledged, if that is less
+    /// than it acknowledged before. Its home was then rolled back.
     pub(crate) went_back_to: Option<u64>,
     /// How far the last stored post carries our log.
     pub(crate) stored_through: u64,
@@ -76,7 +78,8 @@ impl Postings {
         Ok(())
     }
 
-    /// Records that a market stored the post that was written at this time.
+    /// Records that a market stored our post with this digest, which was written at `at` and
+    /// carries our log up to the sequence `through`.
     pub(crate) fn mark_stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
         if self.digest != digest {
             self.digest = digest;
@@ -92,8 +95,9 @@ impl Postings {
         self.stored_through = 0;
     }
 
-    /// The time until a post is due, or `None` if there is nothing to send. `digest` is that of the
-    /// post if it would carry entries, and `lease` the shortest that it would renew.
+    /// The time until our next market post to the peer is due, or `None` if there is nothing to
+    /// send. A post is due to carry entries, to renew leases, or to answer the peer. `digest` is
+    /// that of the post if it would carry entries, and `lease` is the shortest that it would renew.
     pub(crate) fn time_until_due(
         &self,
         now: Timestamp,
@@ -126,8 +130,8 @@ impl Postings {
     }
 }
 
-/// The wait until an unanswered post is repeated, if its content was this old when it was last
-/// stored.
+/// The wait until an unanswered post is repeated. `age` is how old its content was when it was last
+/// stored, so the wait doubles with each repetition, within bounds.
 pub(crate) fn repeat_wait(age: Duration) -> Duration {
     age.clamp(FIRST_REPEAT_WAIT, RENEWAL_WAIT_MAX)
 }

@@ -107,7 +107,8 @@ pub struct Relationship {
     pub frozen: Option<Freeze>,
     /// The unique name by which our side calls the peer.
     pub petname: String,
-    /// When the pairing's handshake finished.
+    /// When both sides had confirmed the pairing or, while it is pending, when its handshake
+    /// finished.
     pub since: Timestamp,
     /// While pending: when it is erased.
     pub pending_until: Timestamp,
@@ -119,7 +120,7 @@ pub struct Relationship {
     pub their_profile: Profile,
     /// The profile that we last sent.
     pub announced_profile: Option<Profile>,
-    /// The mailbox topic that we announce to this peer, chosen at random once.
+    /// The gossip topic for hints that we announce to this peer, chosen at random once.
     pub mailbox: u8,
     /// The hash of the pairing handshake, which identifies this relationship in every AAD on both
     /// sides.
@@ -179,8 +180,9 @@ pub struct Relationship {
     pub(crate) their_live: Option<LiveKey>,
     /// The boxes of the peer's counter that it has signed, or through which we paired.
     pub(crate) their_counter: Vec<BoxAddress>,
-    /// Those that its proven domain lists.
+    /// The boxes of the peer's counter that its proven domain lists.
     pub(crate) listed_counter: Vec<BoxAddress>,
+    /// The boxes that the peer listed earlier, which still get our recalls.
     pub(crate) their_former_boxes: Vec<FormerBox>,
     /// The first box of our own counter, as we last announced it.
     pub(crate) announced_counter: Option<BoxName>,
@@ -293,12 +295,14 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// Whether it is still pending although the other person's time to confirm is over.
+    /// Whether the relationship is still pending although the other person's time to confirm is
+    /// over.
     pub(crate) fn is_confirmation_overdue(&self, now: Timestamp) -> bool {
         self.state == PeerState::Pending && self.since.after(PENDING_LIFETIME) <= now
     }
 
-    /// Replaces the peer's profile and its extras.
+    /// Replaces the peer's profile, and what its extras carry: the proof of its domain, the terms
+    /// that it accepts, and its market boxes. The caller saves the row.
     pub(crate) fn set_their_profile(
         &mut self,
         mut profile: Profile,
@@ -358,8 +362,9 @@ impl Relationship {
         matches!(self.doubts.peer_doubt, Some((Doubt::Paused { .. }, _)))
     }
 
-    /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship
-    /// allows that too.
+    /// Whether the engine may append entries of its own accord, such as a notice or the list of the
+    /// kinds that it reads. It may unless the relationship is pending or frozen, so also after it
+    /// is closed.
     pub(crate) fn may_notify(&self) -> bool {
         self.state != PeerState::Pending && self.frozen.is_none()
     }
@@ -372,13 +377,14 @@ impl Relationship {
         }
     }
 
-    /// Deletes both hint keys from the table that is read at each start.
+    /// Deletes the present and the former key of this peer's gossip hints from their table.
     pub(crate) fn delete_hint_keys(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::hint_key(self.id));
         self.delete_former_hint_key(tx);
     }
 
-    /// Copies the hint key to the table that is read at each start.
+    /// Copies the key of this peer's gossip hints to a table of its own, from which the hints' tags
+    /// are computed.
     pub(crate) fn save_hint_key(&self, tx: &mut Tx<'_>) {
         tx.put(
             &Key::hint_key(self.id),
@@ -389,8 +395,8 @@ impl Relationship {
         );
     }
 
-    /// Adds a new hint key. Hints are accepted under both keys, and sent under the generation that
-    /// our hellos use.
+    /// Switches to a new key for gossip hints, and keeps the present one as the former key. Hints
+    /// are accepted under both, and sent under that of the generation that our hellos use.
     pub(crate) fn change_hint_key(&mut self, tx: &mut Tx<'_>, key: StoredKey) {
         let former = HintKeyRow {
             key: std::mem::replace(&mut self.hint_key, key),
@@ -405,7 +411,8 @@ impl Relationship {
         tx.delete(&Key::former_hint_key(self.id));
     }
 
-    /// The key for the hints that we send. The other side may not have the newest yet.
+    /// The key for the gossip hints that we send. During a key rotation, it is the former key until
+    /// our hellos use the new generation, since the peer may not have the new key yet.
     pub(crate) fn outgoing_hint_key(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
         let uses_newest = self
             .key_sets
@@ -662,7 +669,7 @@ impl Relationship {
         self.doubts.paused_until.is_some() || self.is_contested()
     }
 
-    /// Whether the peer takes the log of another copy of our home, and no longer ours.
+    /// Whether the peer has gone on with another copy of our home, and no longer accepts our log.
     pub(crate) fn is_superseded(&self) -> bool {
         matches!(self.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced))
     }
@@ -690,7 +697,8 @@ impl Relationship {
             .unwrap_or(&self.key_sets[0])
     }
 
-    /// The forward keys with their generations, newest first.
+    /// The keys that seal the messages which a market stores for the other side, each with its
+    /// generation, newest first. There are two during a key rotation.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
         let newest = self.reserved_keys.as_ref().map(|keys| &keys.forward);
         let keys = newest.into_iter().chain(&self.former_forward_key);
@@ -707,7 +715,8 @@ impl Relationship {
         SigningIdentity::from_bytes(self.signing_seed.bytes())
     }
 
-    /// Signs as our side of it.
+    /// Signs bytes with our key in this relationship. `domain` is the label that separates this
+    /// kind of signature from others.
     pub(crate) fn sign(&self, tx: &Tx<'_>, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         tx.sign(self.signing_seed.bytes(), domain, bytes)
     }
@@ -717,7 +726,7 @@ impl Relationship {
         self.boxes.to_box_list(&self.box_seed())
     }
 
-    /// Our static key.
+    /// Our static X25519 key for session handshakes.
     #[must_use]
     pub fn agreement_identity(&self) -> AgreementIdentity {
         AgreementIdentity::from_bytes(self.static_seed.bytes())
@@ -741,7 +750,7 @@ impl Relationship {
         self.hint_key.key()
     }
 
-    /// The psk of a session after a restore.
+    /// The pre-shared key of the session handshake after a restore.
     pub(crate) fn restore_psk(&self) -> StoredKey {
         self.restore_psk.duplicate()
     }
@@ -764,8 +773,8 @@ pub struct PeerRef(pub RelationshipId);
 
 impl Coded for PeerRef {}
 
-/// The number of thirty-day periods since the pairing, which limits how often a peer may change
-/// keys.
+/// The number of whole thirty-day periods since the pairing. Limits grow with it, such as a peer's
+/// budgets and how often it may change keys.
 pub(crate) fn periods_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
     tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
 }

@@ -50,6 +50,8 @@ pub struct RestoreKey {
 impl Coded for RestoreKey {}
 
 impl RestoreKey {
+    /// Reads the keys of all restores. The 2 sets these rows apart from the other types of row in
+    /// their table.
     fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         tx.scan_values(&Key::bucket_prefix(Table::Domains, 2))
     }
@@ -151,7 +153,9 @@ impl Task for MarkPublished {
     }
 }
 
-/// What may end the pause of a restored company's newest log.
+/// What a customer needs to check a restored company against its domain's file, which may end the
+/// pause early. The row is written when the company offers a new log. It is deleted with the
+/// relationship, or when no domain vouches for a later log.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct RestoreCheckRow {
     /// The domain that it had proven before.
@@ -177,6 +181,8 @@ struct RestoreCheckRow {
 impl Coded for RestoreCheckRow {}
 
 impl RestoreCheckRow {
+    /// The key prefix of these rows. The 3 sets them apart from the other types of row in their
+    /// table.
     fn prefix() -> Key {
         Key::bucket_prefix(Table::Domains, 3)
     }
@@ -189,7 +195,8 @@ impl RestoreCheckRow {
         tx.get(&Self::key(peer))
     }
 
-    /// Whether finding its key would end a pause.
+    /// Whether the peer's pause is running, and would end if the domain's file named the key of its
+    /// restore.
     fn may_end_pause(&self, peer: &Relationship) -> bool {
         self.key.is_some()
             && self.confirmed.is_none()
@@ -197,16 +204,18 @@ impl RestoreCheckRow {
             && peer.doubts.paused_until.is_some()
     }
 
+    /// Whether the domain has confirmed this restore of the peer or an earlier one.
     fn has_ever_confirmed(&self) -> bool {
         self.was_confirmed || self.confirmed.is_some()
     }
 }
 
-/// The domain that may vouch for a peer's next log.
+/// The domain that may vouch for a restored peer's next log, which is usually the one that it has
+/// proven.
 ///
-/// A restored copy can prove a domain of its own and then restore again. So the domain stays the
-/// same while keys are kept of the home from before the first restore, which `follows_another`
-/// says.
+/// `follows_another` says that we still keep the keys from before an earlier restore. The domain
+/// then stays the same as at that restore, since a restored copy could prove a domain of its own
+/// and then restore again.
 fn vouching_domain(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -219,8 +228,10 @@ fn vouching_domain(
     }
 }
 
-/// Whether an offer that this key has signed must wait for the peer's domain. If so, the domain's
-/// file is fetched.
+/// Returns whether a restored peer's offer of a new log must wait until its domain's file names the
+/// restore's `key`, and if so has that file fetched. This applies only to a domain that has
+/// confirmed an earlier restore or replaced its key. There, an offer without a key always waits.
+/// For `follows_another`, see [`vouching_domain`].
 pub(crate) fn hold_back_if_unpublished(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -254,8 +265,9 @@ pub(crate) fn hold_back_if_unpublished(
     Ok(true)
 }
 
-/// Settles which domain may vouch for the new log of a peer, and which key it has to name. Call it
-/// before any entry of that log is applied.
+/// Stores which domain may vouch for a restored peer's new log, and the restore's `key` that its
+/// file has to name. The first check is due at once. Call it before any entry of that log is
+/// applied. For `follows_another`, see [`vouching_domain`].
 pub(crate) fn begin_check(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -303,7 +315,8 @@ pub(crate) fn was_published_in_advance(tx: &Tx<'_>, peer: RelationshipId) -> Sto
         .is_some_and(|row| row.key.is_some_and(|key| row.published_keys.contains(&key))))
 }
 
-/// Whether a domain ended a pause that would still be running.
+/// Whether the peer's domain has confirmed its restore, and so ended a pause that would otherwise
+/// still be running.
 pub(crate) fn was_pause_ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     Ok(RestoreCheckRow::load(tx, peer)?
         .is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
@@ -426,6 +439,7 @@ impl Task for RecordKeyCheck {
 
         // The time is random, so that the customers of one company don't all ask at once.
         let [random] = tx.random_bytes();
+        // The longest wait lies between half of the maximum and all of it.
         let jitter = RESTORE_KEY_POLL_MAX * u32::from(random) / 512;
         let longest = RESTORE_KEY_POLL_MAX / 2 + jitter;
         let backoff = FIRST_WAIT * (1 << row.check_count.min(8));

@@ -32,7 +32,8 @@ struct PairedCounter(Vec<BoxAddress>);
 impl Coded for PairedCounter {}
 
 impl Relationship {
-    /// Replaces the peer's boxes, and remembers those that we used.
+    /// Replaces the list of the peer's market boxes. Those that drop out are remembered for a while
+    /// if we share their market, so that they still get our recalls.
     pub(crate) fn replace_their_boxes(&mut self, boxes: Vec<BoxAddress>, now: Timestamp) {
         let old = std::mem::replace(&mut self.boxes.peer_boxes, boxes);
         let current = &self.boxes.peer_boxes;
@@ -67,7 +68,8 @@ impl Relationship {
             .with_optional(live))
     }
 
-    /// The first box of the counter that we would announce to this peer.
+    /// The name of the first market box of our counter, or `None` if this peer gets no list of
+    /// them. Comparing it with `announced_counter` shows whether the peer needs a new profile.
     pub(crate) fn counter_to_announce(&self, tx: &Tx<'_>) -> StoreResult<Option<BoxName>> {
         Ok(self.own_counter(tx)?.first().map(|address| address.name))
     }
@@ -119,7 +121,8 @@ impl Relationship {
         Ok(routes)
     }
 
-    /// Of [`Self::counter_routes`], those at markets where we know no box of the peer's.
+    /// The routes to the peer's counter at those markets where we know no box that the peer has for
+    /// this relationship.
     pub(crate) fn counter_routes_without_peer_box(
         &self,
         tx: &Tx<'_>,
@@ -153,8 +156,8 @@ impl Relationship {
         Ok(boxes)
     }
 
-    /// The markets that the peer has signed or lists at its domain, and that our person has not
-    /// accepted.
+    /// The markets at which the peer has a box, by its profile or its domain's file, and at which
+    /// we have none. Our person has to accept them before we contact them.
     pub(crate) fn unaccepted_markets(&self) -> Vec<MarketUrl> {
         let listed = if self.boxes.is_needed {
             self.listed_counter.as_slice()

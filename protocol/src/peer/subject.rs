@@ -69,8 +69,8 @@ pub fn load_subject(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<RecordSubje
     ))
 }
 
-/// To whom a record may go. That follows from whom it is about, unless it was filled in for the
-/// peer that its id names.
+/// To whom a record may go. That is whom it is about, except for a record of the kind [`ONLY_FOR`],
+/// which goes only to the peer that its id names.
 pub(crate) fn load_audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<RecordSubject> {
     if record.kind.as_str() == ONLY_FOR {
         return Ok(RelationshipId::parse(record.id.as_str())
@@ -107,7 +107,8 @@ pub fn subject_name(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Stri
     })
 }
 
-/// The first name that means this peer and no other.
+/// A name that means this peer and no other: the first label chosen by our side that no other peer
+/// has, or else its whole id.
 pub(crate) fn unambiguous_name(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String> {
     for name in ChosenLabels::load_or_default(tx, peer)?.labels() {
         if ChosenLabels::peers_with_label(tx, name)? == [peer] {
@@ -117,7 +118,8 @@ pub(crate) fn unambiguous_name(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult
     Ok(peer.to_full_string())
 }
 
-/// Refuses a field whose record is about another peer.
+/// Refuses a field whose record is about a customer other than `peer`. If `peer` is `None`, it
+/// refuses a record about any customer.
 pub(crate) fn reject_other_subject(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -308,7 +310,7 @@ pub(crate) fn set_subject(
     Ok(())
 }
 
-/// The fields of a record that were given, one by one, to whom it is about.
+/// The fields of a record that the company has given by name to the customer whom it is about.
 pub(crate) fn given_fields(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<FieldName>> {
     let Some(key) = index_key(tx, record, load_subject(tx, record)?) else {
         return Ok(Vec::new());
@@ -317,8 +319,8 @@ pub(crate) fn given_fields(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<
     Ok(row.unwrap_or_default().given_fields)
 }
 
-/// Notes that these fields of a record are given to whom it is about. Returns those that were not
-/// before.
+/// Stores that these fields of a record are given to the customer whom it is about. Returns the
+/// fields that had not been given before.
 pub(crate) fn mark_given(
     tx: &mut Tx<'_>,
     record: &RecordPath,

@@ -5,7 +5,7 @@ use crate::{
     step::{command::WatchEvent, tx::Tx},
 };
 
-/// Announces an event of a relationship.
+/// Notifies the clients that watch this node of an event that concerns a peer.
 pub(crate) fn emit_for_peer(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str) {
     tx.notify_watchers(WatchEvent {
         peer: Some(peer.petname.clone()),
@@ -13,7 +13,8 @@ pub(crate) fn emit_for_peer(tx: &mut Tx<'_>, peer: &Relationship, event: &'stati
     });
 }
 
-/// Announces an event of something that belongs to no relationship.
+/// Notifies the clients that watch this node of an event about the item `id`, which belongs to no
+/// relationship.
 pub(crate) fn emit(tx: &mut Tx<'_>, event: &'static str, id: impl ToString) {
     tx.notify_watchers(WatchEvent {
         id: Some(id.to_string()),
@@ -21,8 +22,9 @@ pub(crate) fn emit(tx: &mut Tx<'_>, event: &'static str, id: impl ToString) {
     });
 }
 
-/// Announces an event of a case. Its sentence is `event-NAME` in the catalogues, with the facts
-/// `peer` and `id`.
+/// Notifies the clients that watch this node of an event about a case with a peer, or about its
+/// domain. The event's text is `event-NAME` in the catalogues, with the placeholders `peer` and
+/// `id`.
 pub(crate) fn emit_for_case(
     tx: &mut Tx<'_>,
     peer: &Relationship,

@@ -2,7 +2,7 @@
 //!
 //! The node computes answers, and the engine sees a value only in the step that discloses it. They
 //! are not records, so nothing that writes, removes, imports, searches or exports records reaches
-//! them. Lending reads them through [`super::present`] and [`super::value_at_version`]. An answer's
+//! them. Lending reads them through [`super::current_value`] and `value_at_version`. An answer's
 //! version is its position in the list, which only grows: by seven small entries a month at most,
 //! unless the clock is set back and forth.
 
@@ -44,8 +44,8 @@ pub struct FixedAnswer {
 }
 
 impl FixedAnswer {
-    /// Whether this is that answer in that month. A change of time zone moves a month's end, which
-    /// is not compared.
+    /// Whether this is the disclosed value of `answer` for the calendar month `month`. The month's
+    /// end is not compared, since a change of time zone moves it.
     #[must_use]
     pub fn is_for(&self, answer: ComputedAnswer, month: Month) -> bool {
         self.answer == answer && self.month.year == month.year && self.month.month == month.month
@@ -57,6 +57,7 @@ struct AnswersRow(Vec<FixedAnswer>);
 
 impl Coded for AnswersRow {}
 
+/// Loads every computed answer that was disclosed, oldest first.
 fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<FixedAnswer>> {
     let AnswersRow(answers) = tx.get(&Key::meta(ROW))?.unwrap_or_default();
     Ok(answers)
@@ -74,8 +75,8 @@ impl Task for ListFixedAnswers {
     }
 }
 
-/// Fixes answers that are about to be disclosed without a grant. Returns the values that may be
-/// disclosed.
+/// Stores computed answers that are about to be disclosed without a grant, so that they keep their
+/// value for the month. Returns the values that may be disclosed.
 #[derive(Debug)]
 pub struct PinAnswers(pub MonthlyAnswers);
 
@@ -87,8 +88,9 @@ impl Task for PinAnswers {
     }
 }
 
-/// Makes these the answers that are lent from now on. One that was already disclosed in that month
-/// keeps its value.
+/// Stores freshly computed answers as the ones that are lent from now on, and returns the values
+/// that may be disclosed. An answer that was already disclosed in that month keeps its first value.
+/// Refuses in a company's home.
 pub(crate) fn fix_for_month(
     tx: &mut Tx<'_>,
     computed: MonthlyAnswers,
@@ -125,8 +127,8 @@ pub(crate) fn fix_for_month(
     Ok(values)
 }
 
-/// The newest value of an answer among those that `is_wanted` accepts, which gets each with its
-/// version.
+/// Returns the newest disclosed value of a computed answer that `matches` accepts. `matches` gets
+/// each value with its version, which is its position in the list, counted from 1.
 pub(crate) fn find_newest(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
@@ -136,8 +138,8 @@ pub(crate) fn find_newest(
         .into_iter()
         .zip(1..)
         .filter(|(fixed, version)| fixed.answer == answer && matches(fixed, *version));
-    // A holder sees the time of lending. An earlier one would show that somebody else had the
-    // answer before.
+    // The time is left at zero, so that a holder sees the time of lending. An earlier time would
+    // show that somebody else had the answer before.
     Ok(found.last().map(|(fixed, version)| VersionedValue {
         value: Value::Scalar(fixed.value),
         version,
@@ -145,8 +147,8 @@ pub(crate) fn find_newest(
     }))
 }
 
-/// Whether what was lent at this time is still the answer: its month is not over, and no other
-/// value was disclosed since.
+/// Whether the value of a computed answer that was lent at `lent_at` is still current: its month is
+/// not over, and no other value was disclosed since.
 pub(crate) fn is_unchanged_since(
     tx: &Tx<'_>,
     answer: ComputedAnswer,

@@ -4,8 +4,8 @@
 //! it. So a removal reseals the bucket of the header alone, and no other removal reseals any part.
 //! Files are not records: no selector reaches them.
 //!
-//! A file is written in several steps, and counts once its last part is there. It is needed for as
-//! long as a record names its fingerprint in [`ORIGINAL`].
+//! A file is written in several steps, and can be found once its last part is stored. It is needed
+//! for as long as a record names its fingerprint in [`ORIGINAL`].
 
 use allod_crypto::{Domain, Padding, SecretKey, Zeroizing, open, seal};
 use serde::{Deserialize, Serialize};
@@ -67,8 +67,8 @@ pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<FileInfo>> {
         .map(|header| header.file))
 }
 
-/// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next
-/// one.
+/// Encrypts and stores the part of a file with the index `number`. Part 0 starts the file again
+/// under a fresh key. Any other part is ignored unless it is the next one.
 pub fn write_part(tx: &mut Tx<'_>, file: &FileInfo, number: u32, bytes: &[u8]) -> StoreResult<()> {
     let tag = tx.file_tag(&file.fingerprint);
     let header = match tx.get::<FileHeader>(&Key::file(tag))? {
@@ -130,7 +130,8 @@ pub fn read_part(
         .map_err(|_| StoreFault::damaged("a part of a file does not open"))
 }
 
-/// Removes a file, whole or not, and has its key shredded.
+/// Removes a stored file, even an incomplete one, and schedules the key rotation that makes its key
+/// unreadable.
 pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
     let tag = tx.file_tag(fingerprint);
     let Some(header) = tx.get::<FileHeader>(&Key::file(tag))? else {
@@ -158,8 +159,8 @@ pub fn list_fingerprints(
         .collect())
 }
 
-/// The fingerprints that a page of a kind's records name. A given value names nothing, so that a
-/// company can't keep alive what the person removes.
+/// Returns the fingerprints of the files that one page of a kind's records refers to. Values that
+/// came as gifts are ignored, so that a company can't keep alive a file that the person removes.
 pub fn referenced_fingerprints(
     tx: &Tx<'_>,
     kind: &Kind,

@@ -36,7 +36,8 @@ pub(crate) struct IndexedRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct IdentityRow(Vec<IndexedRecord>);
 
-/// The records that an identity tag leads to, oldest first.
+/// Returns the records that were imported with this identity tag (a blinded identifier or natural
+/// key), oldest first. Some of them may not exist any more.
 pub(crate) fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
     let IdentityRow(records) = tx
         .get_packed(&Key::identity(identity_tag))?
@@ -44,8 +45,9 @@ pub(crate) fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<Ind
     Ok(records)
 }
 
-/// Makes an identity tag lead to a record. It writes nothing if that is so already, or if the tag
-/// has too many.
+/// Adds a record to the index under an identity tag (a blinded identifier or natural key). If the
+/// record is already there, only a new source id is stored. A record is not added to a tag that has
+/// [`SAME_IDENTITY_MAX`].
 pub(crate) fn insert(
     tx: &mut Tx<'_>,
     identity_tag: [u8; 16],
@@ -69,6 +71,8 @@ impl Packed for IdentityRow {
     const TABLE: Table = Table::Identities;
     const PACKS: Table = Table::IdentityPacks;
 
+    /// Appends what neighbouring rows of a pack may share: for each record, whether it has a source
+    /// id, and that id's prefix tag.
     fn write_shape(&self, out: &mut Vec<u8>) {
         for entry in &self.0 {
             out.push(u8::from(entry.source_id.is_some()));
@@ -81,6 +85,8 @@ impl Packed for IdentityRow {
         }
     }
 
+    /// Appends what is unique to this row: each record's tag, and the full tag of its source id if
+    /// it has one.
     fn write_rest(&self, out: &mut Vec<u8>) {
         for entry in &self.0 {
             out.extend_from_slice(&entry.record);
@@ -93,6 +99,8 @@ impl Packed for IdentityRow {
         }
     }
 
+    /// Decodes a row from what `write_shape` and `write_rest` wrote. `None` if the two don't fit
+    /// together.
     fn from_parts(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
         let take_tag = |bytes: &mut &[u8]| <[u8; 16]>::try_from(bytes.split_off(..16)?).ok();
         let mut entries = Vec::new();

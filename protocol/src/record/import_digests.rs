@@ -36,6 +36,7 @@ impl ImportDigests {
         }
     }
 
+    /// Loads the digests of the record with this tag. They are empty if none are stored.
     pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
         let key = Key::import_digests(record);
         let row: Option<DigestsRow> = tx.get(&key)?;
@@ -75,7 +76,7 @@ impl ImportDigests {
         self.set(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
-    /// Sets or removes a field's digest.
+    /// Sets the digest of the field with this tag, or removes it if `digest` is `None`.
     pub(crate) fn set(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let count_before = self.row.0.len();
         self.row.0.retain(|(existing, _)| *existing != field);
@@ -87,6 +88,7 @@ impl ImportDigests {
         }
     }
 
+    /// Removes all digests. [`Self::save`] then deletes the stored row.
     pub(crate) fn clear(&mut self) {
         self.changed |= self.was_stored;
         self.row.0.clear();

@@ -16,7 +16,8 @@ use crate::{
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
-/// The field in which a record of an answer lists the labels of its other fields.
+/// The field in which a record in the answer to a rights request lists the labels of its other
+/// fields.
 pub const THEIR_LABELS: &str = "their_labels";
 
 /// The one row with all labels of a home.
@@ -33,8 +34,9 @@ impl Labels {
         Ok(tx.get(&Key::meta(Self::ROW))?.unwrap_or_default())
     }
 
-    /// Adds a field that lists the labels of these fields, and of no others, unless the record is
-    /// full.
+    /// Appends the field [`THEIR_LABELS`] to the fields of a record, with the labels of those
+    /// fields and of no others. It does nothing if none has a label, the field exists already, or
+    /// the record is full.
     pub(crate) fn attach_to(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
         let labels: Vec<Scalar> = fields
             .iter()

@@ -15,6 +15,8 @@ impl Packed for RecordRow {
     const TABLE: Table = Table::Records;
     const PACKS: Table = Table::RecordPacks;
 
+    /// Appends what neighbouring records of a pack may share: the kind, and each field's name,
+    /// version, time and source.
     fn write_shape(&self, out: &mut Vec<u8>) {
         encode_into(&(&self.kind, self.last_version, self.fields.len()), out);
         let mut previous = None;
@@ -27,6 +29,7 @@ impl Packed for RecordRow {
         }
     }
 
+    /// Appends what is unique to this record: its id and its values.
     fn write_rest(&self, out: &mut Vec<u8>) {
         encode_into(&self.id, out);
         for field in &self.fields {
@@ -34,6 +37,8 @@ impl Packed for RecordRow {
         }
     }
 
+    /// Decodes a record from what `write_shape` and `write_rest` wrote. `None` if the two don't fit
+    /// together.
     fn from_parts(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
         let (kind, last_version, count): (_, _, usize) = decode_stored_prefix(&mut shape)?;
         let id = decode_stored_prefix(&mut rest)?;

@@ -26,10 +26,10 @@ use crate::{
 /// Values with a longer encoding get a row of their own, so that a record's row stays small.
 const INLINE_MAX_BYTES: usize = 1_024;
 
-/// Writes fields, all or none.
+/// Writes fields that the user typed, all or none.
 ///
 /// # Errors
-/// [`StepError::Refused`] for the first that cannot be written.
+/// [`StepError::Refused`] for the first field that cannot be written.
 pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<WrittenField>> {
     let mut written = Vec::with_capacity(items.len());
     for item in items {
@@ -65,6 +65,8 @@ fn parse_input(tx: &Tx<'_>, item: &SetItem) -> StepResult<Value> {
                 .or(current_type)
                 .unwrap_or(Type::Text);
 
+            // The caller may have parsed the text as some types already, and its result is
+            // preferred.
             match readings
                 .iter()
                 .find(|reading| reading.value_type() == expected)
@@ -77,7 +79,8 @@ fn parse_input(tx: &Tx<'_>, item: &SetItem) -> StepResult<Value> {
     value.map_err(|error| Refusal::bad_value(&item.path.to_string(), &error).into())
 }
 
-/// Writes one valid value, and updates the counts.
+/// Writes one validated value into a field, creating the record if necessary, and updates the
+/// store's counts of records and fields. `source` says where the value came from.
 pub(crate) fn write_field(
     tx: &mut Tx<'_>,
     path: &FieldPath,
@@ -92,9 +95,11 @@ pub(crate) fn write_field(
     Ok(written)
 }
 
-/// Writes a whole record whose tags are known and [unused](super::is_unused), from checked values.
-/// Of two with the same name, the later one counts. Returns what the caller has to
-/// [`add_to_counts`].
+/// Writes a new record from validated values. `kind` and `tag` are the blinded forms of its kind
+/// and path, and the tag must be [unused](super::is_tag_unused). Of two values with the same name,
+/// the later one wins.
+///
+/// Returns the numbers of added records and fields, which the caller passes to [`add_to_counts`].
 pub(crate) fn insert_record(
     tx: &mut Tx<'_>,
     kind: [u8; 8],
@@ -143,7 +148,8 @@ pub(crate) fn insert_record(
     Ok(added)
 }
 
-/// Gives a long value its own row. Returns what the record's row holds for it.
+/// Stores a long value in a row of its own, and leaves a short one inline. Returns what the
+/// record's row holds for the value.
 fn store_value(
     tx: &mut Tx<'_>,
     record: [u8; 16],
@@ -196,7 +202,10 @@ pub fn remove(
     remove_without_digests(tx, record, field)
 }
 
-/// Removes like [`remove`], but lets an import bring the values back.
+/// Removes one field with its history, or the whole record if no field is named, and returns the
+/// removed fields. A record goes with its last field.
+///
+/// Unlike [`remove`], it stores no digests of the removed values, so an import can bring them back.
 pub(crate) fn remove_without_digests(
     tx: &mut Tx<'_>,
     record: &RecordPath,
@@ -223,6 +232,7 @@ pub(crate) fn remove_without_digests(
 
     if row.fields.is_empty() {
         tx.delete_packed::<RecordRow>(&key)?;
+        // The tombstone keeps the last version, so that a new record at this path reuses none.
         tx.put(
             &Key::tombstone(record_tag),
             &TombstoneRow {
@@ -418,7 +428,8 @@ impl<'r> RecordEditor<'r> {
         let path = self.record.field(name.clone());
         if let Ok(index) = self.search(name) {
             let current = &self.row.fields[index];
-            // The same criteria are new when they are stated for the next customer.
+            // A field `F.concluded` holds the criteria for a conclusion `F`. If they were written
+            // while the record was about another customer, repeating them makes a new version.
             let is_restated = name.as_str().ends_with(CONCLUDED)
                 && current.version <= last_version_about_another(tx, self.record)?;
             if !is_restated && current.source == source && self.has_value_at(tx, index, &value)? {
@@ -435,8 +446,9 @@ impl<'r> RecordEditor<'r> {
         self.put_version(tx, name, value, source, tx.wall())
     }
 
-    /// Remembers an imported value that the person types over. A value that an import writes needs
-    /// no digest.
+    /// Updates the import digests before a field is overwritten from `source`. If the person types
+    /// over an imported value, its digest is stored, so that importing the same file again does not
+    /// undo the edit. A value from any other source needs no digest.
     fn update_import_digest(
         &mut self,
         tx: &Tx<'_>,
@@ -512,8 +524,9 @@ impl<'r> RecordEditor<'r> {
         })
     }
 
-    /// Takes a field out of the record. Its history can be read and restored until the field is
-    /// removed.
+    /// Takes a field out of the record, and moves its current version to its history. Unlike after
+    /// a removal, that history can still be read and restored. `None` if the record has no such
+    /// field.
     pub(crate) fn retire(
         &mut self,
         tx: &mut Tx<'_>,

@@ -132,8 +132,11 @@ pub fn requested_duration(at: Timestamp, until: Option<Timestamp>) -> Duration {
     Duration::from_secs(minutes * 60)
 }
 
-/// When a grant ends if the person names no time. An assistant gets at most an hour from the
-/// approval, whatever it asked for.
+/// Returns the end time for a grant that answers `ask`, if the person names none. `None` means no
+/// end.
+///
+/// An ordinary peer gets the end that it asked for. An assistant gets at most an hour from the
+/// approval.
 pub(crate) fn default_end(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -146,8 +149,9 @@ pub(crate) fn default_end(
     Ok(Some(tx.wall().after(duration)))
 }
 
-/// An assistant is lent only single fields that it asked for, without a copy, and for a day at
-/// most.
+/// Refuses the terms of a new grant if `peer` is an assistant and they exceed an assistant's
+/// limits. The grant must answer an ask, name only single fields, allow only live reads, and end
+/// within a day. Other peers always pass.
 pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &GrantTerms) -> StepResult<()> {
     let latest_end = tx.wall().after(AGENT_GRANT_DURATION_MAX);
     let ends_in_time = terms.until.is_some_and(|until| until <= latest_end);

@@ -19,7 +19,7 @@ const WITH_RECIPIENTS: [&str; 2] = [
     include_str!("../../agreements/with-recipients.v1.fr.txt"),
 ];
 
-/// A hash covers both texts, so that neither can be changed alone.
+/// Hashes an agreement. One hash covers both languages, so that neither text can be changed alone.
 fn hash_of([english, french]: [&str; 2]) -> Hash {
     let length = u32::try_from(english.len())
         .expect("a page of text")

@@ -193,6 +193,7 @@ impl ApiKey {
     }
 }
 
+/// Loads all API keys, each with the store key of its row.
 fn load_rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
     tx.scan_all(&Key::table(Table::ApiKeys))
 }
@@ -204,6 +205,7 @@ pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
     Ok(keys)
 }
 
+/// Deletes an API key's row, and queues the deletion for the company's other shards.
 fn remove(tx: &mut Tx<'_>, row_key: &Key) {
     tx.delete(row_key);
     SHARED.note_changed(tx, &shared_id(row_key));
@@ -235,7 +237,8 @@ fn read_shared(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     Ok(Some(key.encode()))
 }
 
-/// The id by which shards refer to a key: the hash of its secret, in hexadecimal.
+/// Returns the id by which shards refer to an API key: the hash of its secret, in hexadecimal. That
+/// is the row's key without its first byte, which names the table.
 fn shared_id(row_key: &Key) -> String {
     row_key.as_bytes()[1..]
         .iter()
@@ -243,7 +246,8 @@ fn shared_id(row_key: &Key) -> String {
         .collect()
 }
 
-/// The inverse of [`shared_id`].
+/// Converts a hexadecimal id from [`shared_id`] back into the key of an API key's row. Returns
+/// `None` if the id is malformed.
 fn parse_shared_id(id: &str) -> Option<Key> {
     let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
     let (first, second) = id.split_at_checked(32)?;
@@ -254,7 +258,7 @@ fn parse_shared_id(id: &str) -> Option<Key> {
     )
 }
 
-/// Applies another shard's version of a key. `None` means that it was removed.
+/// Stores the API key that another shard has sent, or deletes it if `bytes` is `None`.
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let row_key = parse_shared_id(id).ok_or(UNREADABLE)?;
     let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
@@ -262,7 +266,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         return Ok(());
     };
 
-    // Its system was removed while another shard made the key.
+    // The key's system was removed while another shard created the key.
     if let Some(name) = &key.system
         && !tx.has(&Key::system(tx.petname_tag(name)))?
     {
@@ -273,7 +277,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     Ok(())
 }
 
-/// Removes the keys of a system.
+/// Deletes all API keys that belong to the system with this name.
 pub(crate) fn remove_keys_of_system(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
     for (row_key, _) in load_rows(tx)?
         .iter()
@@ -284,7 +288,7 @@ pub(crate) fn remove_keys_of_system(tx: &mut Tx<'_>, system: &str) -> StoreResul
     Ok(())
 }
 
-/// The systems that have an unexpired key with this scope.
+/// Returns the names of the systems that have an unexpired API key with this scope.
 pub(crate) fn systems_with_scope(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
     let keys = load_rows(tx)?.into_iter().map(|(_, key)| key);
     Ok(keys
@@ -334,11 +338,12 @@ impl Task for RemoveKey {
     }
 }
 
-/// Finds the key of a secret, and notes its use.
+/// Authenticates a call to the gateway: returns the API key with this secret, and updates the time
+/// of its last use.
 ///
 /// # Errors
-/// [`Refusal::Unauthorized`] if there is none, its time is over, or it waits for the review after a
-/// restore.
+/// [`Refusal::Unauthorized`] if there is no such key, it has expired, or it waits for the review
+/// after a restore.
 #[derive(Debug)]
 pub struct UseKey(pub SecretHash);
 

@@ -104,6 +104,7 @@ impl Ask {
         log::append_with_extras(tx, peer, &self.to_body(), &extras, None)
     }
 
+    /// Converts the ask to the body of its `Asked` log entry.
     fn to_body(&self) -> Asked {
         Asked {
             ask: self.id,
@@ -117,8 +118,8 @@ impl Ask {
         }
     }
 
-    /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then
-    /// counts as withdrawn.
+    /// Returns the ask with the state that users see, given the state of its relationship. An open
+    /// ask of a closed relationship is shown as withdrawn, since nobody can answer it.
     pub(crate) fn effective_in(self, relationship: PeerState) -> Self {
         if relationship == PeerState::Closed && !self.is_over() {
             Self {
@@ -172,6 +173,7 @@ fn terms_label(clauses: &[Clause]) -> String {
     sets::code_of(clauses).unwrap_or_else(|| "own".to_owned())
 }
 
+/// Counts the open asks that we sent to a peer or received from it, depending on `direction`.
 fn count_open(
     tx: &Tx<'_>,
     relationship: RelationshipId,
@@ -211,7 +213,8 @@ pub fn create(
     send_planned(tx, relationship, planned)
 }
 
-/// Validates an ask that may be sent as late as `latest`, and resolves the name of its terms.
+/// Validates an ask without sending it, and replaces the name of its terms by their clauses.
+/// `latest` is the last moment at which it may be sent, and the end that it asks for must be later.
 pub(crate) fn plan(tx: &Tx<'_>, asking: PairingAsk, latest: Timestamp) -> StepResult<PlannedAsk> {
     let PairingAsk {
         required,
@@ -255,7 +258,8 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: PairingAsk, latest: Timestamp) -> StepRe
     })
 }
 
-/// A planned ask as people see it. Its terms are named by their code, or as `own`.
+/// Converts a validated ask back to the form that users see. Its terms are named by the code of
+/// their predefined set, or else as `own`.
 pub(crate) fn describe_planned(planned: PlannedAsk) -> PairingAsk {
     let PlannedAsk {
         required,
@@ -285,7 +289,7 @@ pub(crate) fn describe_planned(planned: PlannedAsk) -> PairingAsk {
     }
 }
 
-/// The earlier of `until` and the time at which `lasts` has passed.
+/// Returns the earlier of `until` and `now + lasts`, or `None` if neither is set.
 fn earliest_end(
     until: Option<Timestamp>,
     lasts: Option<Duration>,
@@ -297,8 +301,11 @@ fn earliest_end(
         .min()
 }
 
-/// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until
-/// then its person can still break off, and the relationship would be erased.
+/// Sends the ask that was attached to the invitation by which this peer paired, if there is one.
+/// The ask is dropped if its end has passed or it is refused.
+///
+/// It waits until the peer has acknowledged our first entry, `Paired`. Until then the peer's user
+/// can still cancel the pairing, which erases the relationship.
 pub(crate) fn send_invitation_ask(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut arrival = Arrival::load_or_default(tx, peer.id)?;
     let Some(planned) = arrival.ask.take() else {
@@ -308,13 +315,14 @@ pub(crate) fn send_invitation_ask(tx: &mut Tx<'_>, peer: &Relationship) -> StepR
         return Ok(());
     }
 
+    // Saving removes the stored ask, which `take` has cleared above, so it is tried only once.
     arrival.save(tx, peer.id);
     if planned.until.is_some_and(|until| until <= tx.wall()) {
         return Ok(());
     }
 
     match tx.with_savepoint(|tx| send_planned(tx, peer, planned)) {
-        // Failing here would block the peer's log.
+        // A refusal is ignored, since failing this step would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
         Err(error) => Err(error),
     }
@@ -373,6 +381,7 @@ pub(crate) fn send_planned(
     Ok((ask, sequence))
 }
 
+/// Emits a watch event with the name `event` about an ask.
 fn emit_event(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
     tx.notify_watchers(WatchEvent {
         peer: Some(relationship.petname.clone()),
@@ -448,7 +457,8 @@ fn state_after(end: AskEnd) -> AskState {
     }
 }
 
-/// Marks an ask as answered by a grant, on either side.
+/// Records that `grant` answers an ask, on the lender's or the holder's side. The ask becomes
+/// `Granted` if all its selectors are lent, and otherwise `Partly`. An unknown ask is ignored.
 pub(crate) fn mark_answered(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -458,6 +468,7 @@ pub(crate) fn mark_answered(
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else {
         return Ok(());
     };
+    // Only a grant that we hold can answer our ask, and only a grant of ours the peer's ask.
     if ask.is_ours() != (grant.direction == Direction::Held) {
         return Ok(());
     }
@@ -490,6 +501,7 @@ pub(crate) fn mark_answered(
         AskState::Partly
     };
     ask.save(tx);
+    // The second grant of an ask emits no second event.
     if ask.answers_grant.is_none() {
         emit_event(tx, relationship, &ask, "answered");
     }
@@ -533,6 +545,7 @@ impl Case for Ask {
         Ok(())
     }
 
+    /// Returns the state that we list for an ask after a restore, which is always empty.
     fn stated_state(&self) -> Vec<(u16, u32)> {
         Vec::new()
     }
@@ -570,11 +583,14 @@ impl EntryHandler for Asked {
 
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         // A linked device may request revocations, but never grants.
+        // An ask's id must also be new in this relationship.
         let is_allowed =
             !tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none();
         Ok(is_allowed.then_some(()))
     }
 
+    /// Stores the peer's ask and notifies watchers. The ask is ignored if it asks for a gift or for
+    /// something that is never lent, or if it exceeds the peer's limits.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -651,7 +667,8 @@ impl EntryHandler for Asked {
     }
 }
 
-/// Whether a selector names something that nobody may ask for.
+/// Whether nobody may ask for this selector: it has a reserved kind, names one record of the kind
+/// `only_for`, or is a column of computed answers.
 fn is_never_lent(selector: &Selector) -> bool {
     selector.kind().is_reserved()
         || selector.names_only_for_record()

@@ -80,6 +80,7 @@ fn round_key() -> Key {
     Key::meta("ask-everybody")
 }
 
+/// Validates the ask that all customers are to get. Refuses in a person's home.
 fn plan(tx: &Tx<'_>, asking: PairingAsk) -> StepResult<PlannedAsk> {
     subject::require_company(tx)?;
     ask::plan(tx, asking, tx.wall())
@@ -111,6 +112,7 @@ fn select_or_count(
     Ok(false)
 }
 
+/// Decides whether a peer gets the ask `question`, or why it is skipped.
 fn eligibility(
     question: &PlannedAsk,
     tx: &Tx<'_>,
@@ -147,8 +149,9 @@ fn eligibility(
     }
 }
 
-/// The selectors of `question` that the peer does not lend, without the optional ones that it has
-/// already left out.
+/// Returns the selectors of `question` that the peer does not yet lend us for its purpose and for
+/// all of `our_recipients`. It omits optional selectors that the peer left out when it answered an
+/// earlier ask with a grant that is still active.
 fn selectors_not_lent(
     question: &PlannedAsk,
     tx: &Tx<'_>,
@@ -265,7 +268,8 @@ impl Task for LastRound {
     }
 }
 
-/// One step of the job. Returns whether there is more to do.
+/// Runs one step of the job that asks all customers: it asks the next page of them and stores its
+/// progress. Returns whether the job must run again.
 pub(crate) fn run_step(tx: &mut Tx<'_>) -> StepResult<bool> {
     let Some(mut round) = LastRound.run(tx)? else {
         return Ok(false);
@@ -296,6 +300,8 @@ pub(crate) fn run_step(tx: &mut Tx<'_>) -> StepResult<bool> {
     Ok(round.stage == Stage::Running)
 }
 
+/// Sends the round's ask to one customer, and counts them in the round's tally as asked, or as
+/// unable if sending is refused.
 fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> StepResult<()> {
     // The end that the ask names may have passed while the node was stopped.
     if round.question.until.is_some_and(|until| until <= tx.wall()) {
@@ -311,7 +317,8 @@ fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> Ste
     Ok(())
 }
 
-/// Ends the round early, so that asks don't use up the disk space that is reserved for revocations.
+/// Marks the round of asking all customers as stopped. It is called when the disk is full, so that
+/// asks don't use up the space that is reserved for revocations.
 pub(crate) fn stop(tx: &mut Tx<'_>) -> StepResult<()> {
     if let Some(mut round) = LastRound.run(tx)? {
         round.stage = Stage::Stopped;

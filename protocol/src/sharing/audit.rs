@@ -41,11 +41,11 @@ const MERGE_WINDOW: Duration = Duration::from_secs(3_600);
 /// The most lines of one customer and actor. There are fewer kinds of actions, so a full row always
 /// has two lines to merge.
 const LINES_MAX: usize = 32;
-/// Paths of one line, which is twice a name with an address.
+/// The most paths that one line names: enough for a name with an address, twice.
 const PATHS_MAX: usize = 12;
 /// With this many rows in memory, they are written at once. Each takes three writes.
 const WAITING_MAX: usize = 256;
-/// Old lines that one write removes besides as many as it adds.
+/// How many expired lines a flush removes, in addition to one for each row that it writes.
 const SWEPT_AT_ONCE: usize = 64;
 /// The customer of a line that concerns none.
 pub(crate) const NOBODY: RelationshipId = RelationshipId::from_bytes([0; 16]);
@@ -66,11 +66,12 @@ impl AuditRow {
     fn add(&mut self, mut new: AuditLine) {
         let is_alike = |line: &&mut AuditLine| {
             let is_recent = (line.from..line.from.after(MERGE_WINDOW)).contains(&new.from);
-            // Each invoice is named, until the line is full.
+            // A line about gifts must name each invoice, so a full line takes no more.
             let has_room = new.deed != AuditAction::Gave || line.paths.len() < PATHS_MAX;
             is_recent && has_room && line.deed == new.deed && line.purpose == new.purpose
         };
         match self.lines.iter_mut().rev().find(is_alike) {
+            // An open screen refreshes by itself, so a repeated view is not counted.
             Some(_) if new.deed.is_screen_view() => return,
             Some(line) => return merge_into(line, new),
             None => {}
@@ -103,7 +104,8 @@ impl AuditRow {
         }
     }
 
-    /// Changes the row of a customer and an actor, and updates the index to match.
+    /// Applies `change` to the audit row of one customer and actor, and updates the time index to
+    /// match. A row without lines is deleted.
     fn update(tx: &mut Tx<'_>, key: &Key, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
         let mut row: Self = tx.get(key)?.unwrap_or_default();
         let before = row.lines.clone();
@@ -112,6 +114,7 @@ impl AuditRow {
             return Ok(());
         }
 
+        // Each line is indexed twice: among all lines, and under its actor's name.
         let parts = [EVERYBODY, name_tag(tx, row.actor.listed_name())];
         let lacks = |lines: &[AuditLine], line: &AuditLine| {
             lines.iter().all(|other| other.from != line.from)
@@ -148,6 +151,8 @@ fn merge_into(line: &mut AuditLine, later: AuditLine) {
     }
 }
 
+/// Returns the blinded form of an actor's name, ignoring case. It selects the actor's part of the
+/// index.
 fn name_tag(tx: &Tx<'_>, name: &str) -> [u8; 16] {
     tx.actor_tag(&name.to_lowercase())
 }
@@ -158,13 +163,17 @@ fn index_suffix(from: Timestamp, row: &Key) -> Vec<u8> {
     [&(!from.as_millis()).to_be_bytes(), &row.as_bytes()[1..]].concat()
 }
 
-/// The key of the row to which a key of the index points.
+/// Returns the key of the audit row to which a key of the time index points.
 fn row_key_of(index: &Key) -> Key {
+    // An index key holds a name's tag (16 bytes), a time (8), the customer (16) and the actor (16).
     Key::audit_of(index.id_at(24).into()).join(&index.last_id())
 }
 
-/// Notes an action of whoever gave this step's command. It does nothing in other steps, or on a
-/// person's node.
+/// Adds an audit line to this step: whoever gave the step's command did `deed` concerning the
+/// customer `person`. The line is stored or buffered when the step ends.
+///
+/// It does nothing in a step without a command, or on a person's node. Views of a screen are
+/// recorded only for employees.
 pub(crate) fn note<P: ToString>(
     tx: &mut Tx<'_>,
     person: RelationshipId,
@@ -191,12 +200,12 @@ pub(crate) fn note<P: ToString>(
     }
 }
 
-/// Like [`note`], for an action without a purpose or paths.
+/// Adds an audit line to this step, like [`note`], for an action without a purpose or paths.
 pub(crate) fn note_action(tx: &mut Tx<'_>, person: RelationshipId, deed: AuditAction) {
     note::<String>(tx, person, deed, None, []);
 }
 
-/// Removes all lines about a customer.
+/// Deletes all audit lines about a customer. The buffered ones are dropped when the step ends.
 pub(crate) fn erase(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     tx.audit.erased.push(person);
     tx.scan_keys(&Key::audit_of(person))?
@@ -204,7 +213,7 @@ pub(crate) fn erase(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> 
         .try_for_each(|key| AuditRow::update(tx, key, |row| row.lines.clear()))
 }
 
-/// The lines that are buffered in memory.
+/// The audit lines that wait in memory. Steps add to it, and [`Self::flush`] empties it.
 #[derive(Debug, Default)]
 pub(crate) struct AuditBuffer {
     waiting: BTreeMap<(RelationshipId, [u8; 16]), AuditRow>,
@@ -212,8 +221,10 @@ pub(crate) struct AuditBuffer {
 }
 
 impl AuditBuffer {
-    /// Takes over the lines that a step has noted, and writes them if they are urgent. On a full
-    /// disk they stay buffered, so that the step itself needs no space.
+    /// Moves the audit lines of a finished step into the buffer, and flushes the buffer if it is
+    /// full or the lines are urgent. All lines are urgent except a program's reads and searches.
+    ///
+    /// On a full disk even urgent lines stay buffered, so that the step itself needs no space.
     pub(crate) fn collect_step(&mut self, tx: &mut Tx<'_>, is_disk_full: bool) -> StoreResult<()> {
         let noted = std::mem::take(&mut tx.audit);
         for erased in noted.erased {
@@ -250,12 +261,14 @@ impl AuditBuffer {
         }
     }
 
-    /// When the lines are to be written, on the monotonic clock.
+    /// When the buffered audit lines must be flushed, on the monotonic clock. `None` if there are
+    /// none.
     pub(crate) fn due_at(&self) -> Option<Duration> {
         self.since.map(|since| since + USED_REPORT_EVERY)
     }
 
-    /// Moves the lines from memory to the store, and removes some that are too old.
+    /// Moves the buffered audit lines to the store, and deletes some stored lines that have
+    /// expired.
     pub(crate) fn flush(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.since.take().is_none() {
             return Ok(());
@@ -275,10 +288,12 @@ impl AuditBuffer {
     }
 }
 
-/// Removes the lines that are too old from the rows of up to `limit` of them.
+/// Finds up to `limit` audit lines that are older than [`RETENTION`], and deletes all expired lines
+/// from their rows.
 fn remove_expired(tx: &mut Tx<'_>, limit: usize) -> StoreResult<()> {
     let cutoff = tx.wall().before(RETENTION);
     let prefix = Key::audit_order(EVERYBODY);
+    // The index holds inverted times, so the lines after this key are older than the cutoff.
     let after = prefix.clone().join(&(!cutoff.as_millis()).to_be_bytes());
     for (index_key, _) in tx.scan_raw(&prefix, Some(&after), limit)? {
         AuditRow::update(tx, &row_key_of(&index_key), |row| {
@@ -288,7 +303,8 @@ fn remove_expired(tx: &mut Tx<'_>, limit: usize) -> StoreResult<()> {
     Ok(())
 }
 
-/// Lists the stored lines, newest first. `by` is the name of a login or a key, in any capitals.
+/// Lists a page of the stored audit lines, newest first. `customer` limits it to one customer, and
+/// `by` to the login or API key with that name, ignoring case.
 pub(crate) fn list(
     tx: &Tx<'_>,
     customer: Option<&str>,
@@ -327,10 +343,13 @@ struct StoredLine {
 }
 
 impl StoredLine {
+    /// The line's position in the time index, which is also its cursor. Newer lines sort first.
     fn position(&self) -> Vec<u8> {
         index_suffix(self.line.from, &self.row_key)
     }
 
+    /// Converts the audit line to what users see. The customer's name is empty if the relationship
+    /// was erased.
     fn into_view(self, tx: &Tx<'_>) -> StoreResult<AuditLineView> {
         let person = self.row_key.relationship_id();
         let name = Relationship::find(tx, person)?
@@ -375,7 +394,8 @@ fn lines_about(
     Ok(lines)
 }
 
-/// Loads up to `limit` lines that follow the position `after` in one part of the index.
+/// Loads up to `limit` audit lines that follow the position `after` in the time index, newest
+/// first. `part` is the tag of an actor's name, or [`EVERYBODY`].
 fn lines_from_index(
     tx: &Tx<'_>,
     part: [u8; 16],
@@ -386,6 +406,7 @@ fn lines_from_index(
     let mut lines = Vec::new();
     for (index_key, _) in tx.scan_raw(&prefix, Some(&prefix.clone().join(after)), limit)? {
         let row_key = row_key_of(&index_key);
+        // The inverted time follows the 16 bytes of `part`.
         let from = Timestamp::from_millis(!index_key.u64_at(16));
         let row: AuditRow = tx.get(&row_key)?.unwrap_or_default();
         if let Some(line) = row.lines.into_iter().find(|line| line.from == from) {
@@ -401,6 +422,7 @@ fn lines_from_index(
 
 /// Decodes a hexadecimal cursor into a position in the index.
 fn parse_cursor(cursor: &str) -> Result<Vec<u8>, Refusal> {
+    // A position holds a time, a customer's id and an actor's id.
     const BYTES: usize = 8 + 16 + 16;
     let byte = |at: usize| u8::from_str_radix(cursor.get(2 * at..2 * at + 2)?, 16).ok();
     (0..BYTES)
@@ -470,8 +492,8 @@ impl Task for RecordAttempt {
     }
 }
 
-/// Records that its caller searches what is lent for a purpose. Even the number of matches tells
-/// something.
+/// Records in the audit trail that its caller searches the values lent for a purpose. Even the
+/// number of matches reveals something about customers.
 #[derive(Debug)]
 pub struct RecordSearch(pub Purpose);
 

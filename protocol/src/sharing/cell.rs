@@ -41,8 +41,10 @@ pub fn padding(record: Option<Pseudonym>) -> Padding {
     }
 }
 
-/// Seals a value with the day on which it was written, or the time of lending if that is later.
-/// Exact times would let two holders match their customers.
+/// Encrypts a value as a cell under the field key `key`, bound to `binding`.
+///
+/// The cell is dated with the day on which the value was written, or with `lent_at` if that is
+/// later. Exact times would let two holders match their customers.
 pub(crate) fn seal_cell(
     key: &SecretKey,
     binding: &CellContext<'_>,
@@ -96,7 +98,8 @@ impl<'a> HeldCell<'a> {
         bytes
     }
 
-    /// Orders the cells of one field: by epoch, then by version.
+    /// Returns the cell's epoch and version. Of two cells of one field, the one with the greater
+    /// pair is newer.
     pub(crate) fn recency(&self) -> (u32, u64) {
         (self.epoch, self.version)
     }

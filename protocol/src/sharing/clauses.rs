@@ -220,7 +220,7 @@ impl PredefinedClause {
         }
     }
 
-    /// The machine line of a free-text sentence that replaces this clause.
+    /// Returns the machine-readable line for a free-text clause that replaces this predefined one.
     fn replacement_line(&self) -> String {
         format!(
             "{FREE_TEXT_MACHINE_LINE}; dct:replaces [ {} ]",
@@ -236,9 +236,12 @@ fn bilingual_sentences(en: &str, fr: &str) -> Vec<(String, String)> {
     ]
 }
 
-/// Parses a predefined clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that
-/// replaces a predefined clause. A sentence may be `ENGLISH | FRENCH`. A single unknown word is
-/// rejected as a typing mistake.
+/// Parses a clause as a user types it: a predefined clause's keyword, a sentence, or
+/// `WORD=SENTENCE` for a sentence that replaces a predefined clause. A sentence may be
+/// `ENGLISH | FRENCH`.
+///
+/// Returns `None` for control characters, and for a single unknown word, which is taken as a typing
+/// mistake.
 fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = PredefinedClause::by_keyword(typed) {
         return Some(ready.to_clause());
@@ -256,6 +259,7 @@ fn parse(typed: &str) -> Option<Clause> {
     };
     let sentences = match words.split_once(" | ") {
         Some((en, fr)) => bilingual_sentences(en, fr),
+        // `und` is the language tag for "undetermined".
         None => vec![("und".to_owned(), words.to_owned())],
     };
     if !words.contains(' ') || typed.contains(char::is_control) {
@@ -264,14 +268,16 @@ fn parse(typed: &str) -> Option<Clause> {
     Some(Clause { machine, sentences })
 }
 
-/// The index in [`PREDEFINED`] of the clause that a machine line is or replaces.
+/// Returns the index in [`PREDEFINED`] of the clause that has this machine-readable line, or that a
+/// free-text clause with this line replaces.
 fn predefined_index(machine: &str) -> Option<usize> {
     PREDEFINED
         .iter()
         .position(|ready| machine == ready.machine || machine == ready.replacement_line())
 }
 
-/// The topic of a machine line. `None` unless the line is or replaces that of a predefined clause.
+/// Returns the topic of a clause, given its machine-readable line. `None` for a free-text clause
+/// that replaces no predefined one.
 #[must_use]
 pub fn topic(machine: &str) -> Option<&'static str> {
     predefined_index(machine).map(|index| PREDEFINED[index].topic)

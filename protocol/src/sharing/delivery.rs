@@ -58,7 +58,9 @@ use crate::{
 /// How many cells one step cuts. Each needs a few writes, and a step is limited to a thousand.
 const CELLS_PER_STEP: usize = CELLS_PER_ENTRY_MAX * 9 / 10;
 
-/// A field that a follower lacks.
+/// A due mark: it records that a field still has to be sent under one selector of a grant. It is
+/// written when the field is lent, changed or removed, and deleted when its cell is sealed or the
+/// grant ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct DueRow {
     record: RecordPath,
@@ -76,7 +78,8 @@ impl DueRow {
 
 impl Coded for DueRow {}
 
-/// The range of our log entries that were cut for a `once` grant.
+/// The range of our log entries that carry the cells of a `once` grant. It is stored from the
+/// grant's creation to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct LentOnceRow {
     log: LogId,
@@ -86,7 +89,8 @@ struct LentOnceRow {
 
 impl Coded for LentOnceRow {}
 
-/// Our own version of each cell in one of those entries.
+/// The version that each value in one entry of a `once` grant has in our own records, by its
+/// selector's index and its record's pseudonym.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct OnceVersionsRow(Vec<((u16, Option<Pseudonym>), u64)>);
 
@@ -95,8 +99,8 @@ impl Coded for OnceVersionsRow {}
 /// Our own version of each cell, by its selector's index and its record's pseudonym.
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 
-/// Marks everything under the selector at `index` as due, and registers the grant as a follower if
-/// its mode follows changes.
+/// Queues everything under a grant's selector at `index` for delivery. If the grant's mode delivers
+/// updates, it also registers the grant for later changes. The caller saves the grant.
 pub(crate) fn mark_all_due(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
     let selector = grant.selector(index).clone();
     if grant.mode.delivers_updates() {
@@ -119,11 +123,12 @@ pub(crate) fn mark_all_due(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
             };
             mark.put(tx, grant.id, index);
         }
+        // A column may be long, so it is scanned page by page as its cells are sent.
         Selector::Column { .. } => grant.backfill.push((index, None)),
     }
 }
 
-/// Marks a cell as due again, after the payload that carried it was dropped.
+/// Queues a cell for delivery again, after the payload that carried it was dropped.
 pub(crate) fn mark_due_again(
     tx: &mut Tx<'_>,
     grant: &mut Grant,
@@ -154,10 +159,11 @@ pub(crate) fn mark_due_again(
     Ok(())
 }
 
-/// Withdraws unacknowledged payloads that hold removed fields of one record. This applies in every
-/// mode, to the `concerned` peers.
+/// Drops the unacknowledged payloads of `grants` that hold the `removed` fields of one record, so
+/// that those values are not sent. This applies in every mode, to the peers and selectors that
+/// `is_concerned` accepts.
 ///
-/// The other cells of those payloads become due again. A peer may already have received a payload,
+/// The other cells of those payloads are queued again. A peer may already have received a payload,
 /// so it is also notified that the fields are gone. Returns the grants that have something to send,
 /// each with its peer.
 pub(crate) fn withdraw_removed(
@@ -285,8 +291,8 @@ struct CellBatch {
     own_versions: OnceVersionsRow,
 }
 
-/// Cuts all cells of a `once` grant in the step that creates it, and records the range of their
-/// entries.
+/// Seals all values of a `once` grant into `Cells` entries, in the step that creates the grant, and
+/// records the range of those entries.
 pub(crate) fn cut_once(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -309,8 +315,11 @@ pub(crate) fn cut_once(
     Ok(())
 }
 
-/// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their
-/// entries name our own versions.
+/// Loads the versions of our fields that a `once` grant lent, so that the same values can be
+/// resent.
+///
+/// A grant from an earlier release has no stored list. Its `Cells` entries name our own versions,
+/// so they are read from the log.
 fn load_once_versions(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -350,9 +359,12 @@ fn load_once_versions(
     Ok(versions)
 }
 
-/// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's
-/// sequence.
-pub fn cut_next_entry(
+/// Seals the next values that a grant has to deliver into one `Cells` entry, and returns the
+/// entry's sequence.
+///
+/// Returns `None` if nothing is due, if nothing may be sent now, or if the grant delivers updates
+/// and its previous cells are unacknowledged.
+pub fn append_next_entry(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
@@ -365,8 +377,9 @@ pub fn cut_next_entry(
     cut_without_waiting(tx, relationship, grant)
 }
 
-/// Like [`cut_next_entry`], but without waiting for the cells in flight, whose acknowledgement may
-/// be weeks away.
+/// Seals the next values that a grant has to deliver into one `Cells` entry, and returns its
+/// sequence if it wrote one. Unlike [`append_next_entry`], it does not wait for earlier cells to be
+/// acknowledged, which may take weeks.
 pub(crate) fn cut_without_waiting(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -379,8 +392,11 @@ pub(crate) fn cut_without_waiting(
     cut_entry(tx, relationship, grant, versions)
 }
 
-/// Seals what is due into one `Cells` entry, and returns its sequence. If `versions` is set, those
-/// are sealed instead of the current values.
+/// Seals as many of a grant's due values and removals as fit into one `Cells` entry, appends it to
+/// our log, and saves the grant. If `versions` is set, those versions are sealed instead of the
+/// current values.
+///
+/// Returns the entry's sequence, or `None` if nothing is due or nothing may be sent now.
 fn cut_entry(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -426,7 +442,8 @@ fn cut_entry(
     }
 
     if has_removals {
-        // The store's old bytes of these marks name removed records.
+        // The deleted marks name removed records, so a key rotation makes their old bytes
+        // unreadable.
         Job::schedule_reseal(tx, grant.id.as_bytes()[0])?;
     }
 
@@ -435,6 +452,7 @@ fn cut_entry(
         grant.save(tx);
         return Ok(None);
     }
+    // The holder needs new keys before the cells that are sealed under them.
     if !batch.fresh_keys.is_empty() {
         let fresh = std::mem::take(&mut batch.fresh_keys);
         send_keys(tx, relationship, grant, &fresh)?;
@@ -454,6 +472,8 @@ fn cut_entry(
         has_cells.then_some(payload.as_slice()),
     )?;
     mark_in_flight(tx, relationship, grant, sequence)?;
+    // The first delivery of a `once` grant records its versions, so that a resend has the same
+    // values.
     if grant.mode == Mode::Once && batch.versions.is_none() {
         tx.put(&Key::once_versions(grant.id, sequence), &batch.own_versions);
     }
@@ -462,8 +482,8 @@ fn cut_entry(
     Ok(Some(sequence))
 }
 
-/// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it
-/// finds a live one.
+/// Loads the next marks of the fields that a grant has to deliver. Marks of revoked selectors yield
+/// no cell, so it reads further pages until one has a mark of a selector that is still lent.
 fn next_due_marks(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
     let is_lent = |key: &Key| {
         grant
@@ -489,7 +509,8 @@ pub(crate) fn delete_due_marks(tx: &mut Tx<'_>, grant: GrantId, limit: usize) ->
         tx.delete(key);
     }
     if marks.iter().any(|(_, mark)| mark.removed_version.is_some()) {
-        // The store's old bytes of these marks name removed records.
+        // The deleted marks name removed records, so a key rotation makes their old bytes
+        // unreadable.
         Job::schedule_reseal(tx, grant.as_bytes()[0])?;
     }
     Ok(marks.len() == limit)
@@ -504,8 +525,9 @@ fn newest_version(cells: &[CellRef], known: u64) -> u64 {
         .fold(known, u64::max)
 }
 
-/// Called when a peer connects, or before a post for it: values that were lent once while it was
-/// offline now count as delivered.
+/// Advances `delivered_through` of the `once` grants whose cells were sealed while the peer was
+/// offline. It is called when the peer connects or before we post to its box, since the peer may
+/// have the values from then on.
 pub fn mark_once_delivered(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     let log = log::load_own(tx, relationship)?.log;
     for mut grant in Grant::load_open_with(tx, relationship.id)? {
@@ -530,6 +552,8 @@ pub fn mark_once_delivered(tx: &mut Tx<'_>, relationship: &Relationship) -> Stor
     Ok(())
 }
 
+/// Whether the peer has yet to acknowledge a `Cells` entry of this grant. Entries that only carry
+/// keys don't count.
 fn has_cells_in_flight(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -550,7 +574,9 @@ fn has_cells_in_flight(
     Ok(false)
 }
 
-/// Fills the rest of a batch with records of the columns that are not yet completely delivered.
+/// Fills the rest of a batch with values of the columns that a grant has not yet delivered
+/// completely. It advances each column's cursor in `grant.backfill`, and removes the columns that
+/// are finished.
 fn backfill_columns(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -606,11 +632,14 @@ fn backfill_columns(
 }
 
 impl CellBatch {
+    /// Whether the batch has as many cells as one step may seal, or three quarters of the bytes
+    /// that a step may write.
     fn is_full(&self) -> bool {
         self.refs.len() >= CELLS_PER_STEP || self.bytes >= STEP_MAX_BYTES * 3 / 4
     }
 
-    /// The value to lend for a field: the current one, or the version that a `once` grant lent.
+    /// Loads the value to send for a selector's field in `record`: the current one, or the version
+    /// that a `once` grant lent. `row` is the record's row, if the caller has already read it.
     fn value_to_lend(
         &self,
         tx: &Tx<'_>,
@@ -721,7 +750,8 @@ impl CellBatch {
         Ok(())
     }
 
-    /// Loads a selector's key, or generates a new one if it was destroyed. Returns its epoch.
+    /// Caches the key of the selector at `index` in this batch, and returns its epoch. If the key
+    /// was destroyed, it generates one for the next epoch and lists it in `fresh_keys` to be sent.
     fn load_or_create_key(
         &mut self,
         tx: &mut Tx<'_>,

@@ -52,7 +52,7 @@ pub struct Download {
 
 impl Coded for Download {}
 
-/// The selectors of one customer whose values are in one file.
+/// The selectors of one customer whose values are in one file, each as a grant and an index in it.
 #[derive(Debug, Serialize, Deserialize)]
 struct DownloadedSelectors(Vec<(GrantId, u16)>);
 
@@ -65,6 +65,7 @@ struct Marker;
 impl Coded for Marker {}
 
 impl Download {
+    /// Loads the records of all downloaded files that have not been confirmed as deleted.
     fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = Vec::new();
         let mut after = None;
@@ -72,7 +73,7 @@ impl Download {
             .scan::<Self>(&Key::table(Table::Downloads), after.as_ref(), 1)?
             .pop()
         {
-            // This skips the rows of its people, which stand behind its own.
+            // The rows of a download's customers sort right after its own row, and this skips them.
             after = Some(key.join(&[u8::MAX]));
             all.push(download);
         }
@@ -101,8 +102,8 @@ impl Download {
     }
 }
 
-/// Records that a customer is in a file, with the values of these selectors. `ends` is when the
-/// first of their grants ends.
+/// Records that the downloaded file `id` holds a customer's values under these selectors. `ends` is
+/// when the first of their grants expires, and the file is due for deletion from then on.
 pub(crate) fn add_person(
     tx: &mut Tx<'_>,
     id: DownloadId,
@@ -129,7 +130,8 @@ pub(crate) fn add_person(
     Ok(())
 }
 
-/// Marks the files that hold one of these selectors as due for deletion.
+/// Marks each downloaded file as due for deletion if it holds a value of the grant's selectors at
+/// `indexes`.
 pub(crate) fn mark_due_for_selectors(
     tx: &mut Tx<'_>,
     grant: &Grant,
@@ -147,6 +149,8 @@ pub(crate) fn mark_due_for_person(tx: &mut Tx<'_>, person: RelationshipId) -> St
     mark_due_if(tx, person, |_| true)
 }
 
+/// Marks each downloaded file that holds this customer as due for deletion, if `is_affected`
+/// accepts the selectors that it holds of them.
 fn mark_due_if(
     tx: &mut Tx<'_>,
     person: RelationshipId,
@@ -157,7 +161,7 @@ fn mark_due_if(
     {
         if is_affected(&selectors) {
             tx.delete(&key);
-            // The earliest time, so that no clock that is set back hides it.
+            // It is due since time 0, so that it stays due even if the clock is set back.
             tx.put(
                 &Key::download_due(key.last_id().into(), Timestamp::from_millis(0), person),
                 &Marker,
@@ -263,8 +267,8 @@ impl Task for ListDownloads {
     }
 }
 
-/// Forgets a part of the download whose id begins so, because its file was deleted. Run it again
-/// until it returns `true`. The download stays listed until then.
+/// Deletes one page of the rows of the download with this id prefix, because its file was deleted.
+/// Run it again until it returns `true`. The download stays listed until then.
 #[derive(Debug)]
 pub struct ForgetDownload(pub String);
 

@@ -31,6 +31,7 @@ use crate::{
     wire::body::Expired,
 };
 
+/// The most overdue grants that one call of [`settle_overdue`] looks at.
 const ENDS_AT_ONCE: usize = 64;
 /// An older holder whose clock is this close to the end is left to expire the grant itself.
 const CLOCK_TOLERANCE: Duration = Duration::from_secs(30);
@@ -46,7 +47,9 @@ pub(crate) fn expire(
     notify_holder(tx, peer, grant)
 }
 
-/// Tells the holder that a grant expired here, unless it has already confirmed the purge.
+/// Sends `Expired` for a grant that has expired by our clock, unless the holder has already
+/// confirmed the purge. If the holder is too old to read that entry, the grant is left for
+/// [`settle_overdue`].
 fn notify_holder(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
     let Some(end) = grant.not_after else {
         return Ok(());
@@ -68,8 +71,9 @@ fn notify_holder(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Ste
     Ok(())
 }
 
-/// Announces expiries that an earlier release did not announce. Only grants whose end is still in
-/// the future by the corrected clock matter.
+/// Notifies a holder of the grants that expired here without it being told, as an earlier release
+/// left them. It covers only grants that expired because our clock was ahead, so that their end is
+/// still in the future.
 pub(crate) fn announce_early_expiries(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for mut grant in Grant::load_all_with(tx, peer.id)? {
         if grant.direction == Direction::Given
@@ -82,8 +86,12 @@ pub(crate) fn announce_early_expiries(tx: &mut Tx<'_>, peer: &Relationship) -> S
     Ok(())
 }
 
-/// Settles the grants that have expired by our clock only. `trusted_head_at` is the time of the
-/// peer's head that we trust, and `peer_now` is the time that the peer's clock has just shown.
+/// Handles the grants with one peer that have expired by our clock, but perhaps not by the peer's.
+///
+/// A grant that we hold is dropped once `trusted_head_at`, the time of the peer's newest verified
+/// head, has reached its end. A grant of ours is listed here only if its holder cannot read
+/// `Expired`. It is revoked if `peer_now`, the time that the peer's clock has just shown, is well
+/// before its end.
 pub(crate) fn settle_overdue(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -91,6 +99,7 @@ pub(crate) fn settle_overdue(
     peer_now: Option<Timestamp>,
 ) -> StepResult<()> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
+        // The key holds the relationship (16 bytes), the grant's end (8) and the grant's id (16).
         let end = Timestamp::from_millis(key.u64_at(16));
         match Grant::find(tx, peer.id, GrantId::from_bytes(key.id_at(24)))? {
             Some(mut grant) if grant.direction == Direction::Given => {
@@ -112,8 +121,9 @@ pub(crate) fn settle_overdue(
     Ok(())
 }
 
-/// Ends a grant of ours that the holder has dropped entirely because it expired there. Our own
-/// clock may have been set back since.
+/// Ends a grant of ours if the holder reports that it has `dropped` all its live selectors, at a
+/// time `at` that is not before the grant's end. The grant has then expired at the holder, even if
+/// our own clock was set back.
 pub(crate) fn end_if_expired_at_holder(
     tx: &mut Tx<'_>,
     peer: &Relationship,

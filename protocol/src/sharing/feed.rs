@@ -90,13 +90,12 @@ impl FeedHead {
         tx.put(&Key::meta("feed"), &self);
     }
 
-    /// Invalidates all cursors that were issued so far.
+    /// Invalidates all cursors that the feed has issued so far, by giving it a new random era.
     pub(crate) fn begin_new_era(mut self, tx: &mut Tx<'_>) {
         self.last.era = tx.rng.next_u32();
         self.save(tx);
     }
 
-    /// Whether this feed can have issued the cursor.
     /// Returns the key for a new activity, and deletes the one that is now too old.
     fn allocate_activity_key(&mut self, tx: &mut Tx<'_>) -> Key {
         self.activity += 1;
@@ -107,10 +106,13 @@ impl FeedHead {
         Key::activity(self.activity)
     }
 
+    /// Whether this feed can have issued the cursor: it is from the current era, and not beyond the
+    /// feed's end.
     pub(crate) fn has_issued(&self, cursor: Cursor) -> bool {
         cursor.era == self.last.era && cursor.position <= self.last.position
     }
 
+    /// Returns the cursor for a position in the feed's current era.
     pub(crate) fn cursor_at(&self, position: u64) -> Cursor {
         Cursor {
             position,
@@ -124,7 +126,8 @@ impl FeedHead {
 pub(crate) struct FeedEntry {
     pub(crate) position: u64,
     pub(crate) at: Timestamp,
-    /// A head of the customer from this time on renews a lease by enough to move the row.
+    /// If the customer signs a head at or after this time, it extends a lease by enough to move
+    /// them to the end of the feed.
     pub(crate) renewed_from: Option<Timestamp>,
 }
 
@@ -158,7 +161,7 @@ pub fn move_to_end(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     Ok(())
 }
 
-/// Loads up to `limit` people after a position, each with their own position.
+/// Loads up to `limit` customers who follow a position in the feed, each with their own position.
 pub(crate) fn people_after(
     tx: &Tx<'_>,
     position: u64,
@@ -180,11 +183,13 @@ pub(crate) fn people_after(
         .collect())
 }
 
-/// How many people are after a position. It stops at `limit`.
+/// Counts the customers who follow a position in the feed, up to `limit`.
 pub(crate) fn count_after(tx: &Tx<'_>, position: u64, limit: usize) -> StoreResult<usize> {
     tx.count_after(&Key::table(Table::Feed), &last_key_at(position), limit)
 }
 
+/// Returns the highest key that a feed row at this position can have. A scan after it starts at the
+/// next position.
 fn last_key_at(position: u64) -> Key {
     Key::feed(position, RelationshipId::from_bytes([u8::MAX; 16]))
 }
@@ -331,7 +336,8 @@ impl Task for ListPeople {
     }
 }
 
-/// Loads the ids of the next people of the feed, at least `count` if there are that many.
+/// Loads the ids of the feed's customers that sort after `after`, in the order of their ids. It
+/// returns at least `count` if there are that many.
 fn listed_ids(
     tx: &Tx<'_>,
     after: Option<RelationshipId>,
@@ -381,8 +387,11 @@ pub struct Activity {
 
 impl Coded for Activity {}
 
-/// Notes what a customer did, and moves them to the end of the feed. In a person's home it does
-/// nothing.
+/// Records what a customer did in a company's recent activity, and moves them to the end of the
+/// feed. In a person's home it does nothing.
+///
+/// If the customer has a recent line of the same kind, the new line replaces it. Selectors from the
+/// same day are merged.
 pub(crate) fn record_activity(
     tx: &mut Tx<'_>,
     person: RelationshipId,

@@ -66,8 +66,8 @@ pub(crate) fn send_keys(
     Ok(flight::mark_in_flight(tx, relationship, grant, sequence)?)
 }
 
-/// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry.
-/// Returns the selectors.
+/// Replaces the keys of a grant's unrevoked selectors by fresh ones of the next epoch, and sends
+/// them in one entry. Returns the indexes of those selectors.
 pub(crate) fn rotate_keys(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -38,8 +38,9 @@ pub fn mark_in_flight(
     Ok(())
 }
 
-/// The open grants with a payload in flight that may hold a record about one of these. Records
-/// about single peers cost only a look at the grants of those peers.
+/// Loads our open grants that have an unacknowledged payload and may carry a record about one of
+/// the subjects in `about`. If every subject is a single peer, only the grants to those peers are
+/// read.
 pub(crate) fn grants_in_flight(
     tx: &Tx<'_>,
     about: impl IntoIterator<Item = RecordSubject>,
@@ -74,8 +75,8 @@ pub(crate) fn grants_in_flight(
     Ok(grants)
 }
 
-/// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has
-/// stopped waiting.
+/// Drops the payloads of a grant's oldest unacknowledged answers to live reads, so that one more
+/// answer fits within the limit. The holder has stopped waiting for them.
 pub(crate) fn drop_oldest_answers(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -81,7 +81,9 @@ pub(crate) fn load_counter(tx: &Tx<'_>) -> StoreResult<u64> {
         .map_or(0, |row| row.0))
 }
 
-/// The path of a given cell among our records.
+/// Returns the path at which we store a value that `giver` sends as a gift. The record's id is
+/// derived from our secret pseudonym key, so the giver cannot choose it. `record` is the giver's
+/// pseudonym for a record of a column.
 ///
 /// # Panics
 /// If the selector is a column and `record` is `None`.
@@ -122,7 +124,8 @@ pub fn local_path(
     record.field(field)
 }
 
-/// The kind under which given records of this kind are stored.
+/// Returns the kind under which we store a gift's records of this kind. Reserved and computed kinds
+/// get the prefix `their_`.
 fn stored_kind(kind: &Kind) -> Kind {
     // Otherwise a company could write the person's rules, or the address that their letters go to.
     if kind.is_reserved() || kind.is_computed() {
@@ -132,13 +135,14 @@ fn stored_kind(kind: &Kind) -> Kind {
     }
 }
 
-/// Whether a record's id has the prefix of given records.
+/// Whether we received this record as a gift, judging by the prefix of its id.
 #[must_use]
 pub fn is_given(record: &RecordPath) -> bool {
     record.id.as_str().starts_with(ID_PREFIX)
 }
 
-/// Writes the values of one delivery of a gift.
+/// Writes the values of one delivery of a gift into our own records. `values` come with their local
+/// paths.
 pub(crate) fn store_delivery(
     tx: &mut Tx<'_>,
     giver: &Relationship,
@@ -152,8 +156,8 @@ pub(crate) fn store_delivery(
     acceptance::note_giver(tx, grant)?;
     for (path, value) in &mut values {
         truncate_label(path, value);
-        // A value from an answer to a rights request counts again whenever the field has that
-        // value.
+        // If the value being replaced came from an answer to a rights request, its digest is
+        // remembered. The field then needs no acceptance whenever it has that value again.
         if let Some((by, digest)) = tx
             .get::<GiftRow>(&gift_key(tx, &path.record, &path.field))?
             .and_then(|row| row.last)
@@ -177,7 +181,11 @@ fn truncate_label(path: &FieldPath, value: &mut Value) {
     }
 }
 
-/// Writes given values as one delivery. `origin` is the grant or rights request that brought them.
+/// Writes values that a peer gave us into our own records, as one delivery. `origin` is the grant
+/// or rights request that brought them.
+///
+/// It skips a value that is only resent, one whose record the person created, and one whose record
+/// is full.
 fn write_values(
     tx: &mut Tx<'_>,
     giver: &Relationship,
@@ -236,8 +244,9 @@ fn write_values(
     Ok(())
 }
 
-/// Writes the values that answer a rights request. They come with the giver's paths, and their
-/// local paths are returned.
+/// Writes the values with which a peer answers our rights request into our own records, and returns
+/// their local paths. Each value comes with its path at the peer, and perhaps its record's
+/// pseudonym.
 pub(crate) fn store_answer(
     tx: &mut Tx<'_>,
     giver: &Relationship,
@@ -290,9 +299,11 @@ pub(crate) fn store_answer(
     Ok(paths)
 }
 
-/// Whether a selector of our grant must leave out this record. A `*` leaves out fields that were
-/// given or accepted after the grant began, or never accepted. In a gift of single records it
-/// leaves out all that no act has named.
+/// Whether a selector of our grant must leave out this record. Only a column (`*`) ever does.
+///
+/// It leaves out a field that we received as a gift, unless the field had arrived and been accepted
+/// before the grant began. If the grant gives records one by one, it also leaves out each field
+/// that was not given explicitly.
 pub(crate) fn is_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -313,8 +324,8 @@ pub(crate) fn is_withheld(
     Ok(arrived_later || !acceptance::is_accepted_for(tx, grant, record, field)?)
 }
 
-/// Whether [`is_withheld`] has been true since the grant began. If not, the holder may have a value
-/// and must be notified of its removal.
+/// Whether a column of our grant has left out this record ever since the grant began (see
+/// [`is_withheld`]). If not, the holder may have a value and must be notified of its removal.
 pub(crate) fn was_always_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -345,7 +356,8 @@ fn is_not_given_individually(
     Ok(grant.is_record_by_record && !subject::given_fields(tx, record)?.contains(field))
 }
 
-/// The delivery that brought a field, or else its record; 0 if neither was given.
+/// Returns the gift counter's value when we first received this field or its record, whichever is
+/// later. It is 0 if neither came as a gift.
 fn arrival_number(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u64> {
     let arrival_of = |field: &FieldName| -> StoreResult<u64> {
         let row = tx.get::<GiftRow>(&gift_key(tx, record, field))?;
@@ -354,8 +366,9 @@ fn arrival_number(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreR
     Ok(arrival_of(field)?.max(arrival_of(&FieldName::id())?))
 }
 
-/// Removes one page of the values that a grant gave, except those that the person overwrote or that
-/// an answer also held. Returns them, and the record to continue after.
+/// Removes one page of the values that we received under a gift, except those that the person
+/// overwrote or that an answer to a rights request also held. Returns the removals, and the record
+/// to continue after, which is `None` at the end.
 pub(crate) fn remove_page(
     tx: &mut Tx<'_>,
     grant: &Grant,
@@ -423,8 +436,8 @@ fn came_only_from(
         && !acceptance::was_answered(tx, &record.field(field.clone()), digest)?)
 }
 
-/// The message id for an entry about this grant. A gift is never described as lent, revoked or
-/// dropped.
+/// Returns the id of the message that describes a log entry about this grant: `usual_id`, or
+/// its counterpart for a gift. A gift is never described as lent, revoked or dropped.
 pub(crate) fn log_message_id(grant: &Grant, usual_id: &'static str) -> &'static str {
     match (grant.mode, usual_id) {
         (Mode::Give, "log-granted") => "log-gift",
@@ -435,6 +448,7 @@ pub(crate) fn log_message_id(grant: &Grant, usual_id: &'static str) -> &'static 
     }
 }
 
+/// Returns the key of a field's [`GiftRow`].
 fn gift_key(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Key {
     Key::gift(tx.record_tag(record), tx.field_tag(field))
 }

@@ -45,6 +45,8 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> St
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
 
+/// Marks a grant that we hold as given back, drops its keys and cells, and notifies watchers. The
+/// caller sends `GaveBack`.
 fn end_locally(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
     let at = tx.wall();
     grant.given_back = true;
@@ -102,6 +104,8 @@ impl EntryHandler for GaveBack {
         Grant::find_with_direction(tx, peer.id, self.grant, Direction::Given)
     }
 
+    /// Ends a grant of ours that its holder has given back. If the grant was suspended, it can't be
+    /// resumed any more.
     fn apply(
         _: &Authorized<Self>,
         mut grant: Grant,

@@ -312,8 +312,9 @@ impl Grant {
             .find(|recipient| recipient.name == name)
     }
 
-    /// Notes that the selector at `index` was passed to a recipient. Returns whether the grant
-    /// allows that.
+    /// Records that the selector at `index` was passed to the recipient `name`, and returns `true`.
+    /// If the grant does not name that recipient for the selector, it changes nothing and returns
+    /// `false`.
     pub(crate) fn mark_passed_on(&mut self, name: &str, index: u16, at: Timestamp) -> bool {
         let selector = self.selector(index).clone();
         let named = self
@@ -335,7 +336,7 @@ impl Grant {
         self.state(now) == GrantState::Active
     }
 
-    /// Whether we gave it and it is active.
+    /// Whether we are the grant's lender and it is active.
     pub(crate) fn is_lending(&self, now: Timestamp) -> bool {
         self.direction == Direction::Given && self.is_active(now)
     }
@@ -411,7 +412,7 @@ impl Grant {
         }
     }
 
-    /// The indexes of all selectors that have not been revoked.
+    /// The indexes of the grant's live selectors, which are those that have not been revoked.
     #[must_use]
     pub fn live_indexes(&self) -> Vec<u16> {
         let live = self
@@ -496,13 +497,15 @@ impl Grant {
             .map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
     }
 
-    /// Whether it expired by our clock, and the clock has since been set back to before its end.
+    /// Whether the grant expired by our clock, and the clock has since been set back to before its
+    /// end.
     #[must_use]
     pub fn ended_early(&self, now: Timestamp) -> bool {
         matches!(self.ended, Some(Ended::Expired { at }) if now < at)
     }
 
-    /// Whether it has ended and its holder has confirmed dropping all of it.
+    /// Whether the grant has ended and its holder has confirmed dropping all its values. That is
+    /// never true of a gift, whose values the holder keeps.
     #[must_use]
     pub fn is_dropped(&self) -> bool {
         self.mode != Mode::Give
@@ -510,8 +513,11 @@ impl Grant {
             && self.selectors.iter().all(|lent| lent.purged)
     }
 
-    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as
-    /// ended, since the holder may remember the value. None if the holder never had the field.
+    /// Returns the grant as the command `access` shows it for one field.
+    ///
+    /// An active grant that lends the field is returned whole. Otherwise the copy has only the
+    /// selectors that covered the field, and appears as ended, since the holder may remember the
+    /// value. `None` if the holder never had the field.
     #[must_use]
     pub(crate) fn narrowed_to_field(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
@@ -542,8 +548,9 @@ impl Grant {
         (!narrowed.selectors.is_empty()).then_some(narrowed)
     }
 
-    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if
-    /// there is no limit. None if it stores no copy or has never synced.
+    /// Until when an honest holder may read its copy without hearing from the lender;
+    /// [`Timestamp::NEVER`] if there is no limit. `None` if it stores no copy or has never synced.
+    /// `newest_head` is as in [`Self::lease_until`].
     #[must_use]
     pub fn readable_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         match self.mode {
@@ -553,12 +560,14 @@ impl Grant {
         }
     }
 
-    /// Until when the lease allows reads, given the lender's newest head. `None` without a lease or
-    /// a head.
+    /// Until when the grant's lease lets the holder read its copy. `newest_head` holds the time at
+    /// which the lender signed its newest head, and until when that head may be relied on. `None`
+    /// without a lease or a head.
     #[must_use]
     pub fn lease_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
         let (at, until) = newest_head?;
+        // The holder may have fetched a newer head that we posted at a market.
         let at = self.posted_at.map_or(at, |posted| posted.max(at));
         let end = at.after(lease).min(until);
         Some(self.not_after.map_or(end, |not_after| end.min(not_after)))
@@ -657,7 +666,8 @@ pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
 }
 
 impl Grant {
-    /// The selectors that ended, and for which a `Purged` is still expected.
+    /// Returns the indexes of the selectors that have ended, and for which the holder's `Purged` is
+    /// still expected.
     pub(crate) fn awaiting_purge(&self) -> Vec<u16> {
         let mut indexes = Vec::new();
         for (index, lent) in (0..).zip(&self.selectors) {
@@ -669,7 +679,8 @@ impl Grant {
         indexes
     }
 
-    /// Whether the purge is not confirmed, and waiting will not change that.
+    /// Whether the purge is unconfirmed and no confirmation is expected, because after a restore
+    /// the holder did not list the selectors that remain unconfirmed.
     #[must_use]
     pub fn is_purge_lost(&self) -> bool {
         self.purge == PurgeState::Awaited

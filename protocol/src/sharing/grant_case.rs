@@ -72,6 +72,8 @@ impl Case for Grant {
         self.not_after
     }
 
+    /// Handles the grant's expiry by our clock. The lender ends the grant at once. The holder drops
+    /// its copy only once the lender has signed a head at or after the end.
     fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(end) = self.not_after else {
             return Ok(());
@@ -94,6 +96,8 @@ impl Case for Grant {
         Ok(())
     }
 
+    /// Returns the state that we list for the grant after a restore: the index and key epoch of
+    /// each unrevoked selector.
     fn stated_state(&self) -> Vec<(u16, u32)> {
         let epoch = |index: u16| self.selectors[usize::from(index)].epoch.min(EPOCH_MAX);
         self.live_indexes()
@@ -102,7 +106,8 @@ impl Case for Grant {
             .collect()
     }
 
-    /// A restored asker keeps the answered ask open until the grant reaches it again.
+    /// Returns the ask that a grant of ours answers, so that it is listed with the grant after a
+    /// restore. A restored asker then keeps the ask open until the grant reaches it again.
     fn implied_case(&self) -> Option<OpenCase> {
         if !self.is_ours() {
             return None;
@@ -116,6 +121,8 @@ impl Case for Grant {
         })
     }
 
+    /// Brings the grant in line with the peer after either side was restored. `theirs` is what the
+    /// peer lists of the grant, or `None` if it does not list it as open.
     fn reconcile(
         mut self,
         theirs: Option<&OpenCase>,
@@ -147,7 +154,9 @@ impl Case for Grant {
     }
 }
 
-/// Continues a grant of ours after either side was restored.
+/// Continues a grant of ours after either side was restored. If our relationship is restored or
+/// closed, it revokes the selectors that the holder does not list. Otherwise it resends the values,
+/// and the grant too if the holder has lost it.
 ///
 /// `listed` holds the selectors and epochs that the holder lists. It is empty if the holder does
 /// not know the grant.
@@ -202,7 +211,8 @@ fn request_purge_again(
     Ok(())
 }
 
-/// The indexes that the peer does not list.
+/// Returns the selector indexes that are missing from `listed`, the pairs of index and epoch that
+/// the peer lists after a restore.
 fn unlisted(mut indexes: Vec<u16>, listed: &[(u16, u32)]) -> Vec<u16> {
     indexes.retain(|index| listed.iter().all(|(other, _)| other != index));
     indexes

@@ -27,6 +27,7 @@ impl EntryHandler for Granted {
     const LINES: LogMessages = &[("log-granted", &["selectors", "purpose", "mode"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
+    /// Accepts a grant only if its id is new, and the peer is not a linked device of ours.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_allowed =
             !tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none();
@@ -128,6 +129,8 @@ impl EntryHandler for Revoked {
     const LINES: LogMessages = &[("log-revoked", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Accepts a revocation of a grant that we hold, as `Some(Some(grant))`. In a closed
+    /// relationship it also accepts one of an unknown grant, as `Some(None)`.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Option<Grant>>> {
         Ok(match Grant::find(tx, peer.id, self.grant)? {
             Some(grant) => (grant.direction == Direction::Held).then_some(Some(grant)),
@@ -145,6 +148,7 @@ impl EntryHandler for Revoked {
         if let Some(mut grant) = grant {
             return holding::apply_revoked(tx, peer, &mut grant, entry);
         }
+        // We never held anything of an unknown grant, so its purge is confirmed at once.
         let Self { grant, selectors } = entry.body().clone();
         log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
     }
@@ -172,6 +176,8 @@ impl EntryHandler for Purged {
         Grant::find_with_direction(tx, peer.id, *grant, Direction::Given)
     }
 
+    /// Records that the holder has dropped selectors or single cells of a grant of ours. Dropped
+    /// selectors that we still lend are ended.
     fn apply(
         entry: &Authorized<Self>,
         mut grant: Grant,

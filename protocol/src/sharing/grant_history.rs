@@ -52,7 +52,8 @@ pub(crate) fn emit_for_selectors(
 }
 
 impl LogContext<'_, '_> {
-    /// A line about some selectors of one grant.
+    /// Builds a line of a relationship's history about a grant's selectors at `indexes`. `id` names
+    /// the line's message. Unknown indexes are left out.
     pub(crate) fn grant_line(
         &self,
         id: &'static str,
@@ -68,8 +69,9 @@ impl LogContext<'_, '_> {
         Ok(line.selectors(selectors))
     }
 
-    /// A line about selectors of several grants, each named once. It names the grant if there is
-    /// just one.
+    /// Builds a line of a relationship's history about selectors of several grants, each given as a
+    /// grant and an index. `id` names the line's message. Duplicates are left out, and the line
+    /// names a grant only if all selectors belong to it.
     pub fn multi_grant_line(
         &self,
         id: &'static str,
@@ -95,7 +97,8 @@ impl LogContext<'_, '_> {
     }
 }
 
-/// Announces that the holder of a grant of ours has confirmed a purge.
+/// Notifies watchers that the holder of a grant of ours has confirmed a purge. If the grant names
+/// recipients, a second event says that they may still have values.
 pub(crate) fn emit_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
     if grant.mode != Mode::Give {
         emit_for_grant(tx, peer, "purged", grant, at);

@@ -45,7 +45,8 @@ use crate::{
     },
 };
 
-/// The keys of one selector that cost nothing: the present one and the next.
+/// How many keys of one selector we store without charging the peer's budget: the present one and
+/// the next.
 const FREE_KEYS: usize = 2;
 
 /// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a
@@ -60,6 +61,8 @@ pub fn apply_granted(
         return Ok(());
     }
 
+    // The entry names the lender's earlier sweeps, which must not end this grant if they arrive
+    // late.
     let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
     sweeps::mark_spent(tx, relationship.id, &spent)?;
 
@@ -76,7 +79,7 @@ pub fn apply_granted(
     grant.lease_ms = body
         .lease_ms
         .map(|lease| lease.clamp(min_lease_ms, max_lease_ms));
-    // The total only grows, so it orders the grants.
+    // The total charged to the peer's budget only grows, so it orders the peer's grants.
     grant.order = total_bytes;
     grant.recipients = listed_recipients;
 
@@ -124,7 +127,8 @@ fn store_first_keys(tx: &mut Tx<'_>, grant: &Grant, payload: &[u8]) -> StepResul
     Ok(())
 }
 
-/// Notes in a company's feed what the lender did with these selectors.
+/// Records in a company's feed what the lender did with the grant's selectors at `indexes`. Gifts
+/// are not recorded.
 fn record_in_feed(
     tx: &mut Tx<'_>,
     grant: &Grant,
@@ -283,6 +287,7 @@ impl IncomingCells {
         let Some(lent) = grant.live_at(cell.selector) else {
             return Ok(());
         };
+        // A cell names a record's pseudonym exactly if its selector is a column.
         if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
             return Ok(());
         }
@@ -302,6 +307,7 @@ impl IncomingCells {
             return Ok(());
         }
 
+        // Within one epoch, only a grant that follows changes may replace a value.
         let is_newer = held.is_none_or(|(epoch, version)| {
             epoch < cell.epoch || ((epoch, version) < age && grant.mode == Mode::Follow)
         });
@@ -321,7 +327,7 @@ impl IncomingCells {
             let path = gift::local_path(relationship, &lent.selector, cell.record);
             self.given.push((path, content.value));
         } else {
-            // A later epoch may bring the same value again.
+            // A later epoch may bring the same value again, so it is not counted as a change.
             if held.is_some_and(|(epoch, _)| epoch == cell.epoch) {
                 self.replaced.push(cell.selector);
             }
@@ -355,6 +361,8 @@ impl IncomingCells {
         Ok(())
     }
 
+    /// Returns the field key for a cell, from the cache if possible. `None` if we don't have the
+    /// key of its epoch.
     fn load_key(
         &mut self,
         tx: &Tx<'_>,
@@ -374,7 +382,9 @@ impl IncomingCells {
     }
 }
 
-/// Erases the traces of deleted cells, and confirms their purge to the lender.
+/// Completes the removal of cells that were just deleted: it updates a company's feed and
+/// downloads, makes their old keys unreadable, and confirms the purge to the lender once all our
+/// systems have dropped their copies.
 fn purge_removed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -427,7 +437,8 @@ pub fn apply_revoked(
     Ok(end_selectors(tx, relationship, grant, &live, at)?)
 }
 
-/// Ends these selectors, which their lender has revoked.
+/// Ends the selectors at `indexes` of a grant that we hold, which the lender revoked at `at`. It
+/// destroys their keys and starts the purge of their cells. The grant ends with its last selector.
 pub(crate) fn end_selectors(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -491,7 +502,8 @@ fn drop_selectors(
     Ok(())
 }
 
-/// Drops all keys and cells of a grant that we hold.
+/// Ends a grant that we hold in the way that `ended` says. It destroys all its keys, and starts the
+/// job that purges its cells.
 pub(crate) fn drop_all(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -518,8 +530,9 @@ pub(crate) fn drop_all(
     Ok(())
 }
 
-/// Applies the lender's statement after a restore. Selectors that it does not list end. The rest
-/// are resent under a later epoch, so their older cells are dropped.
+/// Updates a grant that we hold after a restore. `listed` has the index and epoch of each selector
+/// that the lender still lends, and all other selectors end. The lender resends the listed ones
+/// under a later epoch, so their older cells are dropped.
 pub(crate) fn resume_after_restore(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -41,6 +41,7 @@ pub struct IdempotentCall {
     pub request: [u8; 32],
 }
 
+/// The stored row of a call. It is written with the call's change, and removed after [`RETENTION`].
 #[derive(Serialize, Deserialize)]
 struct CallRow {
     key: [u8; 16],
@@ -59,6 +60,8 @@ struct UsedBytes(u64);
 impl Coded for UsedBytes {}
 
 impl UsedBytes {
+    /// Applies `change` to the number of bytes that an API key's stored calls take. At 0 the row is
+    /// deleted.
     fn update(tx: &mut Tx<'_>, key: [u8; 16], change: impl FnOnce(u64) -> u64) -> StoreResult<()> {
         let row_key = Key::calls_size(key);
         match change(tx.get::<Self>(&row_key)?.unwrap_or_default().0) {
@@ -74,6 +77,8 @@ impl CallRow {
         ROW_BYTES + self.answer.as_ref().map_or(0, |answer| answer.len() as u64)
     }
 
+    /// Deletes the call's row and its entry in the expiry index, and returns its bytes to the API
+    /// key's quota.
     fn remove(self, tx: &mut Tx<'_>, id: [u8; 16]) -> StoreResult<()> {
         tx.delete(&Key::call(id));
         tx.delete(&Key::call_end(self.until, id));
@@ -109,6 +114,7 @@ impl IdempotentCall {
 }
 
 impl Rider for IdempotentCall {
+    /// Records the call in the same step as the change that it makes.
     fn write(&self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.load_or_insert(tx).map(drop)
     }
@@ -163,7 +169,8 @@ impl Task for FindCall {
     }
 }
 
-/// Stores a call's answer, unless it has one. Its output is the answer that counts.
+/// Stores a call's answer, unless it already has one. Its output is the stored answer, so the first
+/// one wins.
 #[derive(Debug)]
 pub struct StoreAnswer(pub IdempotentCall, pub String);
 
@@ -184,7 +191,8 @@ impl Task for StoreAnswer {
     }
 }
 
-/// Whether the feed has listed a customer since it ended at this cursor.
+/// Whether a customer may have changed since the feed ended at this cursor. It is also true if the
+/// cursor is invalid or the feed does not list the customer.
 #[derive(Debug)]
 pub struct HasChanged(pub RelationshipId, pub Cursor);
 
@@ -199,7 +207,8 @@ impl Task for HasChanged {
     }
 }
 
-/// Removes some calls whose day is over. Its output says whether there may be more.
+/// Removes one page of the calls that are older than a day. Its output says whether there may be
+/// more.
 #[derive(Debug)]
 pub struct RemoveExpiredCalls;
 

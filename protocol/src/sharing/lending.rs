@@ -66,12 +66,14 @@ pub fn create_grant(
         Some(hash) => hash,
         None => agreement_for(tx, relationship, &terms.purpose, terms.ask, None)?,
     };
+    // The grant names those recipients of its ask that get any of the lent selectors.
     let mut named = Vec::new();
     if let Some(id) = terms.ask
         && let Some(ask) = Ask::find(tx, relationship.id, id)?
     {
         named = recipients::narrow_to_selectors(&ask.recipients, &terms.selectors);
     }
+    // The built-in agreement has a separate text for grants that name recipients.
     let agreement = if !agreement::is_built_in(&agreement) {
         agreement
     } else if named.is_empty() {
@@ -132,7 +134,8 @@ pub fn create_grant(
     Ok(grant)
 }
 
-/// Refuses terms under which we may not lend to this peer. Returns our platform.
+/// Refuses a new grant if we may not lend to this peer, or not on these terms. Returns the platform
+/// that we run on, which decides the default lease.
 fn check_new_grant(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -182,8 +185,11 @@ fn generate_keys(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> Zeroizing<V
     encode_keys(keys)
 }
 
-/// Moves computed answers into terms of their own, which lend them once, so that the rest can
-/// follow changes. An assistant reads all of it live, under one grant.
+/// Splits the terms of a new grant in two if they mix computed answers with other fields. Computed
+/// answers can only be lent once, while the other fields may follow changes.
+///
+/// Returns the terms of the main grant, and those of a second grant for the answers if one is
+/// needed. An assistant reads everything live, so its terms are never split.
 pub(crate) fn split_off_answers(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -220,7 +226,8 @@ pub(crate) fn split_off_answers(
     }
 }
 
-/// Refuses a named field that has no value, or that is about another peer.
+/// Refuses to lend a single field that has no value, or whose record is about another peer than
+/// `peer`. A column always passes.
 pub(crate) fn check_lendable(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,

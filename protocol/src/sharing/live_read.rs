@@ -76,6 +76,8 @@ impl EntryHandler for Served {
         Grant::find_with_direction(tx, peer.id, self.grant, Direction::Held)
     }
 
+    /// Decrypts the lender's answer to our live read, and passes it to the engine for the reader
+    /// that waits. The value is not stored.
     fn apply(
         entry: &Authorized<Self>,
         grant: Grant,
@@ -121,6 +123,7 @@ fn serve(
     entry: &Authorized<Read>,
 ) -> StepResult<()> {
     let read = entry.body().clone();
+    // The rate limit counts the reads in each hour since the Unix epoch.
     let hour = tx.wall().as_millis() / 3_600_000;
     if grant.reads.hour != hour {
         grant.reads = ReadCount {
@@ -214,6 +217,7 @@ fn seal_answer(
     present: record::VersionedValue,
 ) -> Zeroizing<Vec<u8>> {
     let key = SecretKey::random(tx.rng);
+    // Answers to live reads are bound to the reserved epoch `u32::MAX`.
     let binding = grant.cell_binding(
         relationship,
         read.selector,
@@ -228,7 +232,9 @@ fn seal_answer(
     Zeroizing::new(served.encode())
 }
 
-/// The current value behind a selector. For a column, `record` is the record's pseudonym.
+/// Loads the value that a live read asks for. For a column, `record` is the record's pseudonym,
+/// which is searched for among the records that the column covers. `None` if there is no such
+/// value, or the peer may not have it.
 fn current_value(
     tx: &Tx<'_>,
     relationship: &Relationship,

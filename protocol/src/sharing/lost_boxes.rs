@@ -68,6 +68,9 @@ impl Relationship {
         self.record_lost_box(tx, &address.market)
     }
 
+    /// Stores a warning that `market` has lost our box for this peer, and notifies watchers. It
+    /// does so only if the peer lends us something, since only then can a revocation have been
+    /// lost.
     fn record_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
             let lost = LostBox {
@@ -80,9 +83,10 @@ impl Relationship {
         Ok(())
     }
 
-    /// Clears the warning about a lost box, once the peer is in contact again. What it wrote
-    /// before the loss was found does not count: a restored market hands out posts that are older
-    /// than the revocation that it lost.
+    /// Clears the warning about a lost box, given a message that the peer wrote at `written_at`.
+    ///
+    /// A message from before we noticed the loss does not clear it: a restored market hands out
+    /// posts that are older than the revocation that it lost.
     pub(crate) fn clear_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
         if self.boxes.is_needed
             && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
@@ -105,6 +109,8 @@ impl Relationship {
         Ok(None)
     }
 
+    /// Whether this is the address of the box in which we receive this peer's posts at one of our
+    /// markets.
     fn is_own_box(&self, address: &BoxAddress) -> bool {
         self.boxes.access_to(&address.market).is_some()
             && BoxSecret::derive(&self.box_seed(), &address.market).name() == address.name
@@ -136,10 +142,11 @@ impl Task for ListRemovedMarkets {
     }
 }
 
-/// Counts the boxes at one of the [`ListRemovedMarkets`] as lost, because it does not answer. They are
-/// still read.
+/// Treats our boxes at a removed market (see [`ListRemovedMarkets`]) as lost, because the market
+/// does not answer. The boxes are still read.
 ///
-/// One step does a part. Its output is the `after` of the next step, or `None` when all is done.
+/// One step handles one page of peers. Its output is the `after` of the next step, or `None` when
+/// all is done.
 #[derive(Debug)]
 pub struct GiveUpMarket {
     /// The market that does not answer.

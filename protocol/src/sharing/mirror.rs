@@ -53,8 +53,8 @@ impl fmt::Debug for DatabaseUrl {
 /// What the database was last known to have committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// The position in its table `writer`. A database with another one is not the one that was
-    /// confirmed.
+    /// The write counter in the database's table `writer`. A database with another value is not in
+    /// the state that was confirmed.
     pub fence: i64,
     /// The position in the feed up to which the database is current.
     pub cursor: Cursor,
@@ -120,7 +120,8 @@ impl Setting {
             .or(tx.get(&MirrorRow::key())?.map(from_mirror_row)))
     }
 
-    /// Makes it the setting of this home, and of its company's other shards.
+    /// Applies this setting of the mirror to our home, and queues it for the company's other shards
+    /// if there are any.
     fn share_and_apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         if shared::load_shard(tx)?.is_some() {
             tx.put(&Self::key(), &self);
@@ -129,7 +130,9 @@ impl Setting {
         self.apply(tx)
     }
 
-    /// Leaves the former database, which the node has emptied, and shreds its URL.
+    /// Switches the mirror to this setting's database, which is then filled from the start, or
+    /// removes the mirror if the setting has none. The former database's URL is made unreadable.
+    /// The node must have emptied that database before.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let had_mirror = tx.has(&MirrorRow::key())?;
         let mut unreviewed = Unreviewed::load_or_default(tx)?;
@@ -177,8 +180,8 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     adopt,
 };
 
-/// Stores another shard's setting. It applies at once only if this shard has no database to empty
-/// first.
+/// Stores the mirror's setting that another shard has sent. It applies at once only if this shard
+/// has no database to empty first.
 fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
     tx.put(&Setting::key(), &setting);
@@ -191,8 +194,8 @@ fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     Ok(())
 }
 
-/// Follows the [`Setting`] of this time, if it is still the last. The caller has emptied any other
-/// database before.
+/// Applies the [`Setting`] that was made at this time, if it is still the latest. The caller must
+/// have emptied any other database before.
 #[derive(Debug)]
 pub struct FollowSetting(pub Timestamp);
 
@@ -372,7 +375,7 @@ impl Task for ConfirmMirrored {
     }
 }
 
-/// Returns those of these people whom the feed does not list, such as people who joined after a
+/// Returns the given customers whom the feed does not list, such as those who joined after a
 /// restored backup was made.
 #[derive(Debug)]
 pub struct FilterUnlisted(pub Vec<RelationshipId>);

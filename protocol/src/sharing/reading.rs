@@ -93,7 +93,11 @@ impl ReadOutcome {
     }
 }
 
-/// Reads one field that a peer lends.
+/// Reads one field that a peer lends us, from our stored copy. If the grant allows no copy, the
+/// result says which live read is needed.
+///
+/// `purpose` limits the read to grants for that purpose. `peer_now` is our estimate of the peer's
+/// clock.
 ///
 /// # Errors
 /// `StepError::Refused` with the most informative reason.
@@ -162,8 +166,9 @@ pub fn read(
     }
 }
 
-/// The grants that may cover a path: by the path itself, and by its column where the id is a
-/// pseudonym.
+/// Finds the grants from a peer that name this path, including ended ones. If the record's id is a
+/// pseudonym, grants of the path's column count too. Each comes with the selector's index and, for
+/// a column, the pseudonym.
 fn find_candidates(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -278,6 +283,7 @@ pub fn open_served(
     grant
         .lent_at(body.selector)
         .ok_or(Misbehaviour::Malformed)?;
+    // Answers to live reads are bound to the reserved epoch `u32::MAX`.
     let binding = grant.cell_binding(
         relationship,
         body.selector,
@@ -306,7 +312,9 @@ fn is_listable(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     })
 }
 
-/// The records that a peer lends, with the fields that can be read now.
+/// Lists a page of the records that a peer lends us, each with the names of the fields that can be
+/// read now. `kind`, `only` and `purpose` limit it to one kind, record or purpose. `peer_now` is
+/// our estimate of the peer's clock.
 pub fn list(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -356,6 +364,7 @@ pub fn list(
 
 /// Whether we hold this grant and may read under it now.
 fn is_readable(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
+    // Expiry and lease apply to the whole grant, so checking one unrevoked selector is enough.
     grant.direction == Direction::Held
         && grant
             .live_indexes()

@@ -21,8 +21,9 @@ use crate::{
     },
 };
 
-/// Changes whom records are about. Peers that lose a record are notified that it is gone, and peers
-/// that gain it get it. Returns the grants with something to send, each with its peer.
+/// Changes whom these records are about. Peers that lose a record are notified that it is gone, and
+/// peers that gain it get it. `written` has the fields that this step has already written. Returns
+/// the grants with something to send, each with its peer.
 pub(crate) fn reassign_records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, RecordSubject)],
@@ -91,8 +92,11 @@ pub(crate) fn reassign_records(
     Ok(marked)
 }
 
-/// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*`
-/// then covers different records, so such grants are suspended until the person has reviewed them.
+/// Stores whether this home is a company's or a person's, if that has changed. A home without the
+/// row is taken as a person's.
+///
+/// The kind decides which records a column (`*`) covers, so a change suspends such grants until the
+/// user has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     let is_company = kind == NodeKind::Company;
     if load_home_kind(tx)?.is_some_and(|rule| rule.is_company) != is_company {

@@ -31,7 +31,8 @@ use crate::{
     },
 };
 
-/// The revocations that one peer has not confirmed. The row is deleted when there are none.
+/// The revocations that one peer has not confirmed. The row is created with the first, and deleted
+/// when there are none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Recalls {
     /// The slot of their post. It is random and in no backup, so no other copy of this home can
@@ -50,6 +51,8 @@ pub(crate) struct Recalls {
 
 impl Coded for Recalls {}
 
+/// A revoked grant whose purge is unconfirmed. `version` is that of the row when the revocation was
+/// added.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct OpenRevocation {
     grant: GrantId,
@@ -58,6 +61,7 @@ struct OpenRevocation {
     is_delivered: bool,
 }
 
+/// A revocation of all grants that is unconfirmed. `version` is that of the row when it was added.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct OpenSweep {
     sweep: Sweep,
@@ -82,7 +86,8 @@ impl Recalls {
         Ok(tx.get(&Key::recalls(peer))?.unwrap_or_default())
     }
 
-    /// Changes a peer's row if it has one, and writes it if that made a difference.
+    /// Applies `change` to a peer's row of unconfirmed revocations if it has one, and writes the
+    /// row if that made a difference.
     pub(crate) fn update(
         tx: &mut Tx<'_>,
         peer: RelationshipId,
@@ -99,8 +104,8 @@ impl Recalls {
         Ok(())
     }
 
-    /// Lists the revocation of a grant. A gift needs none, since only its giver's log can change
-    /// it.
+    /// Adds a revoked grant to those that recalls carry to its holder. A gift needs no recall,
+    /// since only its giver's log can change it.
     pub(crate) fn add_revocation(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
         if grant.mode == Mode::Give {
             return Ok(());
@@ -116,7 +121,8 @@ impl Recalls {
         })
     }
 
-    /// Lists the end of all grants to a peer. Call it before the known ones are revoked.
+    /// Creates a sweep, which revokes all grants to a peer, and adds it to what recalls carry. Call
+    /// it before the known grants are revoked one by one.
     pub(crate) fn add_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         let sweep = sweeps::create(tx, peer.id)?;
         let own_log = log::load_own(tx, peer)?;
@@ -149,11 +155,14 @@ impl Recalls {
         Ok(())
     }
 
+    /// The number of revocations and sweeps that were added to this row. It is 0 if the peer has no
+    /// row.
     pub(crate) fn version(&self) -> u64 {
         self.version
     }
 
-    /// Gives it a slot of its own, for another copy of this home.
+    /// Draws a new slot for the recall's post at a market, so that this copy of our home does not
+    /// replace the post of another copy.
     pub(crate) fn change_slot(&mut self, rng: &mut dyn CryptoRng) {
         rng.fill_bytes(&mut self.slot);
         self.forget_post();
@@ -168,7 +177,7 @@ impl Recalls {
         Ok(())
     }
 
-    /// Forgets that a market has its post.
+    /// Forgets that a market has stored the recall, so that it is posted again.
     pub(crate) fn forget_post(&mut self) {
         self.stored = None;
     }
@@ -179,7 +188,8 @@ impl Recalls {
         self.stored = stored.or(self.stored);
     }
 
-    /// The time until a post with this digest is due.
+    /// How long to wait before posting the recall with this digest to a market. It is zero unless a
+    /// market has already stored the same post, which is repeated at growing intervals.
     pub(crate) fn post_due_in(&self, digest: Hash, now: Timestamp) -> Duration {
         match self.stored {
             Some(stored) if stored.digest == digest && stored.at <= now => {
@@ -190,7 +200,8 @@ impl Recalls {
         }
     }
 
-    /// How far the recall of a grant has come. `None` if it is not listed.
+    /// Returns the delivery status of a grant's revocation by recall. `None` if the grant is not
+    /// listed.
     pub(crate) fn revocation_delivery(&self, grant: GrantId) -> Option<Delivery> {
         let open = self.grants.iter().find(|open| open.grant == grant)?;
         Some(if open.is_delivered {
@@ -200,7 +211,8 @@ impl Recalls {
         })
     }
 
-    /// How far the sweep has come, and when it was made. `None` if none is open.
+    /// Returns the delivery status of our unconfirmed sweep, and when it was made. `None` if there
+    /// is none.
     pub(crate) fn sweep_delivery(
         &self,
         tx: &Tx<'_>,
@@ -210,6 +222,8 @@ impl Recalls {
         Ok(open.map(|open| (self.version_delivery(open.version), open.sweep.at)))
     }
 
+    /// Returns `Kept` if a market stores a post with the revocation of this version, and otherwise
+    /// `Queued`.
     fn version_delivery(&self, version: u64) -> Delivery {
         if self.stored.is_some_and(|stored| version <= stored.version) {
             Delivery::Kept
@@ -218,7 +232,8 @@ impl Recalls {
         }
     }
 
-    /// The listed sweep, unless the peer has acknowledged our log beyond it.
+    /// Returns our sweep if it still has to be sent. It need not be once the peer has acknowledged
+    /// a later entry of our log, unless we suspect that the peer is a thief with a backup.
     fn open_sweep(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<&OpenSweep>> {
         let Some(open) = &self.sweep else {
             return Ok(None);
@@ -234,9 +249,10 @@ impl Recalls {
         tx: &Tx<'_>,
         peer: &Relationship,
     ) -> StoreResult<Vec<(RecalledGrant, u64)>> {
-        // A doubted peer that does not know a grant proves nothing about the real one. And a holder
-        // that has dropped a grant confirms it once more when our log reaches it, which a pause
-        // delays.
+        // A grant that the holder does not know is given up only when no confirmation can follow. A
+        // peer that may be a thief proves nothing about the real holder. And a holder that has
+        // dropped a grant confirms it again when our log reaches it, so our log must be
+        // acknowledged, unless the holder has switched to another copy of our home.
         let has_answered = !peer.is_doubted()
             && (peer.is_superseded() || !log::load_own(tx, peer)?.has_unacknowledged());
 
@@ -282,7 +298,8 @@ pub(crate) fn has_unconfirmed(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<b
     Ok(row.open_sweep(tx, peer)?.is_some() || !row.unconfirmed_revocations(tx, peer)?.is_empty())
 }
 
-/// Whether the peer may hold grants of ours that this copy of our home does not know.
+/// Whether the peer may hold grants of ours that this copy of our home does not know. That is so if
+/// the peer has met another copy, or if we were restored and have not synced with it since.
 pub(crate) fn may_lack_grants(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.is_superseded() || peer.is_contested_by_peer() || incarnation::awaits_peer(tx, peer)?)
 }
@@ -294,8 +311,8 @@ pub(crate) struct OutgoingRecall {
     pub(crate) version: u64,
 }
 
-/// Drops what a peer has confirmed from its row, and makes the recall of the rest. `None` if
-/// nothing is left.
+/// Builds and signs the recall of all revocations that a peer has not confirmed, and removes the
+/// confirmed ones from its row. `None` if nothing is left to send.
 pub(crate) fn prepare_outgoing(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -322,6 +339,7 @@ pub(crate) fn prepare_outgoing(
     let binding = peer.recall_binding(Direction::Given);
     let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNATURE_DOMAIN, bytes);
     let recall = Recall::new(revocations, sweep.map(|open| open.sweep), &binding, sign);
+    // A recall holds only the oldest revocations that fit.
     let first_left_out = versions.get(recall.loans.len());
     Ok(Some(OutgoingRecall {
         recall,
@@ -329,7 +347,8 @@ pub(crate) fn prepare_outgoing(
     }))
 }
 
-/// Records a verified receipt of a recall of ours. Returns whether it changed anything.
+/// Applies the holder's verified receipt for the recall `sent`: it records which revocations have
+/// arrived and which are purged. Returns whether that changed anything.
 pub(crate) fn record_receipt(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -379,12 +398,16 @@ pub(crate) fn record_receipt(
     Ok(tx.write_totals() != written_before)
 }
 
-/// Applies a peer's verified recall. Repeating one changes nothing.
+/// Applies a lender's verified recall by ending the selectors that it names. A sweep in it ends all
+/// grants from that lender except gifts. Repeating a recall changes nothing.
+///
+/// Returns one outcome for each grant that the recall names, for our receipt.
 pub(crate) fn apply(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     recall: &Recall,
 ) -> StoreResult<Vec<RecallOutcome>> {
+    // `mark_spent` returns `true` only for a sweep that we have not seen before.
     if let Some(sweep) = recall.sweep
         && sweeps::mark_spent(tx, peer.id, &[sweep])?
     {

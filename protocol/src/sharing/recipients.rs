@@ -40,7 +40,8 @@ impl Recipient {
         }
     }
 
-    /// Whether one of its selectors equals or covers this one.
+    /// Whether the recipient gets the values under this selector: one of its own selectors equals
+    /// or covers it.
     fn receives(&self, selector: &Selector) -> bool {
         let covers = |own: &Selector| matches!(selector, Selector::Field(path) if own.covers(path));
         self.selectors
@@ -48,7 +49,8 @@ impl Recipient {
             .any(|own| own == selector || covers(own))
     }
 
-    /// A copy with only those of `selectors` that it receives. `None` if there are none.
+    /// Returns a copy of the recipient that lists only the given selectors that it receives. `None`
+    /// if it receives none of them.
     fn narrowed_to(&self, selectors: &[&Selector]) -> Option<Self> {
         let received = selectors
             .iter()
@@ -75,7 +77,8 @@ impl Recipient {
     }
 }
 
-/// Those of the recipients who get any of these selectors, each with only these.
+/// Returns the recipients that receive any of these selectors, each with its list reduced to these
+/// selectors.
 pub(crate) fn narrow_to_selectors<'s>(
     recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
@@ -87,7 +90,8 @@ pub(crate) fn narrow_to_selectors<'s>(
         .collect()
 }
 
-/// Whether everybody among `required` who gets this selector is also among `listed` for it.
+/// Whether each recipient in `required` that receives this selector is also in `listed`, with the
+/// same name and site, and receives it there too.
 pub(crate) fn are_all_listed(
     required: &[Recipient],
     listed: &[Recipient],
@@ -104,7 +108,8 @@ pub(crate) fn are_all_listed(
         .all(is_listed)
 }
 
-/// The extra for a body with these selectors, if there is any recipient.
+/// Encodes recipients as the extra of an `Asked` or `Granted` entry, which refers to the entry's
+/// `selectors` by index. `None` if there are no recipients.
 pub(crate) fn to_extra<'s>(
     recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
@@ -128,7 +133,8 @@ pub(crate) fn to_extra<'s>(
     Some(NamedRecipients(named))
 }
 
-/// Reads the extra of a body with these selectors. An index without a selector names nothing.
+/// Decodes the recipients from the extra of an `Asked` or `Granted` entry with these selectors. An
+/// index that is out of range is ignored, and so is a recipient without a valid index.
 pub(crate) fn from_extra<'s>(
     extra: Option<NamedRecipients>,
     selectors: impl IntoIterator<Item = &'s Selector>,
@@ -151,7 +157,8 @@ pub(crate) fn from_extra<'s>(
     recipients
 }
 
-/// What they add to the weight of an ask or a grant in a peer's budget.
+/// Returns the bytes that these recipients add to the cost of an ask or a grant in a peer's storage
+/// budget.
 pub(crate) fn weight(recipients: &[Recipient]) -> u64 {
     recipients
         .iter()
@@ -179,6 +186,7 @@ pub(crate) fn load_for_purpose(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Re
         .0)
 }
 
+/// Replaces our recipients for a purpose, and queues the change for the company's other shards.
 fn save(tx: &mut Tx<'_>, purpose: &str, recipients: Vec<Recipient>) {
     if recipients.is_empty() {
         tx.delete(&key(purpose));

@@ -44,7 +44,9 @@ pub(crate) fn revoke(
     stop_lending(tx, relationship, grant, indexes)
 }
 
-/// Ends these selectors locally, without notifying the peer.
+/// Ends the selectors at `indexes` of a grant of ours, without notifying the peer. It destroys
+/// their keys, stops their delivery, and begins to await the holder's purge. The grant ends with
+/// its last selector. Returns a description of what was revoked.
 pub(crate) fn stop_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -77,6 +79,8 @@ pub(crate) fn stop_lending(
     })
 }
 
+/// Destroys the keys of a grant's selectors at `indexes`, and unregisters them from changes of
+/// their fields.
 fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
     for index in indexes {
         tx.delete(&Key::follower(
@@ -87,8 +91,9 @@ fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> S
     destroy_keys(tx, grant.scoped(), indexes)
 }
 
-/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again,
-/// and keys in them are destroyed, so that the next cells use fresh ones.
+/// Drops all unacknowledged payloads of a grant, because its selectors at `indexes` have ended.
+/// Cells of other selectors in them are queued again. Keys in them are destroyed, so that the next
+/// cells use fresh ones.
 fn withdraw_flights(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -169,7 +174,8 @@ pub(crate) fn close_expired(
     grant.backfill.clear();
     grant.purge = PurgeState::Awaited;
     drop_pending_delivery(tx, grant)?;
-    // The holder may have sent its only `Purged` already.
+    // The holder may have sent its only `Purged` already. With no indexes, this checks for that and
+    // saves the grant.
     grant.mark_purged(tx, &[]);
     Ok(())
 }

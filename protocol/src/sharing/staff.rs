@@ -132,7 +132,8 @@ impl Login {
     }
 }
 
-/// Whether this step's command comes from anybody but an employee whose role is below the owner's.
+/// Whether this step's command has an owner's rights. Only an employee's login with a lower role
+/// lacks them, so any caller that is not a login has them.
 fn has_owner_rights(tx: &Tx<'_>) -> StepResult<bool> {
     let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else {
         return Ok(true);

@@ -32,10 +32,11 @@ pub(crate) struct DeliveryEvidence {
 }
 
 impl DeliveryEvidence {
+    /// Loads what the peer and the markets have acknowledged of our log and our recalls.
     pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         let mut own_log = log::load_own(tx, peer)?;
         if peer.is_doubted() {
-            // Whoever acknowledged it may be a thief.
+            // The peer may be a thief with a backup, so its acknowledgements are ignored.
             own_log.acknowledged = 0;
         }
 
@@ -58,7 +59,8 @@ impl DeliveryEvidence {
         })
     }
 
-    /// How far an entry of ours has come.
+    /// Returns the delivery status of an entry of our log: acknowledged by the peer, stored at a
+    /// market, or still queued.
     pub(crate) fn entry_delivery(&self, entry: (LogId, u64)) -> Delivery {
         if self.own_log.is_acknowledged(entry) {
             Delivery::Delivered
@@ -69,8 +71,8 @@ impl DeliveryEvidence {
         }
     }
 
-    /// How far a grant of ours has come with its values, or else its end if a revocation is
-    /// unconfirmed.
+    /// Returns the delivery status of a grant of ours with its values. If the grant has ended or a
+    /// revocation is unconfirmed, it returns the status of that end instead.
     pub(crate) fn grant_delivery(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
         if grant.ended.is_some() || grant.purge == PurgeState::Awaited {
             return Ok(self.end_delivery(grant));
@@ -87,7 +89,8 @@ impl DeliveryEvidence {
         Ok(last_entry.map_or(Delivery::Delivered, |entry| self.entry_delivery(entry)))
     }
 
-    /// How far the end of a grant of ours has come, or that of some of its selectors.
+    /// Returns the delivery status of the end of a grant of ours, or of some of its selectors. The
+    /// end travels both in our log and by recall, and the further of the two counts.
     pub(crate) fn end_delivery(&self, grant: &Grant) -> Delivery {
         if grant.purge == PurgeState::Confirmed {
             return Delivery::Confirmed;

@@ -48,7 +48,7 @@ impl Summary {
         (record.kind.as_str(), record.id.as_str()) == ("summary", "payments")
     }
 
-    /// The summary at this path.
+    /// Parses the path of a summary. `None` if the path names no summary.
     #[must_use]
     pub fn from_path(path: &FieldPath) -> Option<Self> {
         if !Self::is_record(&path.record) {

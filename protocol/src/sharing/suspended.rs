@@ -39,7 +39,8 @@ fn key(grant: &Grant) -> Key {
     Key::suspended(grant.relationship, grant.id)
 }
 
-/// Suspends every grant of ours that has a `*` selector.
+/// Suspends every grant of ours that has a column (`*`): it revokes the grant, and stores its
+/// selectors for [`resume`]. `kind` is the home's new kind.
 pub(crate) fn suspend_column_grants(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     for mut grant in Grant::load_all_open(tx)? {
         let indexes = grant.live_indexes();
@@ -75,8 +76,9 @@ pub(crate) fn is_suspended(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
-/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and
-/// named fields that this peer may no longer get.
+/// Ends the suspension of all grants to a peer, and returns the terms from which the caller makes
+/// new grants. It leaves out expired grants, and single fields that are gone or that this peer may
+/// not get any more.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<GrantTerms>> {
     let mut resumable = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan_all::<SuspendedRow>(&Key::all_suspended(peer))? {
@@ -119,7 +121,9 @@ fn is_still_lendable(tx: &Tx<'_>, peer: RelationshipId, selector: &Selector) -> 
         && subject::load_subject(tx, &path.record)?.may_go_to(peer, selector))
 }
 
-/// Revokes the `is_revoked` selectors of a suspended grant for good.
+/// Removes the selectors that `is_revoked` accepts from a suspended grant, so that resuming does
+/// not lend them again. Returns what was removed, or `None` if nothing was or the grant is not
+/// suspended.
 pub(crate) fn revoke_for_good(
     tx: &mut Tx<'_>,
     grant: &Grant,

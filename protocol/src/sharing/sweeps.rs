@@ -14,19 +14,20 @@ use crate::{
     wire::recall::{SpentSweeps, Sweep},
 };
 
-/// The sweeps of one relationship that have been made.
+/// The sweeps that both sides of one relationship have made. The row is created with the first.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct SweepsRow {
-    /// Newest first.
+    /// Our latest sweeps, newest first.
     ours: Vec<Sweep>,
-    /// Those of the peer that must not act any more, oldest first.
+    /// The peer's sweeps that are ignored if they arrive from now on, oldest first.
     theirs: Vec<Sweep>,
-    /// The time of the newest sweep that was evicted from `theirs`. None of that time or earlier
-    /// acts.
+    /// The time of the newest sweep that was evicted from `theirs`. Sweeps of that time or earlier
+    /// are ignored.
     forgotten_through: Timestamp,
-    /// The log that we wrote when a receipt came for our newest, and when that sweep was made.
+    /// Set once the peer has signed a receipt for our newest sweep: the id of our log at that
+    /// moment, and the sweep's time.
     received: Option<(LogId, Timestamp)>,
-    /// The peer's newest that has acted, dated no later than its arrival.
+    /// The newest sweep of the peer that we applied, dated no later than its arrival.
     applied: Option<Sweep>,
 }
 
@@ -38,7 +39,8 @@ impl SweepsRow {
     }
 }
 
-/// Makes a sweep of ours, and remembers it for the entries that follow.
+/// Creates a sweep, which revokes all our grants to a peer. It is remembered so that later grants
+/// can name it, and so are not ended by it.
 pub(crate) fn create(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> {
     let sweep = Sweep {
         id: tx.random_bytes(),
@@ -52,7 +54,8 @@ pub(crate) fn create(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep
     Ok(sweep)
 }
 
-/// Notes that the peer has signed a receipt for this sweep, unless we have made a newer one.
+/// Records that the peer has signed a receipt for this sweep of ours, unless we have made a newer
+/// one. `log` is our current log.
 pub(crate) fn note_receipt(
     tx: &mut Tx<'_>,
     peer: RelationshipId,
@@ -67,8 +70,9 @@ pub(crate) fn note_receipt(
     Ok(())
 }
 
-/// When our newest sweep was made, if its receipt came while we wrote this log. A receipt from
-/// before a restore proves nothing about the grants that the backup lacks.
+/// Returns when our newest sweep was made, if the peer's receipt for it came while `log` was our
+/// current log. A receipt from before a restore proves nothing about the grants that the backup
+/// lacks.
 pub(crate) fn confirmed_sweep_time(
     tx: &Tx<'_>,
     peer: RelationshipId,
@@ -80,7 +84,8 @@ pub(crate) fn confirmed_sweep_time(
         .map(|(_, at)| at))
 }
 
-/// Our last sweeps, as the extra of an entry that makes or lists grants.
+/// Returns our latest sweeps as the extra of an entry that makes or lists grants. It tells the
+/// holder to ignore these sweeps if they arrive later. `None` if we have made none.
 pub(crate) fn spent_extra(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
     let ours = SweepsRow::load_or_default(tx, peer)?.ours;
     Ok(if ours.is_empty() {
@@ -90,8 +95,8 @@ pub(crate) fn spent_extra(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Opti
     })
 }
 
-/// Notes that a sweep of the peer has acted, so that it also ends older grants that are still on
-/// their way.
+/// Records that we have applied a sweep of the peer, so that it also ends older grants that arrive
+/// after it.
 pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) -> StoreResult<()> {
     let at = sweep.at.min(tx.wall());
     let mut row = SweepsRow::load_or_default(tx, peer)?;
@@ -102,9 +107,11 @@ pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) 
     Ok(())
 }
 
-/// The time of a sweep that was made after a grant and arrived before it, as one from another copy
-/// of the lender's home can. `named` are the sweeps that the grant knows of, so these came before
-/// it whatever the clocks say.
+/// Checks whether a grant that has just arrived is already revoked by a sweep that overtook it, as
+/// one from another copy of the lender's home can. Returns that sweep's time if so.
+///
+/// `named` are the sweeps that the grant's entry lists. They were made before the grant, whatever
+/// the clocks say.
 pub(crate) fn overtaken_at(
     tx: &Tx<'_>,
     peer: RelationshipId,
@@ -122,8 +129,8 @@ pub(crate) fn overtaken_at(
     })
 }
 
-/// Notes that these sweeps of a peer must not act any more. Returns whether any of them still
-/// could.
+/// Records these sweeps of a peer as seen, so that they are ignored from now on. Returns whether
+/// any of them was new.
 pub(crate) fn mark_spent(
     tx: &mut Tx<'_>,
     peer: RelationshipId,
@@ -146,7 +153,7 @@ pub(crate) fn mark_spent(
 
     let surplus = row.theirs.len().saturating_sub(SWEEPS_REMEMBERED_MAX);
     for forgotten in row.theirs.drain(..surplus) {
-        // A time in the future would shut out the sweeps that are still to come.
+        // A time in the future would make us ignore the sweeps that are still to come.
         row.forgotten_through = row.forgotten_through.max(forgotten.at.min(tx.wall()));
     }
     tx.put(&Key::sweeps(peer), &row);

@@ -115,8 +115,7 @@ pub struct Webhook {
 }
 
 impl Webhook {
-    /// A hash that distinguishes it from all other webhooks, also from itself at another address,
-    /// and reveals nothing of it.
+    /// Returns a hash that identifies the webhook by its secret and its URL, and reveals neither.
     #[must_use]
     pub fn id(&self) -> [u8; 32] {
         allod_crypto::sha256(&[
@@ -156,7 +155,8 @@ impl System {
         Self::load(tx, name).map(drop)
     }
 
-    /// Whether it has confirmed this customer's present row of the feed.
+    /// Whether the system has confirmed that its copy includes this customer's latest change in the
+    /// feed.
     pub fn has_confirmed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
         let position = tx
             .get::<FeedEntry>(&Key::feed_position_of(person))?
@@ -164,8 +164,8 @@ impl System {
         Ok(position <= self.confirmed_through && !self.except.contains(&person))
     }
 
-    /// Refuses unless this is a company's home that can have one more. Two shards may still add the
-    /// last one at once.
+    /// Refuses unless this is a company's home with room for one more system. Two shards may still
+    /// add the last one at once.
     pub(super) fn require_capacity(tx: &Tx<'_>) -> StepResult<()> {
         subject::require_company(tx)?;
         if Self::load_all(tx)?.len() >= SYSTEMS_MAX {
@@ -177,6 +177,7 @@ impl System {
         Ok(())
     }
 
+    /// Returns what is needed to notify the system, or `None` if it has no webhook.
     fn into_webhook_target(self) -> Option<WebhookTarget> {
         Some(WebhookTarget {
             system: self.name,
@@ -189,7 +190,8 @@ impl System {
         tx.put(&key(tx, &self.name), self);
     }
 
-    /// Resets all that it confirmed.
+    /// Forgets how far the system has confirmed the feed, so that it has to confirm all of it
+    /// again.
     pub(crate) fn reset_progress(mut self, tx: &mut Tx<'_>) {
         self.confirmed_through = 0;
         self.except = Vec::new();
@@ -224,7 +226,8 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     adopt,
 };
 
-/// Applies another shard's version of a system. `None` means that it was removed.
+/// Stores the system that another shard has sent, or removes it if `bytes` is `None`. This shard's
+/// own progress is retained if it is the same system, which the time of its creation shows.
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let local = tx.get::<System>(&key(tx, name))?;
     let remote = bytes.map(shared::decode::<System>).transpose()?;
@@ -247,7 +250,8 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     Ok(())
 }
 
-/// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
+/// Refuses the name of the built-in mirror. Only the tasks of `mirror` may add that system, confirm
+/// for it or remove it.
 fn reject_mirror(name: &str) -> Result<(), Refusal> {
     if name == MIRROR {
         Err(Refusal::SystemIsMirror {})
@@ -265,8 +269,9 @@ struct PendingPurge {
 
 impl Coded for PendingPurge {}
 
-/// Confirms to a lender that copies were dropped: now if every system has dropped its own, and
-/// otherwise later. The step that dropped ours must have moved the lender in the feed.
+/// Sends a `Purged` entry to a lender if all our systems have dropped their copies, and otherwise
+/// stores it until they have. The step that dropped our own copy must have moved the lender to the
+/// end of the feed.
 pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
     if have_all_confirmed(tx, &System::load_all(tx)?, peer.id)? {
         return send_purged(tx, peer, &body);
@@ -313,6 +318,8 @@ fn have_all_confirmed(
     Ok(true)
 }
 
+/// Appends a `Purged` entry to our log. If it is about whole selectors, the grant's purge is also
+/// marked as complete.
 fn send_purged(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
     if let Purged::Selectors { grant, .. } = body
         && let Some(mut grant) = Grant::find(tx, peer.id, *grant)?
@@ -329,13 +336,15 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
     grant.save(tx);
 }
 
-/// Starts or restarts the one job that sends the confirmations that no longer have to wait.
+/// Starts or restarts the job that sends each waiting `Purged` entry once all systems have dropped
+/// their copies.
 pub(crate) fn schedule_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.has_any(&Key::table(Table::HeldPurges))? {
+        // The job has a fixed id, so there is never more than one.
         let key = Key::job([1; 16]);
         let job = match tx.get(&key)? {
-            // It finishes its round first, so that frequent confirmations can't keep it from the
-            // last rows.
+            // A running job finishes its pass and then starts again, so that frequent confirmations
+            // can't keep it from reaching the last rows.
             Some(Job::ReleaseConfirmations { after, .. }) => Job::ReleaseConfirmations {
                 again: after.is_some(),
                 after,
@@ -351,7 +360,8 @@ pub(crate) fn schedule_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Runs one step of the job that [`schedule_release`] starts. Returns the cursor for the next one.
+/// Looks at one page of the waiting `Purged` entries, and sends those that all systems have
+/// confirmed. Returns the cursor of the next page, or `None` after the last.
 pub(crate) fn release_step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
     let systems = System::load_all(tx)?;
     let after = after.map(Key::from_stored);
@@ -375,8 +385,8 @@ pub(crate) fn release_step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResul
         .map(|(key, _)| key.as_bytes().to_vec()))
 }
 
-/// Registers a system. From now on, and for all that waits already, no purge is confirmed without
-/// it.
+/// Registers a system. From then on no purge is confirmed to a lender until this system has
+/// confirmed it too, including the purges that already wait.
 #[derive(Debug)]
 pub struct AddSystem {
     /// Up to 64 ASCII letters, digits, `-`, `_` and `.`.
@@ -433,7 +443,8 @@ impl AddSystem {
     }
 }
 
-/// Deletes these rows of systems' parts of answers, and makes their old bytes unreadable.
+/// Deletes what systems have contributed to answers to rights requests: the rows under `prefix`
+/// that `should_shred` accepts. A key rotation then makes their old bytes unreadable.
 pub(crate) fn shred_parts(
     tx: &mut Tx<'_>,
     prefix: &Key,
@@ -518,8 +529,8 @@ impl ConfirmProgress {
         };
         if updated != before {
             updated.save(tx);
-            // While another system is further behind, moving on frees nothing, and all that waits
-            // need not be read.
+            // If another system is at or behind this one's former position, it holds back the same
+            // purges, so the job would find nothing to send.
             let is_ahead = System::load_all(tx)?.iter().any(|other| {
                 other.name != updated.name && other.confirmed_through <= before.confirmed_through
             });
@@ -552,9 +563,9 @@ pub struct SystemView {
     pub system: System,
     /// The position up to which it has confirmed.
     pub cursor: Cursor,
-    /// How many people it has not followed. Counting stops at 100,000.
+    /// How many customers have changes that it has not confirmed. Counting stops at 100,000.
     pub behind: u64,
-    /// When the oldest change that it has not followed was made.
+    /// When the oldest change that it has not confirmed was made.
     pub oldest: Option<Timestamp>,
 }
 
@@ -576,10 +587,12 @@ impl Task for ListSystems {
 }
 
 impl SystemView {
+    /// Computes how far a system lags behind the feed.
     fn load(tx: &Tx<'_>, head: &FeedHead, system: System) -> StoreResult<Self> {
         const COUNTED_MAX: usize = 100_000;
 
-        // Exceptions behind the cursor are counted with everybody else there.
+        // Exceptions after the confirmed position are counted below, with all other customers
+        // there.
         let mut waiting = Vec::new();
         for person in &system.except {
             if let Some(listed) = tx.get::<FeedEntry>(&Key::feed_position_of(*person))?
@@ -670,8 +683,8 @@ impl Task for AddKey {
     }
 }
 
-/// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. It
-/// counts nobody.
+/// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. Unlike
+/// [`ListSystems`], it does not count the customers that each system lags behind.
 ///
 /// It is refused until a restored company has reviewed its systems, since one may have been removed
 /// after the backup.
@@ -740,7 +753,7 @@ pub enum SecretChange {
     Unchanged,
     /// The system had no webhook, and got its first secret.
     First,
-    /// The former one signs too until then.
+    /// The secret was replaced. Notifications are also signed with the former one until this time.
     Replaced(Timestamp),
 }
 

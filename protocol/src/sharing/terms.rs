@@ -102,6 +102,7 @@ impl Proposal {
         Ok(proposal)
     }
 
+    /// Finds the proposal with this peer that was signed as the agreement with this hash.
     fn find_by_agreement(
         tx: &Tx<'_>,
         peer: RelationshipId,
@@ -112,23 +113,27 @@ impl Proposal {
             .find(|proposal| proposal.agreement == Some(hash)))
     }
 
-    /// Whether the next step is ours.
+    /// Whether the negotiation is open and we have to sign its next step. The person takes the even
+    /// steps, counted from 0.
     #[must_use]
     pub fn is_our_turn(&self) -> bool {
         !self.body.next_verbs().is_empty()
             && self.body.steps.len().is_multiple_of(2) == self.is_ours
     }
 
+    /// Whether the time has passed until which grants may begin under these terms.
     fn has_lapsed(&self, now: Timestamp) -> bool {
         self.body.until.is_some_and(|until| until <= now)
     }
 
-    /// Signs a step of ours and sends it.
+    /// Adds our next step to the negotiation, signs it, sends the whole negotiation to the peer,
+    /// and stores it.
     fn take_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> StepResult<()> {
         let parties = Parties::new(peer, self.is_ours);
         let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| {
             peer.sign(tx, SIGNED_AS, bytes)
         });
+        // We are the company, which also signs with its domain key if it has one.
         if !self.is_ours {
             let vouched = |domain: &str| DomainSignature::statement(domain, &parties, &statement);
             let signed = domain::sign(tx, DomainSignature::SIGNED_AS, vouched)?;
@@ -144,7 +149,8 @@ impl Proposal {
         Ok(self.save_step(tx, peer)?)
     }
 
-    /// Stores it after a new step, with the agreement's hash and the index brought up to date.
+    /// Stores the proposal after a new step, and updates its agreement's hash, its retention time
+    /// and the index of pending proposals.
     fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         self.agreement = self.body.agreement(&Parties::new(peer, self.is_ours));
         self.retained_until = tx.wall().after(PROOF_RETENTION);
@@ -152,7 +158,8 @@ impl Proposal {
         pending_index::update(tx, self)
     }
 
-    /// Signs it if it waits for our company, which has accepted its text in advance.
+    /// Accepts and signs a person's proposal automatically, if it is our company's turn and the
+    /// company has accepted the text in advance.
     fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if !self.is_ours
             && self.is_our_turn()
@@ -164,8 +171,8 @@ impl Proposal {
         Ok(())
     }
 
-    /// Whether the company has accepted the text in advance: as one of its accepted sets, as the
-    /// terms of its own open ask, or in an offer that they chose.
+    /// Whether our company has accepted the proposed text in advance: as one of its accepted sets,
+    /// as the terms of its own open ask, or in an offer that this person chose.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let mut texts: Vec<_> = sets::load_accepted(tx)?
             .into_iter()
@@ -211,7 +218,11 @@ fn find_signing_peer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     }
 }
 
-/// Proposes a text, unless the same proposal is still open.
+/// Signs these clauses and proposes them to the company with the petname `peer`. If the same
+/// proposal is still open, it returns that one instead.
+///
+/// `ask` is the ask whose terms this answers, and no grant begins under the agreement after
+/// `until`.
 fn propose(
     tx: &mut Tx<'_>,
     peer: &str,
@@ -257,8 +268,8 @@ fn propose(
     Ok(proposal)
 }
 
-/// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last
-/// had contact with the peer.
+/// Returns when a relationship was closed, or `None` if it is not. That is the time of our own
+/// `Closed` entry, or else of our last contact with the peer.
 fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     if peer.state != PeerState::Closed {
         return Ok(None);
@@ -266,8 +277,8 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>>
 
     let own_log = log::load_own(tx, peer)?;
     let their_log = log::load_peer(tx, peer)?;
-    // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
-    // deleted early.
+    // Few entries follow `Closed`, so only the newest are searched. We do not trust the peer's
+    // date, which could get our proof of an agreement deleted early.
     for sequence in (1..own_log.next_sequence).rev().take(256) {
         if let Some(entry) = log::load_body(tx, peer, own_log.log, sequence)?
             .filter(|entry| entry.kind == Closed::KIND)
@@ -295,8 +306,8 @@ impl Case for Proposal {
         self.is_ours
     }
 
-    /// It stays open for as long as it is retained, so that a restored side gets its agreements
-    /// back.
+    /// A proposal is treated as open for as long as it is stored, so that a restored side gets its
+    /// agreements back.
     fn is_over(&self) -> bool {
         false
     }
@@ -312,8 +323,9 @@ impl Case for Proposal {
         Some(self.retained_until)
     }
 
-    /// Deletes it, unless the agreement or a grant under it is active or ended less than five years
-    /// ago.
+    /// Deletes the proposal and the peer's signatures of its grants when its retention time is
+    /// over. A signed agreement instead gets a later deadline if it, or a grant under it, is active
+    /// or ended less than five years ago.
     fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.wall();
         let mut grants = Grant::load_all_with(tx, peer.id)?;
@@ -345,6 +357,8 @@ impl Case for Proposal {
         Ok(())
     }
 
+    /// Returns the state that we list for the proposal after a restore: its number of steps, under
+    /// the index 0.
     fn stated_state(&self) -> Vec<(u16, u32)> {
         vec![(
             0,
@@ -352,6 +366,8 @@ impl Case for Proposal {
         )]
     }
 
+    /// After a restore, resends the negotiation if the peer lists fewer steps or none. It also
+    /// resends our signatures of the open grants under the agreement.
     fn reconcile(
         self,
         theirs: Option<&OpenCase>,
@@ -384,6 +400,8 @@ impl EntryHandler for Negotiation {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Accepts a validly signed negotiation that extends the one that we have stored, or that is
+    /// new and within the limit. The inner `Option` is the stored proposal, if there is one.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let known = Proposal::find(tx, peer.id, self.id())?;
         let is_continuation = match &known {

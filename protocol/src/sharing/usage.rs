@@ -100,8 +100,8 @@ const REASONS_MAX: usize = SELECTORS_MAX / 2;
 /// The reason that a download's lines carry for a lender whose program does not know
 /// [`DownloadedLines`].
 const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fichier";
-/// It stands in the key of a download's count, in place of a reason's tag. No reason that a reader
-/// gives can have it.
+/// The tag in the key of a download's count, where a read's count has the tag of its reason. No
+/// reason that a reader gives can have it.
 const DOWNLOAD_TAG: [u8; 16] = [0; 16];
 /// Like [`DOWNLOAD_TAG`], for the note that a system retains a grant's values.
 const KEPT_TAG: [u8; 16] = [1; 16];
@@ -109,12 +109,14 @@ const KEPT_TAG: [u8; 16] = [1; 16];
 /// read the row.
 const DOWNLOAD_MARK: u8 = 1;
 
-/// What a line of a report counts against the budget. It is as little as it takes to name it, so
-/// that years of hourly reports fit.
+/// The bytes that one line of a report costs the peer's budget. It is small, so that years of
+/// hourly reports fit.
 const LINE_BYTES: u64 = 8;
 
 /// Whether the report under this key is about a download.
 fn is_download(key: &Key) -> bool {
+    // The key holds the table, the relationship, the log, the entry's sequence and the line's
+    // index.
     const UNMARKED_BYTES: usize = 1 + 16 + 16 + 8 + 2;
     key.as_bytes().len() > UNMARKED_BYTES
 }
@@ -169,9 +171,11 @@ fn use_line(grant: &Grant, selector: u16, count: u64, at: Timestamp) -> UseLine 
     }
 }
 
-/// Reports that these selectors are passed to the recipient `to`. The entry is written at once,
-/// also for a peer that is offline, so that it is durable with the answer and no confirmation of a
-/// purge overtakes it.
+/// Reports to the lender that a grant's selectors at `indexes` are passed to the recipient `to`,
+/// and counts one use of each.
+///
+/// The entry is written at once, even if the peer is offline. It is then durable before the values
+/// leave, and no confirmation of a purge overtakes it.
 pub(crate) fn report_passed(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -232,7 +236,8 @@ pub(crate) fn recipient_of_entry(
         .and_then(|report| report.passed_to))
 }
 
-/// The selectors of ours that an entry of the peer reports as downloaded.
+/// Returns the texts of the selectors that a `Used` entry reports as downloaded. For a body that
+/// does not decode as `Used`, the list is empty.
 pub(crate) fn downloaded_selectors(
     names: &LogContext<'_, '_>,
     wire: &WireBody,
@@ -262,10 +267,11 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) ->
     Ok(())
 }
 
-/// Notes that a system retains this grant's values, until the next report notifies the lender.
+/// Records that one of our systems retains this grant's values, so that the next report of use
+/// tells the lender.
 ///
-/// The note is stored among the counts. A mirror's first fill writes one for every grant, and new
-/// rows share the database's pages, while those of grants are scattered.
+/// It is stored as a count of zero, and not in the grant's row. A mirror's first fill writes one
+/// for every grant, and new rows share the database's pages, while those of grants are scattered.
 pub(crate) fn note_retained(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     let key = Key::uses(grant.relationship, grant.id, 0, KEPT_TAG);
     let now = tx.wall();
@@ -278,7 +284,8 @@ pub(crate) fn note_retained(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
 /// The counts by grant, selector and reason.
 type Counts = HashMap<(RelationshipId, GrantId, u16, String), PendingCount>;
 
-/// The counts of reads that are buffered in memory.
+/// The counts of reads that are buffered in memory. Each read adds to it, and [`Self::flush`]
+/// empties it.
 #[derive(Debug, Default)]
 pub struct UseCounter {
     counts: Counts,
@@ -304,7 +311,8 @@ impl UseCounter {
         self.since.get_or_insert(now.running);
     }
 
-    /// When the counts are to be written, on the monotonic clock.
+    /// When the buffered counts of reads must be flushed, on the monotonic clock. `None` if there
+    /// are none. A full buffer is due at once.
     #[must_use]
     pub(crate) fn due_at(&self) -> Option<Duration> {
         if self.counts.len() >= COUNTS_MAX {
@@ -335,13 +343,16 @@ impl UseCounter {
         send_report(tx, peer)
     }
 
-    /// Adds counts to the stored ones. Returns the relationships concerned.
+    /// Adds counts of reads to those that wait in the store to be reported. Returns the lenders
+    /// that they are about.
     fn store(tx: &mut Tx<'_>, counts: Counts) -> StoreResult<Vec<RelationshipId>> {
         let mut concerned = Vec::new();
         // The counts are sorted, so that the writes do not depend on the hash map's random order.
         let sorted: BTreeMap<_, _> = counts.into_iter().collect();
         for ((relationship, grant, selector, _), mut count) in sorted {
             let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
+            // If too many counts wait for this lender, a read with a new reason is counted without
+            // it.
             if !count.reason.is_empty()
                 && !tx.has(&key)?
                 && tx.count_up_to(&Key::uses_of(relationship), REASONS_MAX)? == REASONS_MAX
@@ -369,7 +380,8 @@ impl UseCounter {
     }
 }
 
-/// Reports what was counted under the grants of one peer, in one entry.
+/// Sends a lender one `Used` entry with the stored counts of our uses, and with the grants whose
+/// values a system has begun to retain. It does nothing if there is nothing to report.
 pub fn send_report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     let mut lines = take_counted_lines(tx, relationship)?;
     add_retention_lines(tx, relationship, &mut lines)?;
@@ -395,12 +407,14 @@ pub fn send_report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<(
     )?)
 }
 
-/// Deletes as many stored counts as fit in one report, adds them to their grants, and returns their
-/// lines.
+/// Takes as many of a lender's stored counts as fit in one report: it deletes them, adds them to
+/// their grants' uses, and returns them as lines. A marker that a system retains values yields no
+/// line, and only flags its grant for [`add_retention_lines`].
 fn take_counted_lines(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Vec<ReportLine>> {
     let mut lines = Vec::new();
     for (key, count) in tx.scan::<PendingCount>(&Key::uses_of(peer.id), None, SELECTORS_MAX)? {
         let grant_id = GrantId::from_bytes(key.second_id());
+        // The index follows the table (1 byte), the relationship (16) and the grant (16).
         let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
         let tag = key.last_id();
         tx.delete(&key);
@@ -483,7 +497,9 @@ fn add_retention_lines(
     Ok(())
 }
 
-/// Stores the lines of an entry, and adds those about our own grants to the totals.
+/// Stores the lines of a report of use that belongs to the entry `sequence` of `log`. `direction`
+/// is our role in their grants. If we are the lender, the lines are also added to the peer's
+/// totals.
 fn store_report(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -581,13 +597,17 @@ impl EntryHandler for Used {
         Ok(Some(()))
     }
 
+    /// Records the holder's report of how it used what we lend: it updates each grant's counts,
+    /// notifies watchers, and stores the lines. Lines about unknown grants are skipped, and a
+    /// report beyond the peer's budget is ignored.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        // After the end only a last few reports are to come, so a line counts in full.
+        // Only a few last reports are expected after the relationship is closed, so a line then
+        // costs as much as a whole row.
         let line_bytes = if peer.state == PeerState::Closed {
             ROW_BYTES
         } else {
@@ -617,6 +637,8 @@ impl EntryHandler for Used {
             let indexes = [usize::from(line.selector)].into();
             let mut destination = Destination::Nowhere;
             if line.count > 0 {
+                // The peer dates the entry, so the date is clamped between the grant's start and
+                // now.
                 let at = entry.at().max(grant.not_before).min(tx.wall());
                 if let Some(name) = &passed_to
                     && grant.mark_passed_on(name, line.selector, at)

@@ -130,7 +130,8 @@ pub struct WatchEvent {
 }
 
 impl WatchEvent {
-    /// An event that names nothing yet.
+    /// An event with only its name and time. The caller fills in the peer, grant or path that it
+    /// concerns.
     #[must_use]
     pub fn new(event: &'static str, at: Timestamp) -> Self {
         Self {
@@ -154,7 +155,8 @@ impl<T: Any + Debug + Send + Sync> Output for T {}
 /// A command's output on its way back. The caller knows its type.
 pub type AnyOutput = Box<dyn Output>;
 
-/// Gives an answer its type back. `None` if it holds another type, which is a bug.
+/// Casts the type-erased output in a command's answer back to `T`. `None` if it has another type,
+/// which is a bug.
 pub fn downcast<T: Output>((output, deliveries): Answer<AnyOutput>) -> Option<Answer<T>> {
     let output: Box<dyn Any> = output;
     Some((*output.downcast().ok()?, deliveries))

@@ -58,7 +58,8 @@ impl Page {
         self.collect(items.into_iter().skip(start), cursor)
     }
 
-    /// The page that begins with the first of these items.
+    /// Takes one page from `items`, which already start after the previous page. If more items
+    /// follow, the listing has the `cursor` of its last one.
     pub(crate) fn collect<T>(
         &self,
         items: impl Iterator<Item = T>,
@@ -97,7 +98,8 @@ pub enum Input {
     Written {
         /// The text as it was typed.
         text: String,
-        /// Its values in the types that the caller parses itself.
+        /// The values that the caller has parsed from the text itself. One of the field's type is
+        /// used in place of parsing the text.
         readings: Vec<Value>,
     },
     /// A value that has its type already (lists, maps, bytes, importers).
@@ -257,8 +259,9 @@ impl<C: Command> Command for AsAgent<C> {
     }
 }
 
-/// Runs a command that lends computed answers, and fixes them in its step. If it is refused,
-/// nothing is fixed.
+/// Runs a command that lends computed answers, and stores their values for the month in the same
+/// step. An answer that was already disclosed in that month keeps its value. If the command is
+/// refused, nothing is stored.
 #[derive(Debug)]
 pub struct WithAnswers<C>(pub MonthlyAnswers, pub C);
 
@@ -271,14 +274,15 @@ impl<C: Command> Command for WithAnswers<C> {
 }
 
 impl AnyCommand {
-    /// The same command for a shard, which writes to `changed` which of the company's shared items
-    /// it changes.
+    /// Wraps the command for a company's shard. Its step then writes to `changed` the names of the
+    /// items that it changed, among those that all shards share.
     #[must_use]
     pub fn recording_changes_in(self, changed: ChangedNames) -> Self {
         Self::RecordingChanges(changed, Box::new(self))
     }
 
-    /// The same command from an employee or a key, whom the audit then names.
+    /// Wraps the command so that the audit log attributes it to `actor`, an employee or an API key.
+    /// Commands for assistants stay as they are.
     #[must_use]
     pub fn with_actor(self, actor: Actor) -> Self {
         match self {
@@ -288,7 +292,8 @@ impl AnyCommand {
         }
     }
 
-    /// The same command, whose step also writes the rider if it changes anything.
+    /// Wraps the command so that its step also writes the rows of `rider`, atomically, and only if
+    /// the command changes anything.
     #[must_use]
     pub fn with_rider(self, rider: std::sync::Arc<dyn Rider>) -> Self {
         Self::WithRider(rider, Box::new(self))
@@ -687,7 +692,8 @@ pub enum WordsComparison {
 }
 
 impl Get {
-    /// A read that names no purpose.
+    /// A read of our own fields, or of those that the peer `from` lends. It names neither a purpose
+    /// nor a reason.
     #[must_use]
     pub fn new(paths: Vec<Path>, from: Option<String>) -> Self {
         Self {
@@ -712,7 +718,7 @@ impl Invite {
 }
 
 impl Import {
-    /// An import of one page that may change whatever others hold.
+    /// An import of one page, with consent to change fields that are lent.
     #[must_use]
     pub fn new(items: Vec<ImportItem>, source: &str) -> Self {
         Self {

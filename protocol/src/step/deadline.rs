@@ -32,6 +32,7 @@ pub(crate) struct Deadline {
 impl Coded for Deadline {}
 
 impl Deadline {
+    /// A deadline in a relationship. `case` is the type of its case, or [`PAIRING`].
     pub(crate) fn new(relationship: RelationshipId, case: u16) -> Self {
         Self {
             relationship,
@@ -40,7 +41,7 @@ impl Deadline {
         }
     }
 
-    /// A deadline that belongs to no relationship.
+    /// A deadline that belongs to no relationship. `case` is [`WISH`] or [`OFFER`].
     pub(crate) fn without_relationship(case: u16) -> Self {
         Self::new(RelationshipId::from_bytes([0; 16]), case)
     }
@@ -50,6 +51,7 @@ impl Deadline {
         let key = Key::deadline(at, self.relationship, id);
         // Peers choose ids, so the key includes the type, or one case's deadline could overwrite
         // another's.
+        // The keys of pairings and grants have no type at their end.
         let key = if self.case > GRANT_CASE {
             key.join(&self.case.to_be_bytes())
         } else {

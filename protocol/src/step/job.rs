@@ -2,6 +2,10 @@
 //!
 //! A job is one row. Each step makes a limited number of writes, and then deletes the row or stores
 //! its cursor. The store is consistent after every step.
+//!
+//! Stored rows are divided into 256 buckets, each sealed under its own key. To reseal a bucket is
+//! to rotate that key and encrypt its rows again, after which deleted rows that linger in the
+//! store's files can't be decrypted.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -132,8 +136,9 @@ impl Job {
         tx.note_job();
     }
 
-    /// Confirms again that these selectors were purged. A grant has one such job, however often its
-    /// lender asks.
+    /// Schedules a job that purges these selectors of a held grant again, and sends the lender
+    /// another confirmation. A grant has one such job however often its lender asks, so the
+    /// selectors are merged with those of a waiting one.
     pub(crate) fn schedule_repeated_purge(
         tx: &mut Tx<'_>,
         relationship: RelationshipId,
@@ -161,8 +166,9 @@ impl Job {
         Ok(())
     }
 
-    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A
-    /// large company leaves it to its [`ResealRound`].
+    /// Schedules a rotation of this bucket's key, which makes the rows just deleted from the bucket
+    /// impossible to decrypt. It starts at once, except at a large company, where it waits for the
+    /// bucket's turn in the [`ResealRound`].
     pub fn schedule_reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         if ResealRound::enqueue_if_paced(tx, [bucket])? {
             Ok(())
@@ -171,8 +177,10 @@ impl Job {
         }
     }
 
-    /// Starts the bucket's rotation, or has the running one repeat.
+    /// Stores the job that rotates a bucket's key and reseals its rows. If a rotation is under way,
+    /// it is made to run once more afterwards.
     fn start_reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
+        // The job's id is made from the bucket, so that a bucket has only one such job.
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);
@@ -199,7 +207,8 @@ impl Job {
         Ok(())
     }
 
-    /// The next job in round-robin order, since a peer can keep some jobs from ever finishing.
+    /// Loads the job whose key follows `after`, and wraps around at the end. Jobs take turns, since
+    /// a peer can keep some from ever finishing.
     pub fn load_next(tx: &Tx<'_>, after: Option<&Key>) -> StoreResult<Option<(Key, Self)>> {
         let all = Key::table(Table::Jobs);
         let mut next = tx.scan::<Self>(&all, after, 1)?;
@@ -228,17 +237,20 @@ pub struct ResealRound {
 impl Coded for ResealRound {}
 
 impl ResealRound {
-    /// The round of this home. A small one has no row.
+    /// Loads this home's schedule of key rotations. A small home has no such row, and gets the
+    /// default, in which no bucket waits.
     pub fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("round"))?.unwrap_or_default())
     }
 
+    /// Writes the row, and notifies the engine that there may be background work.
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::meta("round"), self);
         tx.note_job();
     }
 
-    /// Sets whether further buckets wait for the round. Those that wait already keep their turn.
+    /// Sets whether key rotations wait for their bucket's turn in the round, as at a large company,
+    /// or start at once. Buckets that wait already keep their turn.
     pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> StoreResult<()> {
         let round = Self::load_or_default(tx)?;
         if round.is_paced != is_paced {
@@ -247,7 +259,9 @@ impl ResealRound {
         Ok(())
     }
 
-    /// Lets these buckets wait for their turn, if this home is paced. Returns whether it is.
+    /// Queues these buckets for a key rotation at their turn, if this home spreads its rotations
+    /// over the round. Returns `false`, and stores nothing, if the caller has to start the
+    /// rotations itself.
     pub(crate) fn enqueue_if_paced(
         tx: &mut Tx<'_>,
         buckets: impl IntoIterator<Item = u8>,
@@ -261,8 +275,8 @@ impl ResealRound {
         Ok(round.is_paced)
     }
 
-    /// The time until the next bucket, which is zero if the clock went back. `None` if no bucket
-    /// waits.
+    /// The time until the round moves on to its next bucket, which is zero if the clock went back.
+    /// `None` if no bucket waits for a key rotation.
     pub(crate) fn time_until_next(&self, now: Timestamp) -> Option<Duration> {
         if self.waiting.is_empty() {
             return None;
@@ -276,7 +290,8 @@ impl ResealRound {
         Some(interval.saturating_sub(now.since(passed_at)))
     }
 
-    /// Passes the next bucket, and starts its resealing if it waits.
+    /// Moves the round on to the next of the 256 buckets, and starts that bucket's key rotation if
+    /// it waits for one.
     pub(crate) fn advance(tx: &mut Tx<'_>) -> StoreResult<()> {
         let mut round = Self::load_or_default(tx)?;
         let (previous, _) = round.last_passed;

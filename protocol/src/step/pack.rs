@@ -55,30 +55,33 @@ pub(crate) trait Packed: Serialize + Sized {
     fn from_parts(shape: &[u8], rest: &[u8]) -> Option<Self>;
 }
 
-/// The tag that a key ends in.
+/// The tag of a packed row: the keyed hash that ends its key, as a number. In the key of a pack, it
+/// is the last tag that the pack covers.
 pub(super) fn tag_of(key: &Key) -> u128 {
     u128::from_be_bytes(key.last_id())
 }
 
-/// The prefix that a key shares with its group.
+/// The key without the last 15 bytes of its tag. Rows with the same such prefix form a group, and
+/// only they can share a pack.
 pub(super) fn group_of(key: &Key) -> &[u8] {
     let bytes = key.as_bytes();
     &bytes[..bytes.len().saturating_sub(TAG_BYTES - 1)]
 }
 
-/// The same key in another table, and with another tag of its bucket.
+/// Returns `key` with its table replaced by `table`, and its final tag by `tag`, which must be in
+/// the same bucket. This converts between the keys of rows and those of their packs.
 pub(super) fn key_with_table_and_tag(key: &Key, table: Table, tag: u128) -> Key {
     let mut bytes = [group_of(key), &tag.to_be_bytes()[1..]].concat();
     bytes[0] = table.byte();
     Key::from_stored(bytes)
 }
 
-/// The first tag of this tag's bucket.
+/// The lowest tag with the same first byte as `tag`. That byte is the bucket.
 pub(super) fn bucket_start(tag: u128) -> u128 {
     tag & !WITHIN_BUCKET
 }
 
-/// The last tag of this tag's bucket.
+/// The highest tag with the same first byte as `tag`. That byte is the bucket.
 pub(super) fn bucket_end(tag: u128) -> u128 {
     tag | WITHIN_BUCKET
 }
@@ -93,6 +96,7 @@ pub(super) struct Member {
 }
 
 impl Member {
+    /// Encodes a row for a pack, in two parts: the shape, which similar rows share, and the rest.
     pub(super) fn encode<T: Packed>(tag: u128, row: &T) -> Self {
         // The parts are hardly longer than the serde form. A buffer that grew would leave plaintext
         // behind.
@@ -113,15 +117,18 @@ impl Member {
         T::from_parts(self.shape(), self.rest())
     }
 
-    /// What it adds to a pack that has its shape already.
+    /// An upper bound of the bytes that this row adds to a pack that has its shape already: its
+    /// tag, the number of its shape, and the rest with its length.
     pub(super) fn size_bytes(&self) -> usize {
         TAG_BYTES + 1 + LENGTH_MAX_BYTES + self.rest.len()
     }
 
+    /// The encoded part that similar rows share, such as the names of their fields.
     fn shape(&self) -> &[u8] {
         &self.bytes[self.shape.clone()]
     }
 
+    /// The encoded part that belongs to this row alone, such as its values.
     fn rest(&self) -> &[u8] {
         &self.bytes[self.rest.clone()]
     }
@@ -137,7 +144,8 @@ pub(super) struct Pack {
 }
 
 impl Pack {
-    /// `None` if this is no pack.
+    /// Parses the plaintext of a pack into its rows, which stay encoded and point into `plain`.
+    /// `None` if it is malformed.
     pub(super) fn decode(plain: &Plaintext) -> Option<Self> {
         let mut unread = plain.strip_prefix(&VERSION)?;
         let first = take_tag(&mut unread)?;
@@ -172,12 +180,14 @@ impl Pack {
         self.members.binary_search_by_key(&tag, |member| member.tag)
     }
 
-    /// Encodes it as packs that are small enough, and passes each one on with its last tag.
+    /// Encodes the pack, whose range of tags ends at `last`, as one or more packs within the size
+    /// limit. `store` is called with the last tag and the plaintext of each.
     pub(super) fn encode_split(&self, last: u128, store: &mut impl FnMut(u128, &[u8])) {
         encode_members(self.first_tag, &self.members, last, store);
     }
 }
 
+/// Reads a big-endian tag from the front of `unread`. `None` if too few bytes are left.
 fn take_tag(unread: &mut &[u8]) -> Option<u128> {
     let bytes = unread.split_off(..TAG_BYTES)?;
     Some(u128::from_be_bytes(bytes.try_into().ok()?))
@@ -192,8 +202,9 @@ fn take_part_range(plain: &[u8], unread: &mut &[u8]) -> Option<Range<usize>> {
     Some(start..start + length)
 }
 
-/// Encodes the members that cover the tags from `first` to `last`, halving them until each pack is
-/// small enough.
+/// Encodes `members` as a pack that covers the tags from `first` to `last`, and calls `store` with
+/// its last tag and its plaintext. If the pack would be too large, each half is encoded in the same
+/// way.
 fn encode_members(
     first: u128,
     members: &[Member],
@@ -224,6 +235,7 @@ fn encode_members(
     store(last, &plain);
 }
 
+/// Appends `part` with a length prefix.
 fn push_part(plain: &mut Vec<u8>, part: &[u8]) {
     encode_into(&part.len(), plain);
     plain.extend_from_slice(part);
@@ -245,7 +257,8 @@ fn size_upper_bound(members: &[Member]) -> usize {
     size_bytes
 }
 
-/// The number of a shape, and the shape itself if it is new.
+/// Looks a shape up among those that a pack has so far, and adds it if it is new. Returns its
+/// index, and the shape itself if it is new and so has to be written out.
 fn intern_shape<'p>(shape: &'p [u8], shapes: &mut Vec<&'p [u8]>) -> (usize, Option<&'p [u8]>) {
     if let Some(number) = shapes.iter().position(|known| *known == shape) {
         return (number, None);

@@ -39,7 +39,8 @@ pub(crate) struct SharedKind {
 }
 
 impl SharedKind {
-    /// Notes that this step adds, changes or removes an item.
+    /// Records that this step adds, changes or removes the item with this id, so that a shard
+    /// publishes it to the company's other shards.
     pub(crate) fn note_changed(&self, tx: &mut Tx<'_>, id: &str) {
         tx.changed_shared_items.push(self.item_name(id));
     }
@@ -50,8 +51,8 @@ impl SharedKind {
     }
 }
 
-/// Reads an item's bytes. What an older program left out reads as zero, and what a newer one
-/// appended is ignored.
+/// Decodes an item that a company's shards share. Fields that an older program left out read as
+/// zero, and those that a newer one appended are ignored.
 pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> StepResult<T> {
     if let Ok(item) = codec::decode_row(bytes) {
         return Ok(item);
@@ -69,13 +70,15 @@ pub(crate) const UNREADABLE: StepError = StepError::Misbehaved(Misbehaviour::Mal
 /// Where a step leaves the names of the shared items that it changed, before its reply is sent.
 pub type ChangedNames = Arc<OnceLock<Vec<String>>>;
 
-/// The row of a home that has run as a shard.
+/// The row that makes a home one of a company's shards. It is written when the home first runs as
+/// one.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct ShardMembership {
     pub shard: u8,
-    /// Whether all records that it had before are marked for publishing.
+    /// Whether all records that the home had before it became a shard are queued for publishing to
+    /// the other shards.
     pub is_listed: bool,
-    /// The last record that is marked.
+    /// The cursor of that work: the last record that was queued.
     pub after: Option<Vec<u8>>,
 }
 
@@ -93,8 +96,8 @@ pub(crate) fn load_shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
     Ok(membership.map(|membership| membership.shard))
 }
 
-/// An id with this home's shard as its last byte, by which any of the company's gateways finds its
-/// home.
+/// Replaces the last byte of `id` with this home's shard number, so that any of the company's
+/// gateways can route by the id. In a home that is not a shard, the id stays as it is.
 pub(crate) fn with_shard_byte<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
     let mut bytes: [u8; 16] = id.into();
     if let Some(number) = load_shard(tx)? {

@@ -28,7 +28,9 @@ pub struct ShownIdRow {
 
 impl Coded for ShownIdRow {}
 
-/// Enters an id that a peer chose into an index. Returns the id under which it is shown.
+/// Adds the id of a case, which a peer chose, to the index with the key prefix `index`. Returns the
+/// id under which people see the case. That is `id` itself, or a random one if another id in the
+/// index has the same first eight letters.
 pub(crate) fn register(
     tx: &mut Tx<'_>,
     index: Key,

@@ -204,6 +204,7 @@ impl View for Overlay<'_> {
         }
     }
 
+    /// Scans the stored rows, and merges the batch's puts and deletions into them.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         // Appending a zero gives the first key after `after`.
         let start = match after {
@@ -241,6 +242,7 @@ impl View for Overlay<'_> {
         Ok(rows.into_iter().take(limit).collect())
     }
 
+    /// Lets the underlying view count the rows, unless the batch writes under `prefix`.
     fn count(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<usize> {
         match self.above.writes.range(prefix.to_vec()..).next() {
             Some((key, _)) if key.starts_with(prefix) => Ok(self.scan(prefix, after, limit)?.len()),

@@ -310,6 +310,7 @@ impl Key {
         Self(vec![table.byte(), bucket])
     }
 
+    /// Concatenates the table's byte and `parts`.
     fn from_parts(table: Table, parts: &[&[u8]]) -> Self {
         let mut bytes = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
         bytes.push(table.byte());
@@ -338,13 +339,15 @@ impl Key {
         self
     }
 
-    /// The id that it ends with.
+    /// The last sixteen bytes of the key, which are an id or a tag. They are zeros if the key is
+    /// shorter.
     #[must_use]
     pub fn last_id(&self) -> [u8; 16] {
         self.0.last_chunk().copied().unwrap_or_default()
     }
 
-    /// Its bucket.
+    /// The row's bucket, which selects the key that seals it. It is the byte after the table's, or
+    /// 0 if there is none.
     #[must_use]
     pub fn bucket(&self) -> u8 {
         Self::bucket_of(&self.0).unwrap_or(0)
@@ -367,7 +370,8 @@ impl Key {
         bytes
     }
 
-    /// The selector's index, in a key of the tables of field keys or due fields.
+    /// The index of a selector within its grant, from a key that starts with the grant's id: a
+    /// [`Key::field_key`] or a [`Key::due`].
     pub(crate) fn selector_index(&self) -> u16 {
         u16::from_be_bytes([self.0[17], self.0[18]])
     }
@@ -427,44 +431,49 @@ impl Key {
         self.u64_at(16)
     }
 
-    /// The record's tag in a [`Key::record_about`].
+    /// The blinded name of the record that a [`Key::record_about`] points to. It follows the peer's
+    /// id (16 bytes) and the kind (8).
     #[must_use]
     pub fn indexed_record_tag(&self) -> [u8; 16] {
         self.id_at(24)
     }
 
-    /// The key of the record that a [`Key::record_about`] points to.
+    /// The key of the record that a [`Key::record_about`] points to. That index key consists of the
+    /// peer's id (16 bytes), the blinded kind (8) and the record's tag.
     #[must_use]
     pub fn indexed_record_key(&self) -> Self {
         let kind = self.u64_at(16).to_be_bytes();
         Self::record(kind, self.indexed_record_tag())
     }
 
-    /// The record's pseudonym in a [`Key::cell`].
+    /// The record's pseudonym in a [`Key::cell`]. It follows the grant's id (16 bytes) and the
+    /// selector's index (2).
     #[must_use]
     pub fn cell_pseudonym(&self) -> Pseudonym {
         self.id_at(18).into()
     }
 
-    /// The time in a [`Key::deadline`] or a [`Key::call_end`].
+    /// The time in a [`Key::deadline`] or a [`Key::call_end`]. It follows the bucket's byte.
     #[must_use]
     pub fn deadline_at(&self) -> Timestamp {
         Timestamp::from_millis(self.u64_at(1))
     }
 
-    /// The id of the case in a [`Key::deadline`].
+    /// The id of the case in a [`Key::deadline`]. It follows the bucket's byte and the time (8
+    /// bytes).
     #[must_use]
     pub fn deadline_case_id(&self) -> [u8; 16] {
         self.id_at(9)
     }
 
-    /// The time in a [`Key::download_due`].
+    /// The time in a [`Key::download_due`]. It follows the download's id (16 bytes) and a marker
+    /// byte.
     #[must_use]
     pub fn due_at(&self) -> Timestamp {
         Timestamp::from_millis(self.u64_at(17))
     }
 
-    /// The position in a [`Key::feed`].
+    /// The position in a [`Key::feed`]. It follows the bucket's byte.
     #[must_use]
     pub fn feed_position(&self) -> u64 {
         self.u64_at(1)

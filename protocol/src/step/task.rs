@@ -52,10 +52,12 @@ impl<T: Task> AnyTask for T {
         Ok(Box::new(self.run(tx)?))
     }
 
+    /// Whether the task may write on a full disk, because revoking depends on it.
     fn may_use_reserve(&self) -> bool {
         T::MAY_USE_RESERVE
     }
 
+    /// Whether the task's answer waits for the peers that it wrote entries for.
     fn awaits_delivery(&self) -> bool {
         T::AWAITS_DELIVERY
     }

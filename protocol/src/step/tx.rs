@@ -152,7 +152,8 @@ pub enum RecordChange {
     Gift(RelationshipId, Kind),
 }
 
-/// The transaction of one step. Reads see its own pending writes.
+/// The transaction of one step. Reads see its own pending writes. The engine creates one for each
+/// event, and [`Tx::finish`] turns it into the writes and effects for the driver.
 pub struct Tx<'a> {
     view: &'a dyn View,
     vault: &'a Vault,
@@ -207,6 +208,8 @@ impl PlaintextCache {
         self.0.borrow().get(key.as_bytes()).cloned()
     }
 
+    /// Caches a row's plaintext, or replaces the cached one. A further row is left out once the
+    /// cache is full.
     fn insert(&self, key: &Key, plain: Plaintext) {
         let mut rows = self.0.borrow_mut();
         if let Some(former) = rows.get_mut(key.as_bytes()) {
@@ -222,7 +225,7 @@ impl PlaintextCache {
 }
 
 impl<'a> Tx<'a> {
-    /// A step over `view` that has written nothing.
+    /// Begins a transaction over the rows of `view`, which are sealed under the keys of `vault`.
     pub fn new(view: &'a dyn View, vault: &'a Vault, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
         Self {
             view,
@@ -285,23 +288,24 @@ impl<'a> Tx<'a> {
         std::mem::take(&mut self.peers_with_news)
     }
 
-    /// Leaves a note for the engine.
+    /// Queues a change that affects the engine's state in memory. The engine collects these with
+    /// [`Self::take_notes`].
     pub(crate) fn note(&mut self, note: Note) {
         self.notes.push(note);
     }
 
-    /// The notes that were left since this was last called.
+    /// Takes the changes to the engine's state in memory that were queued since the last call.
     pub fn take_notes(&mut self) -> Vec<Note> {
         std::mem::take(&mut self.notes)
     }
 
-    /// Notes that a record has changed.
+    /// Records that this step changed one of our records, so that the search index is updated.
     pub(crate) fn note_record_changed(&mut self, record: &RecordPath) {
         self.changed_records
             .push(RecordChange::Record(record.clone()));
     }
 
-    /// Notes that this step stored a job.
+    /// Records that this step stored a background job, so that the engine runs it.
     pub(crate) fn note_job(&mut self) {
         self.started_job = true;
     }
@@ -319,7 +323,8 @@ impl<'a> Tx<'a> {
         (self.written_key_count(), self.written_bytes())
     }
 
-    /// The number of keys written so far. A packed row counts without its pack.
+    /// The number of keys written so far. A row that is stored in a pack counts as one, and the
+    /// pack does not count.
     #[must_use]
     pub fn written_key_count(&self) -> usize {
         self.batch.len() + self.packs.written_rows
@@ -331,13 +336,15 @@ impl<'a> Tx<'a> {
         self.batch.size_bytes() + self.packs.written_bytes
     }
 
-    /// The bytes by which single reads and writes of this step exceeded [`LIGHT_ROWS_BYTES`]. A
-    /// small entry can cause such work again and again, once its sender has made the rows large or
-    /// many.
+    /// A measure of this step's expensive work: the sum of the bytes by which single reads and
+    /// writes exceeded [`LIGHT_ROWS_BYTES`]. Callers limit it, because a small entry can cause such
+    /// work again and again, once its sender has made the rows large or many.
     pub(crate) fn heavy_bytes(&self) -> usize {
         self.heavy_bytes.get()
     }
 
+    /// Adds the part of one read or write that exceeds [`LIGHT_ROWS_BYTES`] to the step's measure
+    /// of expensive work.
     fn count_heavy_bytes(&self, bytes: usize) {
         let excess = bytes.saturating_sub(LIGHT_ROWS_BYTES);
         self.heavy_bytes
@@ -368,7 +375,7 @@ impl<'a> Tx<'a> {
         self.effects.push(effect);
     }
 
-    /// Answers a command after the commit.
+    /// Queues the answer to a command for after the commit. It reports no deliveries to peers.
     pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
         self.push_effect(Effect::Reply {
             ticket,
@@ -391,7 +398,8 @@ impl<'a> Tx<'a> {
         std::mem::take(&mut self.erased)
     }
 
-    /// Notes that a relationship has something new to send.
+    /// Records that there is something new to send to a peer, so that the engine syncs with it or
+    /// dials it.
     pub fn note_has_news(&mut self, relationship: RelationshipId) {
         self.peers_with_news.insert(relationship);
     }
@@ -471,18 +479,20 @@ impl<'a> Tx<'a> {
         self.put_encoded(key, Zeroizing::new(row.encode()));
     }
 
+    /// Seals and writes an encoded row, and caches its plaintext for later reads in this step.
     fn put_encoded(&mut self, key: &Key, plain: Zeroizing<Vec<u8>>) {
         self.count_heavy_bytes(plain.len());
         self.seal_and_put(key, &plain);
         self.written_cache.insert(key, Rc::new(plain));
     }
 
+    /// Seals a row under its bucket's key, and adds it to the pending writes. It updates no cache.
     fn seal_and_put(&mut self, key: &Key, plain: &[u8]) {
         let stored = seal_row(self.vault, key.as_bytes(), plain, self.rng);
         self.batch.put(key.as_bytes().to_vec(), stored);
     }
 
-    /// Writes a row as it is.
+    /// Writes a row without sealing it, for content that is sealed already or empty.
     pub fn put_raw(&mut self, key: &Key, stored: Vec<u8>) {
         self.written_cache.remove(key);
         self.batch.put(key.as_bytes().to_vec(), stored);
@@ -501,6 +511,7 @@ impl<'a> Tx<'a> {
         Ok(())
     }
 
+    /// Decrypts the stored bytes of the row with this key.
     fn open(&self, key: &Key, stored: &[u8]) -> StoreResult<Plaintext> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
@@ -517,18 +528,21 @@ impl<'a> Tx<'a> {
         Ok(true)
     }
 
-    /// Whether the vault holds a bucket's old key beside the one that replaces it.
+    /// Whether a rotation of this bucket's key is under way, so that the vault holds both its old
+    /// and its new key.
     #[must_use]
     pub(crate) fn holds_old_key(&self, bucket: u8) -> bool {
         self.vault.bucket(bucket).previous().is_some()
     }
 
-    /// Signs with the identity of a seed.
+    /// Signs `bytes` with the Ed25519 key of `seed`, which the vault caches. `domain` is the
+    /// signature's domain separator.
     pub(crate) fn sign(&self, seed: &[u8; 32], domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         self.vault.sign(seed, domain, bytes)
     }
 
-    /// The blinded name of a record.
+    /// A keyed hash of a record's path, which replaces the path in store keys so that they reveal
+    /// no names.
     #[must_use]
     pub fn record_tag(&self, record: &RecordPath) -> [u8; 16] {
         // No part holds a zero byte, so that parts cannot run into each other.
@@ -537,56 +551,58 @@ impl<'a> Tx<'a> {
         hmac16(self.vault.index_key(), &[b"record", &[0], kind, &[0], id])
     }
 
-    /// The blinded name of a kind.
+    /// A keyed hash of a kind's name, which replaces the name in store keys.
     #[must_use]
     pub fn kind_tag(&self, kind: &Kind) -> [u8; 8] {
         truncate_tag(self.tag(b"kind", kind.as_str()))
     }
 
-    /// The blinded name of a field.
+    /// A keyed hash of a field's name, which replaces the name in store keys.
     #[must_use]
     pub(crate) fn field_tag(&self, field: &FieldName) -> [u8; 8] {
         truncate_tag(self.tag(b"field", field.as_str()))
     }
 
-    /// The blinded form of a selector.
+    /// A keyed hash of a selector, which replaces it in store keys.
     #[must_use]
     pub fn selector_tag(&self, selector: &Selector) -> [u8; 16] {
         self.tag(b"selector", &selector.text())
     }
 
-    /// The blinded form of a petname.
+    /// A keyed hash of a petname, which replaces it in store keys.
     #[must_use]
     pub fn petname_tag(&self, petname: &str) -> [u8; 16] {
         self.tag(b"petname", petname)
     }
 
-    /// The blinded form of the name by which a scanner calls an invitation or a counter code.
+    /// A keyed hash, for store keys, of the name by which a scanner refers to an invitation or a
+    /// counter code.
     pub(crate) fn invitation_tag(&self, name: &[u8; 16]) -> [u8; 16] {
         hmac16(self.vault.index_key(), &[b"invitation", &[0], name])
     }
 
-    /// The blinded form of the reason for a read.
+    /// A keyed hash, for store keys, of the reason that a holder gives for reading a lent value.
     pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
         self.tag(b"reason", reason)
     }
 
-    /// The blinded name of an employee or a key.
+    /// A keyed hash, for store keys, of the name of an employee or an API key.
     pub(crate) fn actor_tag(&self, name: &str) -> [u8; 16] {
         self.tag(b"actor", name)
     }
 
-    /// The blinded name of an item that a company's shards share.
+    /// A keyed hash, for store keys, of the name of an item that a company's shards share.
     pub(crate) fn shared_tag(&self, name: &str) -> [u8; 16] {
         self.tag(b"shared", name)
     }
 
-    /// The blinded form of a file's fingerprint.
+    /// A keyed hash, for store keys, of a file's fingerprint, which is its SHA-256 in hex.
     pub(crate) fn file_tag(&self, fingerprint: &str) -> [u8; 16] {
         self.tag(b"file", fingerprint)
     }
 
-    /// This home's name in its company's mirror.
+    /// The id under which this home writes to its company's mirror. It is derived from the vault's
+    /// index key.
     pub(crate) fn writer_tag(&self) -> [u8; 16] {
         self.tag(b"mirror", "")
     }
@@ -598,8 +614,8 @@ impl<'a> Tx<'a> {
         truncate_tag(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
     }
 
-    /// The blinded form of a record's identifier. `within` separates equal identifiers in rows
-    /// about different people.
+    /// A keyed hash, for store keys, of a `text` by which an import recognises a record of this
+    /// kind. `within` separates equal identifiers in rows about different people.
     #[must_use]
     pub(crate) fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();
@@ -622,6 +638,8 @@ fn truncate_tag(tag: [u8; 16]) -> [u8; 8] {
     *half
 }
 
+/// The padding of the row with this store key. Only tables that hold values are padded, to hide
+/// their lengths.
 fn padding_for(key: &[u8]) -> Padding {
     match Table::from_key(key).map(Table::sealing) {
         Some(Sealing::Padded) => Padding::Padme,
@@ -629,7 +647,8 @@ fn padding_for(key: &[u8]) -> Padding {
     }
 }
 
-/// Seals a row under the newest key of its bucket.
+/// Seals a row under the newest key of its bucket, with its store `key` as AAD. The result starts
+/// with the generation of the bucket's key, so that a reader knows which one to use.
 pub(crate) fn seal_row(
     vault: &Vault,
     key: &[u8],
@@ -649,7 +668,8 @@ pub(crate) fn seal_row(
     )
 }
 
-/// Opens a stored row without decoding it: the generation of its key, and its plaintext.
+/// Decrypts a stored row without decoding it. Returns the generation of the bucket's key that
+/// sealed it, and its plaintext.
 pub fn open_row(
     vault: &Vault,
     key: &[u8],
@@ -669,7 +689,7 @@ pub fn open_row(
     Ok((generation, plain))
 }
 
-/// Opens one stored row.
+/// Decrypts and decodes one stored row.
 ///
 /// # Errors
 /// [`StoreFault::Damaged`] if it does not open or is not of this type.
@@ -678,6 +698,7 @@ pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> StoreResult
     decode(key, &plain)
 }
 
+/// Decodes a row's plaintext. `key` only serves to name the table if the row is damaged.
 fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> StoreResult<T> {
     crate::model::codec::decode_row(plain).map_err(|_| unreadable_row_fault(key))
 }

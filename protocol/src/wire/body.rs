@@ -488,6 +488,7 @@ fn is_valid_selection(selectors: &[Selector]) -> bool {
 
 impl WithinLimits for Profile {
     fn is_within_limits(&self) -> bool {
+        // `mailbox` has to name one of the 64 gossip topics for hints.
         has_at_most(&self.name, PETNAME_MAX_BYTES)
             && self.addresses.len() <= ADDRESSES_MAX
             && self
@@ -643,13 +644,15 @@ pub struct CellContext<'a> {
 }
 
 impl CellContext<'_> {
-    /// The AAD of a cell in this context.
+    /// The associated data (AAD) with which a cell is sealed and opened, so that it opens for no
+    /// other grant, field or version.
     #[must_use]
     pub fn aad(&self) -> Vec<u8> {
         self.aad_with_selector_text(&self.selector.text_parts().map(str::as_bytes))
     }
 
-    /// Like [`Self::aad`], from the selector's text in one or more pieces.
+    /// Like [`Self::aad`], for a caller that already has the selector's text, in one or more
+    /// pieces.
     pub(crate) fn aad_with_selector_text(&self, selector: &[&[u8]]) -> Vec<u8> {
         #[cfg(test)]
         assert_eq!(
@@ -672,7 +675,9 @@ impl CellContext<'_> {
     }
 }
 
-/// The AAD that binds a body or a payload to its position in a log.
+/// The AAD that binds an entry's body or payload to its position in a log. `part` names which of
+/// the two is sealed, `relationship` is the hash of the pairing handshake, and `previous` the hash
+/// of the preceding header.
 #[must_use]
 pub fn entry_aad(
     part: &'static [u8],

@@ -24,7 +24,8 @@ pub struct FetchRequest<'a> {
 }
 
 impl FetchRequest<'_> {
-    /// Answers with an invitation. `None` if the receiver is no usable key.
+    /// Answers the scanner of a counter code with an invitation, sealed to the scanner's fresh key
+    /// and signed with the code's `key`. `None` if the scanner's key is unusable.
     pub fn issue(
         &self,
         key: &SigningIdentity,
@@ -52,7 +53,8 @@ impl FetchRequest<'_> {
         })
     }
 
-    /// Answers that the code was withdrawn.
+    /// Answers that the counter code was withdrawn. The code's `key` signs that for this request
+    /// alone.
     #[must_use]
     pub fn answer_withdrawn(&self, key: &SigningIdentity) -> PairAnswer {
         PairAnswer::Withdrawn {
@@ -62,6 +64,8 @@ impl FetchRequest<'_> {
         }
     }
 
+    /// The bytes that the code's key signs in an answer. They include the scanner's fresh key, so
+    /// the answer can't be replayed. Both arguments are empty for a withdrawn code.
     fn bytes_to_sign(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
         [
             &self.code[..],
@@ -72,6 +76,8 @@ impl FetchRequest<'_> {
         .concat()
     }
 
+    /// The key and the AAD that seal the invitation, given the secret that X-Wing encapsulated for
+    /// the scanner.
     fn sealing_key_and_aad(&self, shared: &SecretKey) -> (SecretKey, Vec<u8>) {
         (
             shared.derive(b"allod/code/seal/1"),
@@ -100,12 +106,12 @@ impl FetchRequest<'_> {
     }
 }
 
-/// Reads the answer to the `FetchRequest` of this code, whose receiver was the public key of
-/// `secret`.
+/// Verifies a company's answer to our scan of its counter code, and returns the invitation in it.
+/// `secret` is the X-Wing key whose public half we sent in the request.
 ///
 /// # Errors
-/// Why there is no invitation. Whatever should be signed by the code's key and is not is
-/// [`Refusal::CodeNotProved`].
+/// The reason why there is no invitation. It is [`Refusal::CodeNotProved`] if the answer lacks a
+/// valid signature by the code's key, or does not open.
 pub fn open_fetch_answer(
     code: &CounterCode,
     secret: XWingSecret,

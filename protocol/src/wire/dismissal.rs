@@ -17,13 +17,13 @@ impl Dismissal {
     pub const KIND: u16 = 1_000;
     const PREFIX: &[u8] = b"allod/dismissal/1";
 
-    /// The time until the next call.
+    /// How long the dismissed peer should wait before it dials again.
     #[must_use]
     pub fn delay(self) -> Duration {
         Duration::from_secs(self.seconds.into())
     }
 
-    /// The plaintext of its message.
+    /// The plaintext that a session sends in place of a sync message.
     #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
         [Self::PREFIX, &self.seconds.to_le_bytes()].concat()

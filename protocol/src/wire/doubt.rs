@@ -36,7 +36,7 @@ pub enum Objection {
 impl Objection {
     const PREFIX: &[u8] = b"allod/objection/1";
 
-    /// The plaintext of its message.
+    /// The plaintext that a session sends in place of a sync message.
     #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
         [Self::PREFIX, &[self as u8]].concat()

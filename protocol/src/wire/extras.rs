@@ -134,7 +134,11 @@ impl Extras {
         }
     }
 
-    /// Reads what follows the parts of a body of this kind.
+    /// Decodes the extras that follow the fields of an entry's body. They are optional parts, in
+    /// ascending order of their numbers.
+    ///
+    /// An unknown even number is [`DecodeError::Unknown`], since the reader must not ignore it. An
+    /// unknown odd one is kept and not checked.
     pub(crate) fn decode(kind: u16, mut bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut extras = Self::default();
         while !bytes.is_empty() {
@@ -185,7 +189,8 @@ impl Extras {
             .all(|(number, bytes)| is_valid(kind, *number, bytes) != Some(false))
     }
 
-    /// The numbers that a reader has to know.
+    /// The even numbers among these extras. A reader that does not know one of them must treat the
+    /// whole body as unreadable.
     pub(crate) fn required_numbers(&self) -> impl Iterator<Item = u16> {
         self.0.keys().copied().filter(|number| is_even(*number))
     }
@@ -195,6 +200,8 @@ fn is_even(number: u16) -> bool {
     number & 1 == 0
 }
 
+/// Decodes one extra. `None` unless it is canonical, takes all of `bytes`, and is within its
+/// limits.
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
     let extra: T = codec::decode_prefix(&mut bytes).ok()?;
     (bytes.is_empty() && extra.is_within_limits()).then_some(extra)
@@ -251,7 +258,8 @@ impl DomainProof {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/domain/1";
 
-    /// What the domain's key signs.
+    /// The bytes that the domain's key signs. `tag` is the hash of the pairing handshake and `role`
+    /// the signer's role in it, so the proof holds for only one side of one relationship.
     #[must_use]
     pub fn statement(&self, tag: &Hash, role: Role) -> Vec<u8> {
         [
@@ -263,7 +271,9 @@ impl DomainProof {
         .concat()
     }
 
-    /// Whether it was signed for this side of this relationship.
+    /// Whether the proof's own key signed it for the side with this `role`, in the relationship
+    /// whose pairing handshake has the hash `tag`. This does not show that the domain names that
+    /// key.
     #[must_use]
     pub(crate) fn is_signed_for(&self, tag: &Hash, role: Role) -> bool {
         let key = VerifyKey::from_bytes(self.key);
@@ -309,7 +319,8 @@ impl RestoreProof {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/restore/1";
 
-    /// Signs the offer of one side of a relationship.
+    /// Signs the announcement of our new log, `offer`, with the key that was generated for this
+    /// restore. `tag` is the hash of the pairing handshake, and `role` our role in it.
     #[must_use]
     pub fn new(signer: &SigningIdentity, tag: &Hash, role: Role, offer: &LogOffer) -> Self {
         let signature = signer.sign(Self::SIGNATURE_DOMAIN, &Self::statement(tag, role, offer));
@@ -319,8 +330,9 @@ impl RestoreProof {
         }
     }
 
-    /// What the restore's key signs. A later backup holds the signature and the log's id, but not
-    /// its chain value.
+    /// The bytes that the restore's key signs: the hash of the pairing handshake (`tag`), the
+    /// signer's role, and the new log's id and hashed chain value. A later backup holds the
+    /// signature and the id but not the chain value, so its thief can't reuse the proof.
     #[must_use]
     pub fn statement(tag: &Hash, role: Role, offer: &LogOffer) -> Vec<u8> {
         [
@@ -332,7 +344,8 @@ impl RestoreProof {
         .concat()
     }
 
-    /// Whether it was signed for this offer of this side of this relationship.
+    /// Whether the proof's own key signed this announcement of a new log, for the side with this
+    /// `role` in the relationship whose pairing handshake has the hash `tag`.
     #[must_use]
     pub(crate) fn is_signed_for(&self, tag: &Hash, role: Role, offer: &LogOffer) -> bool {
         let key = VerifyKey::from_bytes(self.key);
@@ -366,14 +379,17 @@ impl LiveProof {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/live/1";
 
-    /// Signs as one side of a relationship. `logs` are the writer's new log and the reader's.
+    /// Signs the two new logs with our `live` key, which is in no backup and so proves that we were
+    /// not restored. `logs` are our new log and the peer's. `tag` is the hash of the pairing
+    /// handshake, and `role` our role in it.
     #[must_use]
     pub fn new(live: &SigningIdentity, tag: &Hash, role: Role, logs: [LogId; 2]) -> Self {
         let statement = Self::statement(tag, role, logs);
         Self(live.sign(Self::SIGNATURE_DOMAIN, &statement).to_vec())
     }
 
-    /// What the live key signs.
+    /// The bytes that the live key signs: the hash of the pairing handshake (`tag`), the signer's
+    /// role in it, and the ids of both new logs.
     #[must_use]
     pub fn statement(tag: &Hash, role: Role, [writer_log, reader_log]: [LogId; 2]) -> Vec<u8> {
         [
@@ -385,7 +401,8 @@ impl LiveProof {
         .concat()
     }
 
-    /// Whether this key signed it for these logs.
+    /// Whether the peer's `live` key, which is in no backup, signed these logs: the peer's new one,
+    /// then ours. `tag` is the hash of the pairing handshake, and `role` the peer's role in it.
     pub(crate) fn is_signed_for(
         &self,
         live: &VerifyKey,
@@ -417,8 +434,8 @@ impl WithinLimits for CounterList {
     }
 }
 
-/// Those of the grants in a device's state that their holders have not received, or whose
-/// revocation they have not.
+/// An extra on the state that a person's device sends to another. It lists the grants whose holders
+/// have not received the grant, or its revocation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UndeliveredGrants(pub Vec<UndeliveredGrant>);
 
@@ -580,8 +597,8 @@ pub struct NamedRecipient {
     pub selectors: Vec<u16>,
 }
 
-/// Whether a recipient may have this name. It ends a line of a grant's signed statement, so it must
-/// not be able to begin another.
+/// Whether a recipient, a third party that gets lent values, may have this name. The name ends a
+/// line of a grant's signed statement, so a line break in it could forge another line.
 pub(crate) fn is_recipient_name(text: &str) -> bool {
     (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
 }

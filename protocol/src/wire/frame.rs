@@ -70,7 +70,8 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// Its bytes. They read back only if its body is within its limit.
+    /// Encodes the frame. It does not check the body's length, so [`Self::decode`] refuses the
+    /// result if that is over the limit.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut bytes = VERSION.to_le_bytes().to_vec();
@@ -97,6 +98,8 @@ impl Frame {
             return Err(DecodeError::TooLarge);
         }
 
+        // Only `Open` lacks the receiver's name for the link, and only `Close` may lack the
+        // sender's.
         let is_receiver_valid = (to == LinkEnd::NONE) == (part == Part::Open);
         let is_sender_valid = from != LinkEnd::NONE || part == Part::Close;
         if !is_receiver_valid || !is_sender_valid {

@@ -128,7 +128,8 @@ pub struct WireEntry {
 }
 
 impl WireEntry {
-    /// Its size in a message, in bytes.
+    /// About how many bytes the entry takes in a message. The 16 allow for the length prefixes of
+    /// its four parts.
     #[must_use]
     pub fn size_bytes(&self) -> usize {
         self.header.len() + self.signature.len() + self.body.len() + self.payload.len() + 16
@@ -174,6 +175,7 @@ impl LogHead {
     const BYTES: usize = 74;
     const VERSION: u16 = 1;
 
+    /// The bytes that are signed, in the fixed layout of a head.
     fn to_bytes(self) -> [u8; Self::BYTES] {
         let mut bytes = [0; Self::BYTES];
         bytes[0..2].copy_from_slice(&Self::VERSION.to_le_bytes());
@@ -191,7 +193,7 @@ impl LogHead {
         self.sign_with(|domain, bytes| identity.sign(domain, bytes))
     }
 
-    /// Signs it with the given function.
+    /// Signs the head by calling `sign` with the domain separator and the bytes to sign.
     pub(crate) fn sign_with(
         self,
         sign: impl FnOnce(&'static str, &[u8]) -> [u8; 64],

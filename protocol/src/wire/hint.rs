@@ -39,7 +39,9 @@ pub fn hour(at: Timestamp) -> u64 {
     at.as_millis() / 3_600_000
 }
 
-/// The tag of a relationship's hints in one hour, from the side with this role in the pairing.
+/// The tag by which the receiver of a gossip hint finds the relationship. It depends on the hour,
+/// counted from 1970, and on the sender's role in the pairing. Nobody without `hint_key` can link
+/// two tags.
 #[must_use]
 pub fn tag(hint_key: &SecretKey, hour: u64, sender: Role) -> [u8; 16] {
     hmac16(
@@ -52,6 +54,7 @@ pub fn tag(hint_key: &SecretKey, hour: u64, sender: Role) -> [u8; 16] {
     )
 }
 
+/// The MAC over a hint's tag and expiry, which keeps somebody who saw a hint from forging another.
 fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
     hmac16(
         hint_key,
@@ -63,7 +66,8 @@ fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
     )
 }
 
-/// The hint that one side sends at this moment.
+/// Builds a hint, the gossip message that asks a peer to sync. `sender` is our role in the pairing.
+/// The hint expires five minutes after `now`.
 #[must_use]
 pub fn encode(hint_key: &SecretKey, sender: Role, now: Timestamp) -> Vec<u8> {
     let tag = tag(hint_key, hour(now), sender);
@@ -95,8 +99,8 @@ pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
     is_fresh(expires, now).then_some(hint)
 }
 
-/// Whether a hint with this expiry counts now. The sender's clock may be one lifetime ahead of
-/// ours.
+/// Whether a hint with this expiry is valid now: it has not expired, and is not dated too far
+/// ahead. The sender's clock may be one lifetime ahead of ours.
 #[must_use]
 pub(crate) fn is_fresh(expires: Timestamp, now: Timestamp) -> bool {
     expires > now && expires <= now.after(2 * LIFETIME)

@@ -41,6 +41,8 @@ pub struct KeptBinding {
 }
 
 impl KeptBinding {
+    /// The AAD of a kept message, which ties it to one relationship, one direction and the two
+    /// current logs.
     fn aad(&self) -> Vec<u8> {
         Aad::new(AAD_KIND)
             .hash(&self.tag)
@@ -56,7 +58,9 @@ impl KeptMessage {
     /// has this kind.
     pub const KIND: u16 = 1_001;
 
-    /// The bytes of its post, which replaces the earlier one with the same slot.
+    /// Seals the message for an offline peer, and returns the post for its box. At the market, the
+    /// post replaces an earlier one with the same `slot`. `forward_key` is the relationship's key
+    /// for such messages.
     pub fn seal(
         &self,
         forward_key: &SecretKey,
@@ -98,6 +102,7 @@ impl KeptMessage {
     }
 }
 
+/// Derives the key that seals kept messages from the relationship's forward key.
 fn derive_sealing_key(forward_key: &SecretKey) -> SecretKey {
     forward_key.derive(b"allod/kept-key/1")
 }

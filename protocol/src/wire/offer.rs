@@ -124,8 +124,8 @@ pub struct Criterion {
 }
 
 impl Offer {
-    /// Whether it is dated later than a wrong clock explains. It could then last for ever, and
-    /// outrank newer ones.
+    /// Whether the offer's issue date is more than a day ahead, which a wrong clock does not
+    /// explain. Such an offer could last for ever, and outrank newer ones.
     #[must_use]
     pub fn is_postdated(&self, now: Timestamp) -> bool {
         self.issued.since(now).as_secs() > 86_400
@@ -219,6 +219,8 @@ fn is_valid_name(text: &str) -> bool {
     (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
 }
 
+/// Whether an offer may hold this value as a fact or in a criterion: one short line of text, a
+/// boolean, or a canonical number.
 fn is_short_scalar(value: &Scalar) -> bool {
     match value {
         Scalar::Text(text) => {
@@ -231,7 +233,8 @@ fn is_short_scalar(value: &Scalar) -> bool {
     }
 }
 
-/// Whether it is below 10⁹, not negative, and has six decimals at most.
+/// Whether an offer may name this amount: it is below 10⁹, not negative, and has six decimals at
+/// most.
 #[must_use]
 pub fn is_valid_amount(amount: Decimal) -> bool {
     amount

@@ -73,7 +73,8 @@ enum PostHead {
 }
 
 impl Post {
-    /// Its bytes. They read back only if it is within its limits.
+    /// Encodes the post, and pads a wish, a quote or a choice to its fixed size. It checks no
+    /// limits, so [`Self::decode`] may refuse the result.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let (head, tail): (PostHead, &[u8]) = match self {
@@ -122,6 +123,8 @@ impl Post {
                 });
             }
             PostHead::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
+            // An offer on a board has to name an area. One that answers a wish is sent only inside
+            // a quote.
             PostHead::Offer(offer)
                 if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() =>
             {
@@ -188,7 +191,7 @@ pub struct Need {
 }
 
 impl Need {
-    /// The first moment at which it is over.
+    /// When the wish expires, which is at the end of its last day in UTC.
     #[must_use]
     pub fn until(&self) -> Timestamp {
         Timestamp::from_millis((u64::from(self.last_day) + 1) * 86_400_000)
@@ -210,7 +213,8 @@ impl WithinLimits for Need {
     }
 }
 
-/// Whether a wish may reveal this answer with this value.
+/// Whether a public wish may reveal this computed answer. The income is never allowed, and the
+/// value has to be a boolean, a small integer or a short text.
 fn is_allowed_in_wish(answer: ComputedAnswer, value: &Scalar) -> bool {
     let is_short = match value {
         Scalar::Boolean(_) => true,
@@ -286,7 +290,8 @@ pub struct SellerSignature {
 }
 
 impl SellerSignature {
-    /// The bytes that a domain's key signs for these parts of a message.
+    /// The bytes that a seller signs for these parts of a message. `domain` is the seller's DNS
+    /// name.
     #[must_use]
     pub fn statement(domain: &str, parts: &impl Serialize) -> Vec<u8> {
         let mut bytes = Vec::new();
@@ -294,7 +299,9 @@ impl SellerSignature {
         bytes
     }
 
-    /// Whether it names a valid domain, and its signature covers these parts.
+    /// Whether the seller's DNS name is well formed, and its key signed that name and `parts`.
+    /// `signature_domain` is the domain separator for the kind of message. This does not show that
+    /// the key belongs to the name.
     fn has_signed(&self, signature_domain: &'static str, parts: &impl Serialize) -> bool {
         if !crate::model::address::is_domain(&self.domain) {
             return false;
@@ -326,7 +333,7 @@ impl SignedOffer {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/offer/1";
 
-    /// The hash that a choice names.
+    /// The hash of the offer's post, by which a person's choice refers to the offer.
     #[must_use]
     pub fn hash(&self) -> Hash {
         Post::hash(&Post::Offer(Box::new(self.clone())).encode())
@@ -401,7 +408,8 @@ impl Quote {
     /// The domain-separation string of the signature.
     pub const SIGNATURE_DOMAIN: &'static str = "allod/quote/1";
 
-    /// Seals an offer to a wish. `None` if the wish's key is unusable.
+    /// Seals an offer so that only the owner of `wish` can read it. `None` if the wish's key is
+    /// unusable, or the offer is too long.
     pub fn seal(offer: &SignedOffer, wish: &Wish, rng: &mut dyn CryptoRng) -> Option<Envelope> {
         Envelope::seal(
             b"quote",
@@ -412,8 +420,8 @@ impl Quote {
         )
     }
 
-    /// The offer inside, if it is valid, answers this quote's wish, and is of the seller whom the
-    /// market checked.
+    /// Decrypts the offer with the wish's `secret` key. `None` unless the offer is valid, answers
+    /// this quote's wish, and has the seller who signed the quote, whom the market checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
         let offer: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
@@ -469,8 +477,9 @@ pub struct Envelope {
 }
 
 impl Envelope {
-    /// Pads a value to `size` bytes, and seals it. `None` if the key is unusable or the value is
-    /// too long.
+    /// Pads a value to `size` bytes, and seals it to the X-Wing public key `receiver`. `kind` goes
+    /// into the AAD, so that a quote can't pass for a choice. `None` if the key is unusable or the
+    /// value is too long.
     fn seal(
         kind: &[u8],
         receiver: &[u8],
@@ -501,6 +510,8 @@ impl Envelope {
         })
     }
 
+    /// Decrypts and decodes the value. `None` unless it was sealed to the public key of `secret`
+    /// with this `kind`, and padded with zeros to exactly `size` bytes.
     fn open<T: Serialize + for<'a> Deserialize<'a>>(
         &self,
         kind: &[u8],

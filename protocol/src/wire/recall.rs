@@ -36,6 +36,8 @@ pub struct RecallBinding {
 }
 
 impl RecallBinding {
+    /// The AAD of a recall or a receipt, as `kind` says. It names the relationship and which side
+    /// is the lender.
     fn aad(&self, kind: &'static [u8]) -> Vec<u8> {
         Aad::new(kind)
             .hash(&self.tag)
@@ -43,10 +45,14 @@ impl RecallBinding {
             .finish()
     }
 
+    /// The key that seals recalls and receipts. It comes from the restore psk, which every backup
+    /// of both sides has.
     fn key(&self) -> SecretKey {
         self.restore_psk.derive(b"allod/recall-key/1")
     }
 
+    /// Encodes and seals a recall or a receipt. `kind` names which, so that one can't pass for the
+    /// other.
     fn seal(&self, kind: &'static [u8], value: &impl Coded, rng: &mut dyn CryptoRng) -> Vec<u8> {
         seal(
             &self.key(),
@@ -58,6 +64,8 @@ impl RecallBinding {
         )
     }
 
+    /// Opens and decodes a recall or a receipt. `None` unless it was sealed under this binding with
+    /// this `kind`.
     fn open<T: Coded>(&self, kind: &'static [u8], sealed: &[u8]) -> Option<T> {
         let plain = open(
             &self.key(),
@@ -92,8 +100,8 @@ pub struct RecalledGrant {
     pub revoked: Revoked,
 }
 
-/// The order to end all of the lender's grants, also those that its writer does not know. It acts
-/// once.
+/// The order to end all of the lender's grants, also those that only another copy of the lender's
+/// home knows. The holder applies it only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sweep {
     /// A random id, by which the holder recognises a repetition.
@@ -102,8 +110,8 @@ pub struct Sweep {
     pub at: Timestamp,
 }
 
-/// An extra that names the writer's last sweeps. One that arrives after this entry must not end
-/// what the entry lends.
+/// An extra that names the writer's last sweeps. If one of these sweeps arrives after the entry, it
+/// must not end what the entry lends.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpentSweeps(pub Vec<Sweep>);
 
@@ -121,8 +129,8 @@ impl Recall {
     /// The domain of its signature.
     pub const SIGNATURE_DOMAIN: &str = "allod/recall/1";
 
-    /// A recall of as many of the first `grants` as fit. `sign` signs with the lender's key of the
-    /// relationship.
+    /// Builds and signs a recall. It takes `grants` from the front until the size limit is reached,
+    /// and leaves out the rest. `sign` signs with the lender's key of the relationship.
     pub fn new(
         mut grants: Vec<RecalledGrant>,
         sweep: Option<Sweep>,
@@ -156,14 +164,15 @@ impl Recall {
         [route.as_bytes().as_slice(), &sealed].concat()
     }
 
-    /// The route id by which a holder finds the relationship of these bytes.
+    /// Reads the unencrypted route id at the start of a sealed recall, by which the holder finds
+    /// the relationship.
     #[must_use]
     pub fn route(bytes: &[u8]) -> Option<RouteId> {
         bytes.first_chunk().copied().map(RouteId::from_bytes)
     }
 
-    /// Opens these bytes. `None` unless they are a recall under this binding, within its limits,
-    /// and the lender's.
+    /// Decrypts a recall, and verifies the `lender`'s signature. `None` if either fails, or if the
+    /// recall breaks a limit or names a grant twice.
     #[must_use]
     pub fn open(bytes: &[u8], binding: &RecallBinding, lender: &VerifyKey) -> Option<Self> {
         let (_, sealed) = bytes.split_first_chunk::<16>()?;
@@ -248,8 +257,8 @@ impl RecallReceipt {
         binding.seal(RECEIPT_AAD_KIND, self, rng)
     }
 
-    /// Opens these bytes. `None` unless they are the receipt of this very recall, signed with this
-    /// live key.
+    /// Decrypts the receipt of `recall`. `None` unless it has one outcome for each recalled grant,
+    /// and is signed for this very recall with `holder`, the holder's live key.
     #[must_use]
     pub fn open(
         bytes: &[u8],
@@ -266,6 +275,8 @@ impl RecallReceipt {
         (receipt.outcomes.len() == recall.loans.len()).then_some(receipt)
     }
 
+    /// The bytes that the holder signs. They include the recall's signature, so the receipt fits no
+    /// other recall.
     fn bytes_to_sign(&self, recall: &Recall, binding: &RecallBinding) -> Vec<u8> {
         let mut bytes = binding.aad(RECEIPT_AAD_KIND);
         bytes.extend(&recall.signature);

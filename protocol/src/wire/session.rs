@@ -155,7 +155,7 @@ pub struct Resumption {
 }
 
 impl Resumption {
-    /// A message that is neither an objection nor a dismissal.
+    /// A sync message, with the announcement of the sender's new log if there is one.
     #[must_use]
     pub fn new(offer: Option<LogOffer>, sync: SyncMessage) -> Self {
         Self {
@@ -192,7 +192,8 @@ impl SyncMessage {
         self.heads.is_empty() && self.have.is_empty() && self.entries.is_empty()
     }
 
-    /// Whether it is within what a message may hold.
+    /// Whether the message has at most 16 heads, 16 acknowledgements and [`ENTRIES_PER_SYNC_MAX`]
+    /// entries. This program sends one head and one acknowledgement at most.
     #[must_use]
     pub(crate) fn is_within_limits(&self) -> bool {
         self.heads.len() <= 16

@@ -18,7 +18,8 @@ pub const GRANT_CASE: u16 = 1;
 /// The case type of asks.
 pub const ASK_CASE: u16 = 2;
 
-/// The first entry of every log but a side's first.
+/// The statement after a restore, which lists its writer's open cases. It is the first entry of the
+/// new log that each side then begins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resumed {
     /// The cases that the writer knows to be open.
@@ -49,7 +50,8 @@ pub struct StatedGrant {
 }
 
 impl Resumed {
-    /// Lists as many of these cases as fit in one entry.
+    /// Builds the statement after a restore from these open cases. A case that is invalid or would
+    /// exceed the limits of one entry is left out.
     pub fn from_cases(cases: impl IntoIterator<Item = OpenCase>) -> Self {
         let mut capacity = StatementCapacity::default();
         let open = cases
@@ -59,7 +61,8 @@ impl Resumed {
         Self { open }
     }
 
-    /// Lists exactly these grants, without checking the limits.
+    /// Builds a statement after a restore that lists exactly these grants: those that its writer
+    /// has `given`, and those that it has `held`. It does not check the limits.
     #[must_use]
     pub fn from_grants(given: Vec<StatedGrant>, held: Vec<StatedGrant>) -> Self {
         let mut open = Vec::new();
@@ -110,6 +113,8 @@ impl StatementCapacity {
     /// counted.
     fn try_add(&mut self, open: &OpenCase) -> bool {
         let used = self.used.entry((open.case, open.mine)).or_default();
+        // A grant's state has a pair for each selector that is not revoked: its index, and the
+        // epoch of its key.
         let is_valid_grant =
             !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
         let fits = (open.case != GRANT_CASE || is_valid_grant)

@@ -29,7 +29,8 @@ pub struct CounterCode {
 }
 
 impl CounterCode {
-    /// Creates the code of a key.
+    /// Creates a counter code from the key that verifies its invitations, and the addresses and
+    /// boxes at which the company is reached.
     ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.

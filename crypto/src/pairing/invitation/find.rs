@@ -23,11 +23,14 @@ type Parse<T> = fn(&str) -> Result<T, InvitationError>;
 
 /// A candidate that did not parse. The one that got furthest supplies the error.
 struct FailedParse {
+    /// How far parsing got: the candidate's length, or `usize::MAX` for a valid one of a newer
+    /// version.
     rank: usize,
     error: InvitationError,
 }
 
-/// Returns the first piece of a text that `parse` accepts.
+/// Returns the first piece of a text that starts with `ALLOD:` and that `parse` accepts. If there
+/// is none, the error is that of the piece that got furthest.
 pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError> {
     if text.len() > INVITATION_SEARCHED_MAX_BYTES {
         return Err(InvitationError::TooLong);
@@ -72,7 +75,8 @@ fn strip_prefix_loosely<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
     })
 }
 
-/// Parses what follows a prefix, trying the end of each word as the end of the invitation.
+/// Parses the text that follows an `ALLOD:` prefix, trying the end of each word as the end of the
+/// invitation. A failure has a rank, which is higher the more the text looks like an invitation.
 fn parse_candidate<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
     let is_base32 = |character: char| matches!(character, 'A'..='Z' | 'a'..='z' | '2'..='7');
     let end = rest

@@ -89,7 +89,8 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
     .await
 }
 
-/// Sends an ask now. If it names both an end and a duration, the earlier end holds.
+/// Sends an ask to `peer` now, also one that was planned for a pairing. If the ask names both an
+/// end and a duration, the earlier end applies.
 pub async fn send(api: &Api, peer: String, ask: PairingAsk) -> Reply<AskedJson> {
     let PairingAsk {
         required,
@@ -123,7 +124,8 @@ pub async fn send(api: &Api, peer: String, ask: PairingAsk) -> Reply<AskedJson> 
     .await
 }
 
-/// Handles `GET /v1/asks/{id}`.
+/// Handles `GET /v1/asks/{id}`. For an open ask to us, it adds what the person needs to decide:
+/// computed answers, the terms that would apply, and similar values for the fields that are empty.
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     let (ask, mut values) = api.output(view::AskDetail { ask: id }).await?;
     let flags = AskFlagJson::from_flags(api.output(GetFlags(ask.ask.clone())).await?);
@@ -159,7 +161,9 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     Ok(detail)
 }
 
-/// Handles `POST /v1/asks/{id}/answer`.
+/// Handles `POST /v1/asks/{id}/answer`, which grants an ask. Without `only`, it lends all requested
+/// selectors except the sensitive ones. `proved` is present if the request carried the right
+/// passphrase.
 async fn answer(
     api: Api,
     proved: Option<axum::Extension<PassphraseVerified>>,

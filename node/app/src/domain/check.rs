@@ -20,7 +20,8 @@ const FIRST_RESTORE_CHECK_DELAY: Duration = Duration::from_secs(5);
 /// Timers pause while the computer sleeps, so no wait is longer than this.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
-/// Checks one claim and stores the result.
+/// Fetches the file of the domain that a peer claims, and stores whether it names the peer's key,
+/// and which addresses it lists.
 pub async fn check_claim(api: &Api, check: DomainCheck) -> Reply<()> {
     let (found, listed) = fetch(api.system().environment(), &check.claim).await;
     api.run(RecordCheck(check, found, listed)).await.map(drop)
@@ -34,7 +35,8 @@ pub async fn check_domains_forever(api: Api) {
     api.until_stopped(both).await;
 }
 
-/// Checks the claims of domains when they are due, one at a time.
+/// Checks the domains that peers claim, one at a time, whenever the engine says that one is due. It
+/// also looks again when a peer names a domain or can't be reached.
 async fn check_claims_forever(api: &Api) {
     let event_buffer = api.event_buffer();
     let mut last_event = 0;
@@ -59,7 +61,8 @@ async fn check_claims_forever(api: &Api) {
     }
 }
 
-/// Fetches the keys of restores that a domain names, and stores the result.
+/// Fetches the restore keys that a company publishes at its domain, and passes them to the engine.
+/// A published key can end the pause that follows the company's restore from a backup.
 async fn check_restore_key(api: &Api, look: KeyCheck) -> Reply<()> {
     let named = fetch_restores(api.system().environment(), &look.domain).await;
     api.run(RecordKeyCheck {
@@ -70,7 +73,8 @@ async fn check_restore_key(api: &Api, look: KeyCheck) -> Reply<()> {
     .map(drop)
 }
 
-/// Looks for the keys of restores when they are due, one at a time.
+/// Runs [`check_restore_key`] for each check when it is due, one at a time. It also looks again
+/// when a peer presents a signed restore.
 async fn check_restore_keys_forever(api: &Api) {
     let event_buffer = api.event_buffer();
     let mut last_event = 0;

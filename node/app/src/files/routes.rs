@@ -39,7 +39,8 @@ async fn keep_answer_file(
     })
 }
 
-/// Handles `GET /v1/files/{id}`.
+/// Handles `GET /v1/files/{id}`, which downloads a stored file a part at a time. The id is the
+/// file's fingerprint, or the id of an invoice that a company sent as a gift.
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
     if fingerprint.starts_with(gift::ID_PREFIX) {
         return download_invoice_original(&api, &fingerprint).await;
@@ -63,7 +64,8 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
     Ok((headers, Body::from_stream(parts)).into_response())
 }
 
-/// The original of a shop's invoice, which came in the fields of its record.
+/// Answers with the original PDF or XML of an invoice that a company sent. Its bytes are not in the
+/// file store, but split over the [`ORIGINAL_FIELDS`] of the invoice's record.
 async fn download_invoice_original(api: &Api, id: &str) -> Reply<Response> {
     let record = format!("{INVOICE_KIND}/{id}");
     let fields = api

@@ -32,7 +32,7 @@ use crate::server::{
     input::{parse_field_path, parse_kind},
 };
 
-/// The heads or records that one step reads, in a few milliseconds.
+/// The fingerprints or records that one step reads, in a few milliseconds.
 const READ_PER_STEP: usize = 500;
 /// The pause after a search for unnamed files, so that a long import causes few of them.
 const PAUSE: Duration = Duration::from_secs(10);
@@ -108,7 +108,8 @@ pub async fn store_file(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile
     Ok(stored)
 }
 
-/// Stores a file of a company's answer with a record that names it, and returns that record.
+/// Stores a file that a company sent in answer to a rights request, and writes a record that refers
+/// to it. Returns that record's path, whose id is the first half of the file's fingerprint.
 pub async fn store_answer_file(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
     let stored = store_file(api, name, bytes).await?;
     let record = format!("{ANSWER_FILE_KIND}/{}", &stored.fingerprint[..32]);
@@ -169,13 +170,13 @@ pub async fn read_file(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Whether a record names this file, even if it is not stored.
+/// Whether a record refers to the file with this fingerprint, even if the file is not stored.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Reply<bool> {
     let unnamed = filter_unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?;
     Ok(unnamed.is_empty())
 }
 
-/// Returns those of these fingerprints that no record names.
+/// Returns the fingerprints among `fingerprints` to which no record refers.
 async fn filter_unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSet<String>> {
     for kind in FILE_NAMING_KINDS {
         let mut after = None;
@@ -235,7 +236,8 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// Removes the unnamed files at once, if a record of this kind may have named one.
+/// Removes the files to which no record refers, after records of `kind` were removed (`None` means
+/// any kind). It does nothing for a kind that can't refer to files.
 pub async fn clean_up_after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     if kind.is_none_or(may_name_file) {
         remove_unnamed(api).await

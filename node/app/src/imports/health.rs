@@ -28,7 +28,9 @@ const LOADED_PER_STEP: usize = 250;
 #[derive(Default)]
 struct MergeLock(Arc<Mutex<()>>);
 
-/// Merges a file if it is such an export. The caller keeps the guard until the records are written.
+/// If `file` is an Apple Health export, replaces its records by their merge with the stored ones.
+/// It then returns a guard that keeps other such imports waiting, and which the caller holds until
+/// the records are written. Returns `None` for any other file.
 pub async fn merge(
     api: &Api,
     name: &str,
@@ -82,6 +84,8 @@ struct SeriesLoader {
 }
 
 impl SeriesLoader {
+    /// Loads one step's worth of records from the end of `remaining` into `stored`. The engine may
+    /// visit fewer than were offered, and the others remain.
     fn load_batch(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
         let start = self.remaining.len().saturating_sub(LOADED_PER_STEP);
         let loaded = scan::visit_records(

@@ -25,7 +25,8 @@ impl SingletonRow for MailImports {
     const NAME: &'static str = "imports.mailed";
 }
 
-/// Labels an import with [`BILLS`] or [`COMPANIES`], if there is an import.
+/// Remembers that the import with the id `import` came from a mail account. `what` is [`BILLS`] or
+/// [`COMPANIES`]. It does nothing if `import` is `None`.
 pub async fn record_import(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
     api.change_row(move |mailed: &mut MailImports| {
         if let Some(id) = import {

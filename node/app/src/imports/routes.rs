@@ -70,6 +70,8 @@ pub fn routes() -> Routes {
     routes!("records", [import_file, imports, undo])
 }
 
+/// Describes an item of a file that was not imported: where it is and why, in English and also as a
+/// message id with facts.
 fn skipped_json(skipped: Skipped) -> SkippedJson {
     let (position, why) =
         allod_messages::describe_skipped(Lang::English, skipped.id(), &skipped.facts().into());
@@ -82,7 +84,17 @@ fn skipped_json(skipped: Skipped) -> SkippedJson {
     }
 }
 
-/// Handles `POST /v1/import`.
+/// Handles `POST /v1/import`. It parses the file in a child process, drops the records that may not
+/// be imported, checks the rest against the stored values, and writes them.
+///
+/// - `from` names the company that sent the file, which is then trusted less.
+/// - `number` names the column with customer numbers, by which rows are linked to customers.
+/// - `me` says that one card in the file is the person's own.
+/// - `yes` allows changes to lent values. It and `replace` both accept a file that contradicts the
+///   stored values.
+/// - `ask` and `ask_number` may return a question about a table instead of importing it.
+///
+/// A file from the originals of an Allod export is stored without being parsed.
 async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply<ImportedJson> {
     let ImportFile {
         from,
@@ -119,7 +131,8 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
 
     let wants_reserved = has_own_card || kind.as_ref().is_some_and(Kind::is_reserved);
     let has_map = map.is_some();
-    // A larger file is not a paper, and is freed as soon as the child has it.
+    // The bytes are retained in case the file is a document, whose original is stored. A larger
+    // file can't be stored, and is freed as soon as the child process has it.
     let original = (file.as_ref().len() <= STORED_FILE_MAX_BYTES).then(|| file.clone());
     let options = ReadOptions {
         name,
@@ -144,6 +157,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
     };
 
     let kinds = records.kinds();
+    // The answer counts this file if it is a document, but neither a bill nor a credit note.
     let other_papers = originals::is_other_paper(format, &records).then_some(1);
     if from.is_some() {
         reject_foreign_export(format, &kinds)?;
@@ -258,7 +272,8 @@ fn reject_foreign_export(format: Format, kinds: &BTreeSet<Kind>) -> Reply<()> {
     Ok(())
 }
 
-/// Removes the person's own card from `records`, and returns it.
+/// Removes the person's own contact card from `records`, and returns it. Returns `None` only for an
+/// Allod export that has no such card.
 async fn take_own_card(
     api: &Api,
     format: Format,
@@ -320,8 +335,12 @@ pub fn strip_origins(records: &mut Records) {
     records.retain_items(|item| !item.fields.is_empty());
 }
 
-/// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a
-/// stranger's renamed export, made to change a rule or the address to which a letter goes.
+/// Removes from `records` those of computed kinds, those of reserved kinds (such as rules) unless
+/// `wants_reserved`, and summaries of payments. `kinds` are all kinds in `records`. Returns a
+/// reason for each kind that was dropped as a whole.
+///
+/// Any file may be a stranger's renamed export, made to change a rule or the address to which a
+/// letter goes.
 fn drop_forbidden_kinds(
     records: &mut Records,
     kinds: &BTreeSet<Kind>,
@@ -357,14 +376,18 @@ fn drop_forbidden_kinds(
         .collect()
 }
 
-/// Whether importing records of these kinds could disclose something. The engine holds back changes
-/// to lent values, but allows new values in a lent column, and changes under a suspended grant.
+/// Whether importing records of these kinds could send something to a peer under one of our grants.
+/// The engine holds back an import's changes to lent values. But it allows new values in a lent
+/// column, and changes under a suspended grant.
 pub async fn would_disclose(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
     let grants = load_given_grants(api, None).await?;
     Ok(grants.iter().any(|grant| discloses_imports(grant, kinds)))
 }
 
-/// Whether this grant would disclose imported records of these kinds without being held back.
+/// Whether this grant would pass imported records of these kinds on to its holder, without the
+/// engine asking for consent first. That is so if it is active and lends a whole column of such a
+/// kind, or is suspended and lends anything of such a kind. A grant in the mode `Once` sends
+/// nothing further.
 fn discloses_imports(grant: &command::GrantView, kinds: &BTreeSet<Kind>) -> bool {
     if grant.mode == Mode::Once {
         return false;
@@ -422,7 +445,9 @@ async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     undo_import(&api, request.id, consent).await
 }
 
-/// Undoes an import a page at a time, and then removes what only its records needed.
+/// Undoes the import whose id begins with `id`, a page at a time, and returns the totals. It then
+/// removes the files, labels and table maps that only this import needed. Without `consent`,
+/// changes to lent values are held back.
 pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
     let mut total = api
         .output(command::UndoImport {

@@ -26,7 +26,8 @@ pub(super) struct BackupPlan {
     pub(super) chosen: Vec<MarketUrl>,
     /// When she last chose, on this device.
     pub(super) since: Timestamp,
-    /// One at a market that is no longer among the [`BackupPlan::targets`] is still to be deleted.
+    /// The backup at each market. One whose market is not among the [`BackupPlan::targets`] is
+    /// still to be deleted.
     pub(super) replicas: Vec<Replica>,
 }
 
@@ -41,7 +42,7 @@ pub(super) struct Replica {
     pub(super) version: Version,
     /// The last upload that the market confirmed.
     pub(super) stored: Option<ConfirmedUpload>,
-    /// The marks of a home that was too large.
+    /// The home's [`ChangeMarks`] at the last attempt, if its backup was too large for this market.
     pub(super) too_large: Option<ChangeMarks>,
     /// Its first upload got no answer, so an earlier backup there is not ours to delete.
     pub(super) is_tentative: bool,
@@ -67,6 +68,8 @@ pub(super) struct Version {
 }
 
 impl Version {
+    /// The version before the first upload of the era that began at `since`, when the person chose
+    /// the market.
     pub(super) fn first(since: Timestamp) -> Self {
         Self {
             era: since.as_millis(),
@@ -74,6 +77,7 @@ impl Version {
         }
     }
 
+    /// The version of the next upload in the same era.
     pub(super) fn next(self) -> Self {
         Self {
             upload: self.upload.saturating_add(1),
@@ -81,7 +85,8 @@ impl Version {
         }
     }
 
-    /// The start of an era after this one, whatever the clock of the device that began it showed.
+    /// The first version of the following era. It is higher than all versions of this era, even if
+    /// the device that began this one had a clock that ran ahead.
     pub(super) fn next_era(self) -> Self {
         Self {
             era: self.era.saturating_add(1),
@@ -138,7 +143,8 @@ impl BackupPlan {
             .collect()
     }
 
-    /// The backups that are still to be deleted.
+    /// Returns our backups at the markets that are not among `targets`. They are still to be
+    /// deleted.
     pub(super) fn leftovers(&self, targets: &[MarketUrl]) -> Vec<Replica> {
         self.replicas
             .iter()
@@ -174,7 +180,9 @@ impl BackupPlan {
         &mut self.replicas[index]
     }
 
-    /// Makes this the device whose backups count from `now` on, at these markets.
+    /// Makes this device the one that renews the backups at these markets. It raises their versions
+    /// to an era that begins `now`, so that they win over the uploads of a device that was chosen
+    /// earlier.
     pub(super) fn take_over(&mut self, markets: &[MarketUrl], now: Timestamp) {
         self.since = now;
         for market in markets {
@@ -212,7 +220,8 @@ struct FormerChoice {
 impl Coded for FormerChoice {}
 
 impl From<FormerChoice> for BackupPlan {
-    /// Of two such devices, the one that stored a backup last counts as the newer.
+    /// Converts the old row. Its era is the time of its last upload, so of two devices with such a
+    /// row, the one that uploaded last has the higher version.
     fn from(former: FormerChoice) -> Self {
         let at = former.stored.map(|(at, _)| at);
         let since = at.unwrap_or_default();

@@ -30,18 +30,20 @@ use crate::server::{Api, Reply};
 const RENEWED_AFTER: Duration = Duration::from_secs(30 * 86_400);
 /// A node that keeps running asks its markets again after this.
 const CHECKED_EVERY: Duration = Duration::from_secs(6 * 3_600);
-/// Renewals for changes that are not hers read and upload one byte in this many milliseconds on
-/// average, which is 27 MiB a day. So a peer can neither use up the 128 MiB that a market allows
-/// her address, nor keep her engine busy with reading what it has sent.
+/// Renewals for changes that the person did not make herself are throttled. On average they read
+/// and upload one byte in this many milliseconds, which is 27 MiB a day. So a peer can neither use
+/// up the 128 MiB that a market allows her address, nor keep her engine busy with reading what it
+/// has sent.
 const PACE_MS_PER_BYTE: u64 = 3;
-/// The most that one renewal costs of that pace, so that a very large home is still renewed daily.
+/// The longest delay that one throttled renewal causes, so that a very large home is still renewed
+/// daily.
 const PACE_COST_MAX: Duration = Duration::from_secs(86_400);
-/// How much of that pace can be saved up, which is about two of the largest backups.
+/// How much unused time the throttle allows as a burst, which is about two of the largest backups.
 const PACE_SAVED_UP: Duration = Duration::from_secs(8 * 3_600);
 /// How often a backup for which a market has no room is shortened further.
 const SHORTENINGS_MAX: usize = 4;
 
-/// What a market last showed.
+/// What a market's last answer showed about the backup there.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RemoteState {
     /// It has our last upload.
@@ -85,12 +87,14 @@ impl RenewalState {
         locked(&self.remote_states).clear();
     }
 
-    /// The time until changes that are not hers may be uploaded again.
+    /// How long a renewal must still wait if its only reason is a change that the person did not
+    /// make herself. It is zero if one may start now.
     pub(super) fn throttled_for(&self, now: Timestamp) -> Duration {
         locked(&self.paced_until).since(now)
     }
 
-    /// What a market last showed, unless it is time to ask it again.
+    /// Returns what a market last answered about the backup. Returns `None` if it must be asked
+    /// again, because that answer is older than [`CHECKED_EVERY`] or the clock was set back.
     fn recent_remote_state(&self, market: &MarketUrl, now: Timestamp) -> Option<RemoteState> {
         let (finding, at) = *locked(&self.remote_states).get(market)?;
         if at <= now && now.since(at) < CHECKED_EVERY {
@@ -100,7 +104,8 @@ impl RenewalState {
         }
     }
 
-    /// Delays further uploads of others' changes, in proportion to the size of this one.
+    /// Charges an upload of `size_bytes` to the throttle, which delays the next renewal for changes
+    /// that the person did not make herself. Unused time of up to [`PACE_SAVED_UP`] is spent first.
     fn throttle(&self, size_bytes: usize, now: Timestamp) {
         let mut until = locked(&self.paced_until);
         let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
@@ -116,6 +121,8 @@ pub(super) struct BackupSlot {
 }
 
 impl BackupSlot {
+    /// Prepares the client for `market`, with its proxy if it is one of ours, and derives the
+    /// secret of the backup there from the vault's backup key. It does not contact the market.
     pub(super) async fn open(api: &Api, market: &MarketUrl) -> Reply<Self> {
         let own_markets = api.output(ManageMarkets::List).await?;
         let own_market = own_markets.into_iter().find(|own| own.url == *market);
@@ -141,6 +148,7 @@ impl BackupSlot {
             .map_err(|error| error.to_failure(self.client.url()))
     }
 
+    /// Deletes the backup at the market, if it still has the version `expected`.
     async fn delete(&self, expected: Version) -> Reply<()> {
         match self
             .client
@@ -157,8 +165,8 @@ impl BackupSlot {
     }
 }
 
-/// Brings the backup at one market up to date, as far as that is due, and notes what the market
-/// showed.
+/// Brings the backup at one market up to date, if that is due. After a failure, the market is
+/// remembered as [`RemoteState::Failing`].
 pub(super) async fn renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let outcome = check_and_renew(api, plan, market).await;
     if outcome.is_err() {
@@ -168,6 +176,11 @@ pub(super) async fn renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) 
     outcome
 }
 
+/// Asks a market which backup it has, unless its recent answer leaves nothing to do, and uploads a
+/// new one if ours is missing or a renewal is due. A newer backup from another device is left
+/// alone.
+///
+/// A home that was too large is tried again only after the person has changed something herself.
 async fn check_and_renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let work = api.state::<RenewalState>();
     let marks = ChangeMarks::load(api).await?;
@@ -231,7 +244,9 @@ async fn check_and_renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -
     Ok(())
 }
 
-/// Whether a new backup should be uploaded. The person's own changes never wait for the throttle.
+/// Whether a new backup should be uploaded: there is none yet, the last attempt was too large, the
+/// last one is old, or the home has changed since. `marks` describe the home now. The person's own
+/// changes never wait for the throttle, and other changes do.
 fn is_renewal_due(
     replica: &Replica,
     marks: ChangeMarks,
@@ -257,8 +272,11 @@ enum Upload {
     TooLarge,
 }
 
-/// Stores a backup of this moment in place of the `expected` one, and shortens it while the market
-/// has no room. `marks` that are older than the backup only cause one renewal too many.
+/// Uploads a backup of this moment in place of the version `expected`. While the market has no room
+/// for it, smaller backups are tried, which leave out some of what peers have sent.
+///
+/// `marks` are stored as the state of the home that the backup holds. If the home has changed since
+/// they were read, that only causes one renewal too many.
 async fn upload(
     api: &Api,
     plan: &mut BackupPlan,
@@ -337,6 +355,7 @@ async fn upload(
     Ok(Upload::TooLarge)
 }
 
+/// Whether the market refused a backup for lack of room, so that it might take a smaller one.
 fn is_out_of_capacity(error: &MarketError) -> bool {
     match error {
         MarketError::Refused {
@@ -365,7 +384,8 @@ pub(super) async fn delete_leftovers(
     outcome
 }
 
-/// Deletes the backup at one market, unless it is another device's.
+/// Deletes the backup at one market, unless it is another device's. That is so if its version is
+/// above ours, or if it is from an earlier era and our first upload there was never confirmed.
 async fn delete_replica(api: &Api, replica: &Replica) -> Reply<()> {
     let slot = BackupSlot::open(api, &replica.market).await?;
     let remote_version = slot.fetch_version().await?;

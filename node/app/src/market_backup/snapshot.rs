@@ -46,13 +46,16 @@ impl ChangeMarks {
         api.step(|tx| Ok(Self::read(tx)?)).await
     }
 
-    /// Whether the person has changed her data or her grants between the two.
+    /// Whether the two summaries differ in the person's own records, grants or relationships, and
+    /// not only in settings or in what peers have sent.
     pub(super) fn differ_by_own_change(self, other: Self) -> bool {
         self.grants_digest != other.grants_digest
             || self.edits != other.edits
             || self.removals != other.removals
     }
 
+    /// Summarises the home as it is now: a digest of the confirmed relationships and of our grants
+    /// with their revoked selectors, and the engine's counters of changes.
     fn read(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut digest = Sha256::new();
         for peer in &Relationship::load_all(tx)? {
@@ -90,7 +93,8 @@ impl ChangeMarks {
 /// A backup within a size limit.
 pub(super) struct Snapshot {
     pub(super) bytes: Vec<u8>,
-    /// The peers of whom it leaves out more than unaccepted gifts.
+    /// The peers whose data was partly left out to fit the limit. Leaving out only unaccepted gifts
+    /// does not put a peer here.
     pub(super) shortened: Vec<String>,
     /// How much of the home the engine read for it, while everything else waited.
     pub(super) read_bytes: usize,

@@ -15,8 +15,8 @@ use crate::server::{Api, Reply};
 /// How long a command waits for markets.
 pub const WAIT_MAX: Duration = Duration::from_secs(5);
 
-/// Our markets, each with its client. A call's error becomes a [`Failure`] by
-/// `error.at(client.url())`.
+/// Returns our markets, each with its client. A call's error becomes a `Failure` by
+/// `error.to_failure(client.url())`.
 ///
 /// # Errors
 /// While the node is locked. Keep no client beyond one round of work, so that locking ends all
@@ -36,7 +36,8 @@ pub async fn client(api: &Api, url: &MarketUrl) -> Reply<MarketClient> {
     Ok(api.markets().get(&markets::access_for(&ours, url)))
 }
 
-/// Counts the boxes at a removed market as lost, so that those who lend through it are named.
+/// Records our boxes at a removed market that does not answer as lost, a page at a time. A peer's
+/// revocation may have waited in such a box.
 ///
 /// # Errors
 /// While the node is locked, or its store can't be written.
@@ -55,8 +56,8 @@ pub async fn give_up(api: &Api, market: &MarketUrl) -> Reply<()> {
     }
 }
 
-/// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it
-/// before [`clients`].
+/// Returns a receiver that fires when our list of markets changes, and when the node is locked or
+/// unlocked. Call this before [`clients`], so that no change is missed in between.
 #[must_use]
 pub fn changes(api: &Api) -> watch::Receiver<()> {
     api.markets().subscribe()

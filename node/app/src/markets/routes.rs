@@ -71,7 +71,8 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     change_and_list(api, ManageMarkets::Add(market)).await
 }
 
-/// Refuses unless our domain names our key right now, which selling at a market needs.
+/// Fetches the file of our own domain, and refuses unless it lists our key. Selling at a market
+/// needs that proof.
 async fn require_proven_domain(api: &Api) -> Reply<()> {
     let claim = api.output(ManageDomain::Show).await?;
     let claim = claim.ok_or(NodeRefusal::SellerUnproven {})?;
@@ -83,7 +84,8 @@ async fn require_proven_domain(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// Handles `POST /v1/markets/remove`.
+/// Handles `POST /v1/markets/remove`, and lists the remaining markets. If the removed market does
+/// not answer, our boxes there are recorded as lost.
 async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
     let is_silent = match clients(&api)
@@ -107,7 +109,8 @@ async fn change_and_list(api: Api, task: ManageMarkets) -> Reply<Items<MarketJso
     list_markets(api, ListMarkets::new()).await
 }
 
-/// Checks that a market answers at this address, and knows itself by it.
+/// Checks that a market answers at the client's URL, and gives that same URL as its own.
+/// `has_proxy` only changes the refusal for silence, which the proxy may have caused.
 async fn verify_market(client: &MarketClient, has_proxy: bool) -> Reply<()> {
     let market = client.url();
     let about = match client.fetch_info().await {
@@ -134,6 +137,8 @@ async fn verify_market(client: &MarketClient, has_proxy: bool) -> Reply<()> {
     }
 }
 
+/// Validates a request to add a market: its URL, its proxy, and the categories and areas in which a
+/// company sells there. Those two are given together or not at all.
 fn parse_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
 

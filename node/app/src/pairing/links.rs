@@ -38,7 +38,8 @@ pub fn parse_app_url(typed: &str) -> Reply<String> {
     Ok(url)
 }
 
-/// The link for a code, if it has a URL from [`parse_app_url`].
+/// Returns the link `app#code`, or `None` if there is no `app`, which is a URL from
+/// [`parse_app_url`].
 #[must_use]
 pub fn app_link(app: Option<&str>, code: &str) -> Option<String> {
     app.map(|app| format!("{app}#{code}"))

@@ -10,8 +10,9 @@ use allod_protocol::{
 
 use crate::server::{Api, Reply};
 
-/// Refuses unless each market that the code names is ours, or among those that the caller agreed
-/// to.
+/// Refuses unless each market that a scanned invitation or code would make us contact is one of
+/// ours, or among the URLs that the caller has `agreed` to. A phone also refuses a code without any
+/// market, since it can't dial addresses.
 pub async fn require_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
     let mut unknown = scanned.markets_for(api.platform());
     if unknown.is_empty() && api.platform() == Platform::Phone {
@@ -38,7 +39,8 @@ pub async fn require_consent(api: &Api, scanned: &Scanned, agreed: &[String]) ->
     .into())
 }
 
-/// Checks that consent, and lets the network dial the code's addresses.
+/// Checks the caller's consent to the markets of a scanned invitation or code, as
+/// [`require_consent`] does, and then lets the network dial its addresses.
 pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Reply<()> {
     require_consent(api, scanned, agreed_markets).await?;
     if let Some(before_dialling) = api.host.hooks.before_dialling {
@@ -47,7 +49,9 @@ pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[Stri
     Ok(())
 }
 
-/// If nobody answered, says that a market was tried too, or that one is needed.
+/// Makes the failure "the inviter did not answer" more specific. It names the markets that were
+/// tried too, or says that a market is needed because the inviter has no public address. Any other
+/// failure is returned unchanged.
 pub fn explain_silence(failure: Failure, scanned: &Scanned, platform: Platform) -> Failure {
     let is_code = failure.id == (Refusal::CounterSilent {}).id();
     if !is_code && failure.id != (Refusal::InviterSilent {}).id() {

@@ -29,7 +29,7 @@ pub const RETRIES_MAX: usize = 8;
 const LISTED_FOR: Duration = Duration::from_secs(7 * 86_400);
 
 const ROW: &str = "retries";
-/// The row of [`NotRestored`], which `allod_home::restore` deletes by this name.
+/// The row of [`NotRestored`], which `allod_core::restore` deletes by this name.
 const NOT_RESTORED_ROW: &str = "retries/not-restored";
 
 /// All listed codes, oldest first.
@@ -49,7 +49,8 @@ pub struct Retry {
     pub state: RetryStatus,
 }
 
-/// Every state but the first is final, and no longer holds the code.
+/// How trying a code has gone. Every state but `Trying` is final, and does not hold the code's
+/// text.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum RetryStatus {
     Trying(AgreedCode),
@@ -68,15 +69,17 @@ pub struct AgreedCode {
     pub markets: Vec<String>,
 }
 
-/// Its absence ends all tries: a backup can't know whether she stopped them, or has left the
-/// company since.
+/// A marker row that is written with the list, and that a restore deletes. Its absence ends all
+/// tries: a backup can't know whether the person stopped them, or has left the company since.
 #[derive(Serialize, Deserialize)]
 struct NotRestored;
 
 impl Coded for NotRestored {}
 
 impl Retries {
-    /// Ends what is over, and then reads or changes the list, all in one durable step.
+    /// Runs `change` on the stored list with the current time, saves the list if it changed, and
+    /// returns the output of `change`, all in one durable step. Before that it ends the codes that
+    /// have expired, or all codes if the home was restored.
     pub async fn update<T: Send + Sync + 'static>(
         api: &Api,
         change: impl FnOnce(&mut Self, Timestamp) -> T + Send + Sync + 'static,
@@ -103,7 +106,9 @@ impl Retries {
         .await
     }
 
-    /// Begins a code's three days, or begins them again. Returns `false` if there is no room.
+    /// Adds a code that is then tried for [`TRIED_FOR`], or restarts that time if it is listed
+    /// already. In a full list it replaces the oldest code that has ended. Returns `false` if all
+    /// listed codes are still being tried.
     pub fn add(&mut self, code: AgreedCode, now: Timestamp) -> bool {
         let id = retry_id(&code.text);
         self.0.retain(|retry| retry.id != id);
@@ -124,7 +129,8 @@ impl Retries {
         true
     }
 
-    /// Counts a try for the code that has been due the longest, and returns it.
+    /// Returns the code to try now, and counts that try. Of the codes whose pause is over, it is
+    /// the one that was tried longest ago. Returns `None` if no try is due.
     pub fn take_due(&mut self, now: Timestamp) -> Option<AgreedCode> {
         let retry = self
             .0
@@ -161,7 +167,8 @@ impl Retries {
 }
 
 impl Retry {
-    /// Ends it, unless it has ended already.
+    /// Stops trying this code, with `outcome` as its final state. A code that has ended already
+    /// keeps its state.
     pub fn end(&mut self, outcome: RetryStatus, now: Timestamp) {
         if self.is_trying() {
             self.state = outcome;
@@ -178,8 +185,9 @@ impl Retry {
         self.scanned.after(TRIED_FOR)
     }
 
-    /// A last try that lies in the future means that the clock was set back, which must not hold up
-    /// the next.
+    /// Whether this code is still being tried and the pause after its last try is over. The pause
+    /// doubles with each try. A last try that lies in the future means that the clock was set back,
+    /// which must not hold up the next.
     fn is_due(&self, now: Timestamp) -> bool {
         let pause = PAUSE_FIRST
             .saturating_mul(2_u32.saturating_pow(self.tries))

@@ -66,7 +66,8 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
     Ok(DoneJson::done())
 }
 
-/// Handles `GET /v1/retries`.
+/// Handles `GET /v1/retries`. A code that led to a relationship is left out once that relationship
+/// is closed or gone.
 async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
     let mut listed = Vec::new();
     for retry in Retries::update(&api, |retries, _| retries.0.clone()).await? {
@@ -111,7 +112,8 @@ async fn stop_retry(api: Api, StopRetry { id }: StopRetry) -> Reply<DoneJson> {
     }
 }
 
-/// Takes a code off the list, unless it has led to a connection. Returns whether it did.
+/// Takes the code with this id off the list of retries, unless it has led to a connection. Returns
+/// whether a code was removed.
 pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
     let work = api.state::<RetryTask>();
     let _guard = work.lock.lock().await;
@@ -125,13 +127,14 @@ pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
     .await
 }
 
-/// Reads the list now, as after unlocking.
+/// Wakes [`retry_forever`], so that it reads the list of codes now, as is needed after unlocking.
 pub fn wake(api: &Api) {
     api.state::<RetryTask>().woken.notify_one();
 }
 
-/// Runs until the node stops. Without a code to try, and while the node is locked, it only waits to
-/// be woken.
+/// Tries the listed counter codes whenever they are due, until the node stops. Without a code to
+/// try, and while the node is locked, it only waits for [`wake`]. It returns at once on a company's
+/// node.
 pub async fn retry_forever(api: Api) {
     if api.is_company() {
         return;
@@ -189,7 +192,8 @@ async fn try_code(api: &Api, code: AgreedCode) -> Reply<PairingView> {
     }
 }
 
-/// Confirms a pairing, or declines it if its code was stopped during the try.
+/// Confirms the pairing that a retried code has led to, on the person's behalf. If she stopped the
+/// code `id` during the try, the pairing is declined instead, by reporting that its words differ.
 async fn confirm_if_wanted(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
     let work = api.state::<RetryTask>();
     let searched_id = id.clone();
@@ -226,7 +230,8 @@ async fn store_outcome(api: &Api, id: String, outcome: Option<RetryStatus>) -> R
     .await
 }
 
-/// The ending that a failure means. Silence and trouble on our own side mean none.
+/// Returns the final state of a code whose try failed in this way, or `None` if the code should be
+/// tried again, as after silence or trouble on our own side.
 fn final_outcome(failure: &Failure) -> Option<RetryStatus> {
     if failure.id == (Refusal::CodeWithdrawn {}).id() {
         return Some(RetryStatus::Withdrawn);

@@ -83,7 +83,8 @@ pub fn parse_planned_ask(ask: PlannedAskJson) -> Reply<Box<PairingAsk>> {
     }))
 }
 
-/// A pairing, with the reason for its end that `From` leaves out.
+/// Converts a pairing to JSON. Unlike the plain `From` conversion, it fills in `error` if the
+/// pairing was ended by a refusal.
 pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
     let refusal = pairing.ended.take();
     PairingJson {
@@ -111,7 +112,8 @@ impl LastViews {
         views.push_back((id, view.clone()));
     }
 
-    /// The remembered view, or else a bare one at the stage that the caller has seen.
+    /// Returns the last remembered view of the pairing `id`. If there is none, it returns a view
+    /// with only the id and the stage that the caller has `seen`.
     pub fn last(&self, id: InvitationId, seen: PairingStage) -> PairingJson {
         let views = locked(&self.0);
         let known = views
@@ -132,7 +134,8 @@ impl LastViews {
     }
 }
 
-/// Converts a view, and remembers it.
+/// Converts a pairing to JSON, with whether it links a device, and caches that in [`LastViews`] for
+/// a long poll that times out.
 fn remember_pairing(api: &Api, pairing: PairingView) -> PairingJson {
     let id = pairing.id;
     let view = PairingJson {
@@ -180,7 +183,9 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     })
 }
 
-/// Handles `POST /v1/accept`.
+/// Handles `POST /v1/accept`, which begins a pairing from a scanned invitation or counter code.
+/// With `device`, the other node is to become one of the person's own devices, which a counter code
+/// can't do.
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
     let scanned = parse_scanned(&request.text).ok();
@@ -224,7 +229,8 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     })
 }
 
-/// Handles `POST /v1/peers/{name}/moved`.
+/// Handles `POST /v1/peers/{name}/moved`, which looks for a known peer at the addresses of a new
+/// invitation. Nothing changes unless the peer proves itself there.
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = parse_scanned(&request.text)?;
     allow_dialling(&api, &scanned, &request.markets).await?;
@@ -241,7 +247,8 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     })
 }
 
-/// Handles `GET /v1/pairings/{id}`.
+/// Handles `GET /v1/pairings/{id}`. It is a long poll that waits until the pairing is past the
+/// stage `seen`, and returns the last known view if it times out.
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
     let id = parse_invitation_id(&id)?;
     let seen = seen.unwrap_or(PairingStage::Open);
@@ -256,7 +263,8 @@ async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<Pairi
     }
 }
 
-/// Handles `POST /v1/pairings/{id}/confirm`.
+/// Handles `POST /v1/pairings/{id}/confirm`, by which the user says whether both sides show the
+/// same six words. If the pairing links a device, the peer is marked as a device first.
 async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
     let words = if body.same {
         WordsComparison::Same

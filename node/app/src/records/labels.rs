@@ -34,7 +34,9 @@ pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJso
     Ok(labels.into_iter().map(json).collect())
 }
 
-/// Stores those of these labels that say more than the names of their fields.
+/// Stores labels for fields, such as "Numéro client" for a field whose name can't have accents or
+/// spaces. It ignores a label that is not a spelling of its field's name, one for a field that a
+/// schema defines, and any beyond `LABELS_MAX`.
 pub async fn remember(api: &Api, mut new_labels: Vec<(Kind, FieldName, String)>) -> Reply<()> {
     new_labels.retain(|(kind, field, label)| {
         is_spelling_of(label, field.as_str())

@@ -39,7 +39,9 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Handles `POST /v1/set`.
+/// Handles `POST /v1/set`. Each item writes a field, names the customer whom its record is about,
+/// or does both. On a company's node, a record that gets a customer number is then linked to that
+/// customer.
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
     let lang = language_of(&headers);
     let mut items = Vec::new();
@@ -78,7 +80,8 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     })
 }
 
-/// Refuses to write to a record that is about somebody other than the subject that `about` names.
+/// Refuses to write values to a record that is already about another customer than the one whom
+/// `about` names for it. Changing only a record's subject, without writing to it, is allowed.
 async fn reject_writes_about_others(
     api: &Api,
     items: &[SetItem],
@@ -92,7 +95,8 @@ async fn reject_writes_about_others(
     Ok(())
 }
 
-/// The records that get a customer number, and whose subject the request does not name itself.
+/// Returns the records to which `items` write a customer number, and for which `about` names no
+/// subject. They are to be linked to the customer with that number.
 fn records_to_link(items: &[SetItem], about: &[(RecordPath, String)]) -> Vec<RecordPath> {
     let mut records = Vec::new();
     for SetItem { path, .. } in items {
@@ -117,8 +121,13 @@ fn record_of(path: Path) -> RecordPath {
     record
 }
 
-/// Builds the field that marks a value as concluded. Its record must be about one peer, or no
-/// answer to a rights request would include it.
+/// If `item` is a value that the company has concluded about a customer, builds the extra field
+/// `PATH.concluded`, which holds the criteria of that conclusion. Returns `None` for any other
+/// item.
+///
+/// # Errors
+/// If the criteria are empty, or the record is not about one peer: no answer to a rights request
+/// would then include it.
 async fn build_criteria_item(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let Some(criteria) = &item.concluded else {
         return Ok(None);
@@ -148,6 +157,8 @@ async fn build_criteria_item(api: &Api, item: &SetItemJson) -> Reply<Option<SetI
     }))
 }
 
+/// Converts an item of a request, which has either a JSON `value` or Base64 `bytes`, into the
+/// engine's form. A JSON string may write dates and numbers in the language `lang`.
 fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     let path = parse_field_path(&item.path)?;
     let parse_type = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
@@ -182,9 +193,10 @@ fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     })
 }
 
-/// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here,
-/// and the engine parses the other types. If only the engine knows the field's type, it gets every
-/// possible reading, including those specific to the language.
+/// Turns typed text into the engine's input for a field of the type `expected`. Lists and maps
+/// (JSON) and bytes (Base64) are parsed here. For other types the engine gets the text itself with
+/// its `readings`, which are the values that it could mean in the language `lang`. If `expected` is
+/// `None`, only the engine knows the type, and it gets a reading for each type that fits.
 pub fn input_from_text(
     path: &FieldPath,
     expected: Option<Type>,
@@ -245,7 +257,8 @@ fn input_from_bytes(
     }
 }
 
-/// Handles `GET /v1/fields`.
+/// Handles `GET /v1/fields`, which reads our own fields and computed answers. With `from` it reads
+/// the fields that this peer lends us, for the given purpose and reason.
 async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     let paths = request
         .path
@@ -342,7 +355,8 @@ pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
     labels::forget_unused(api, kind.as_ref()).await
 }
 
-/// Handles `GET /v1/export`.
+/// Handles `GET /v1/export`, which returns one page of the node's own records. On a company's node,
+/// the first page adds a line to the audit.
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| parse_kind(&text)).transpose()?;
     if api.is_company() && request.after.is_none() {

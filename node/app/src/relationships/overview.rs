@@ -20,7 +20,8 @@ use crate::server::{
     input::{parse_purpose, require_purpose},
 };
 
-/// A customer's choices are looked for among the standing offers, and so many of the newest others.
+/// A customer's choices are looked for among all standing offers, which are made for no single
+/// wish, and among this many of the newest offers.
 const OFFERS_READ: usize = 200;
 
 pub fn routes() -> Routes {
@@ -35,7 +36,8 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Handles `GET /v1/peers/{name}/dealings`.
+/// Handles `GET /v1/peers/{name}/dealings`, which returns the asks, requests, terms and records of
+/// one peer. A company also gets the offers that this customer chose.
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
     let dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
     let chosen = if api.is_company() {
@@ -46,6 +48,7 @@ async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<Dealin
     Ok(DealingsJson { chosen, ..dealings })
 }
 
+/// Returns the company's offers that the customer `name` has chosen, the latest choice first.
 async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
     let person = api.output(command::Peer { name }).await?.id;
     let page = Page {
@@ -79,7 +82,8 @@ async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJso
     Ok(chosen)
 }
 
-/// Handles `POST /v1/peers/{name}/read`.
+/// Handles `POST /v1/peers/{name}/read`, by which a company reads all that a customer lends for one
+/// purpose. It counts as one use of each field.
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     let purposes = Some(vec![require_purpose(&request.purpose)?]);
     let usage = Usage::Counted {
@@ -88,7 +92,8 @@ async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     read_lent_values(&api, request.name, purposes, usage).await
 }
 
-/// Handles `POST /v1/peers/{name}/passed`.
+/// Handles `POST /v1/peers/{name}/passed`, by which a company reads the lent values that the
+/// recipient `to` may get. The customer is notified that they were handed over.
 async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
     let purpose = request.purpose.as_deref().map(parse_purpose).transpose()?;
     let purposes = purpose.map(|purpose| vec![purpose]);
@@ -99,8 +104,9 @@ async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
     read_lent_values(&api, request.name, purposes, usage).await
 }
 
-/// Reads what one customer lends for these purposes, or for any. `usage` is what the customer is
-/// notified of.
+/// Reads what the customer `name` lends for these purposes, or for any if there are none. `usage`
+/// is the kind of use that is reported to the customer. In the result, `live` lists the selectors
+/// that are lent by reference, and `is_cut` says that some values were left out.
 async fn read_lent_values(
     api: &Api,
     name: String,

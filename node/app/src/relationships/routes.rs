@@ -24,7 +24,8 @@ pub fn routes() -> Routes {
     .merge(super::overview::routes())
 }
 
-/// Handles `POST /v1/peers/{name}/forget`.
+/// Handles `POST /v1/peers/{name}/forget`, which ends a relationship and revokes its grants. The
+/// answer also names the third parties that these grants listed as recipients.
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
     // Nothing may prevent the relationship from ending, so a failure to list its grants is ignored.
     let grants = crate::peers::load_given_grants(&api, Some(name.clone())).await;
@@ -40,7 +41,7 @@ async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJso
     })
 }
 
-/// Handles `POST /v1/peers/{name}/resume`.
+/// Handles `POST /v1/peers/{name}/resume`, which resumes the suspended grants to a peer.
 async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {
     let grants = api.output(command::Resume { peer: name.clone() }).await?;
     Ok(ResumedJson {
@@ -49,7 +50,8 @@ async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson>
     })
 }
 
-/// Handles `POST /v1/peers/{name}/accept-backup`.
+/// Handles `POST /v1/peers/{name}/accept-backup`, by which the user accepts a peer that was
+/// restored from a backup and waits for approval. What is lent goes to it when it next connects.
 async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {
     api.run(command::AcceptBackup { peer: name.clone() })
         .await?;

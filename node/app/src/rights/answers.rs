@@ -20,7 +20,9 @@ pub fn routes() -> Routes {
     routes!("rights", [answer_right, preview_right]).merge(parts::routes())
 }
 
-/// Handles `POST /v1/rights/{id}/answer`.
+/// Handles `POST /v1/rights/{id}/answer`, by which a company answers a rights request. If it
+/// fulfils the request fully or in part, `left_out` lists the unlinked records that are probably
+/// about the asker and that it did not include.
 async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
@@ -93,7 +95,9 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     api.answer(fulfil::LinkAndFulfil { records, answer }).await
 }
 
-/// Handles `GET /v1/rights/{id}/preview`.
+/// Handles `GET /v1/rights/{id}/preview`, which shows a company what fulfilling a rights request
+/// would give, erase or correct, and which unlinked records may be about the asker. `q` and
+/// `record` add the results of its own search.
 async fn preview_right(
     api: Api,
     PreviewRight { id, q, record }: PreviewRight,

@@ -37,6 +37,8 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Parses a record that one of the company's systems contributes to the answer to a rights request.
+/// Fields that are `null` are left out.
 fn parse_record(part: PartRecordJson) -> Reply<SystemRecord> {
     let record = parse_record_path(&part.record)?;
     let given = part.fields.iter().filter(|(_, json)| !json.is_null());
@@ -46,7 +48,9 @@ fn parse_record(part: PartRecordJson) -> Reply<SystemRecord> {
     Ok((record, fields))
 }
 
-/// Reads a value as the schema's type, or else as it is written: the person is owed it either way.
+/// Parses one field of a record that a company's system contributes. The value gets the schema's
+/// type if it fits, or else the type that its JSON suggests, since the person is owed it either
+/// way.
 fn parse_field(
     record: &RecordPath,
     name: &str,
@@ -74,6 +78,8 @@ fn parse_field(
     Ok((name, value))
 }
 
+/// Parses a system's statement that it retains records of one kind, with the legal ground and the
+/// end of the retention.
 fn parse_retained(retained: KindKeptJson) -> Reply<SystemKeeps> {
     let until = retained.until.as_deref().map(parse_timestamp).transpose()?;
     Ok(SystemKeeps {
@@ -84,12 +90,17 @@ fn parse_retained(retained: KindKeptJson) -> Reply<SystemKeeps> {
     })
 }
 
-/// The open requests by due date, without those whose asker is in doubt.
+/// Lists the open rights requests to this company by due date, without those whose asker's identity
+/// is in doubt.
 pub async fn list_open(api: &Api, page: Page) -> Reply<Items<OpenRightJson>> {
     api.answer(ListOpenRequests(page)).await
 }
 
-/// Stores a system's part. With `person`, a whole `c-` id, a request of anybody else is not found.
+/// Stores one page of what the company's `system` contributes to the answer to a rights `request`:
+/// its records, and the counts of those that it erased or retained. Returns the systems that the
+/// answer still waits for.
+///
+/// If `person`, a full `c-` id, is given, a request of anybody else is not found.
 pub async fn put_part(
     api: &Api,
     system: String,

@@ -41,7 +41,7 @@ async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson
     .await
 }
 
-/// Handles `GET /v1/rights`.
+/// Handles `GET /v1/rights`, which lists rights requests, merged over all shards of a company.
 async fn list_rights(
     api: Api,
     others: OtherShards,

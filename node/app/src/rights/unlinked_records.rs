@@ -46,7 +46,9 @@ pub struct ManualSearch {
 }
 
 impl ManualSearch {
-    /// The records that are named, and then those in which the words stand.
+    /// Returns the paths of the records that the company named, and then those of the unlinked
+    /// records that match its words as a phone number, as a phrase, or as beginnings of words. A
+    /// path may occur twice.
     fn into_records(self, index: &Index) -> Vec<String> {
         let mut records = self.records;
         if let Some(words) = &self.words {
@@ -58,8 +60,9 @@ impl ManualSearch {
     }
 }
 
-/// Finds the unlinked records that may be about the asker, and those that the company searches for.
-/// Returns `None` for a request whose answer takes no records.
+/// Finds the company's unlinked records that are probably about the asker of a rights request, and
+/// those that its own `search` finds. Records that carry another customer's number are left out.
+/// Returns `None` unless the request is for access, portability or erasure.
 pub async fn guess_unlinked_records(
     api: &Api,
     asker: Clues,
@@ -81,8 +84,9 @@ pub async fn guess_unlinked_records(
     Ok(Some(result))
 }
 
-/// Those of these records that carry the number of another connected customer. They are never
-/// offered for an answer, since an impostor can match all else that they hold.
+/// Returns the paths of the records in `list` that carry the number of a connected customer other
+/// than the asker, whose own number is `number`. They are never offered for an answer, since an
+/// impostor can match all else that they hold.
 async fn find_records_of_other_customers(
     api: &Api,
     list: &[UnlinkedJson],
@@ -116,7 +120,9 @@ async fn find_records_of_other_customers(
     Ok(foreign)
 }
 
-/// Lists the probable records, likeliest first, and then those that the company's search finds.
+/// Searches the unlinked records that a request for `paths` covers. In the result, `probable` has
+/// those that match the asker's `clues`, likeliest first, and `more` counts the weak matches that
+/// were cut off. `found` has the further ones that the company's own `search` finds.
 fn search_index(
     index: &Index,
     clues: &[Clue],
@@ -183,8 +189,9 @@ fn is_vague(unlinked: &UnlinkedJson) -> bool {
         .all(|evidence| evidence.same == SameWord::PartOfName)
 }
 
-/// Whether the request asks for some of this record. None asks for the company's own card or for
-/// Allod's own records.
+/// Whether a rights request for `paths` covers at least one of this record's `fields`. An empty
+/// `paths` covers everything. No request covers the company's own card or a record of a reserved
+/// kind.
 fn is_covered(record: &str, fields: &Value, paths: &[String]) -> bool {
     let Ok(RecordPath { kind, id }) = record.parse() else {
         return false;
@@ -209,7 +216,8 @@ fn field_texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
         .map(|(name, _)| (name.as_str(), text_in(fields, name)))
 }
 
-/// The records in which the words of some clue stand.
+/// Returns the paths of the unlinked records that contain the asker's number, email address, phone
+/// number or name. A postcode is used only together with a name.
 fn find_candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
     let mut records = BTreeSet::new();
     for Clue {
@@ -236,7 +244,9 @@ fn find_candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
     records
 }
 
-/// What a record has in common with the asker, strongest first.
+/// Lists the ways in which a record's `fields` match what is known about the asker, strongest
+/// first. `own_word` marks a match that rests only on the asker's own claims, and on nothing that
+/// the company knows.
 fn collect_evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
     let record = RecordTexts(field_texts(fields).collect());
     let postcodes = record.values_of(&["postcode", "postal", "zip"]);
@@ -271,8 +281,9 @@ fn collect_evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
     strongest_first
 }
 
-/// A weaker likeness of the name says nothing new, unless it rests on the company's word and the
-/// stronger does not.
+/// Removes a weaker match of the name where a stronger one implies it. Each value says whether the
+/// match rests only on the asker's own claims. The weaker one stays if it rests on the company's
+/// data and the stronger one does not.
 fn drop_weaker_likenesses(likenesses: &mut BTreeMap<SameWord, bool>) {
     let pairs = [
         (SameWord::Name, SameWord::PartOfName),
@@ -301,7 +312,8 @@ impl RecordTexts<'_> {
             .collect()
     }
 
-    /// What the record has in common with one clue. A postcode alone shows nothing.
+    /// Returns the way in which this record matches one clue about the asker, or `None` if it does
+    /// not. A postcode alone never matches.
     fn likeness(&self, clue: &Clue) -> Option<SameWord> {
         let text = clue.text.trim();
         match clue.kind {
@@ -326,7 +338,9 @@ impl RecordTexts<'_> {
         own_keys.any(|own_key| Some(own_key) == phone_key(phone))
     }
 
-    /// How far the record's names match this one, if they have each of its words.
+    /// Compares the asker's `name` with the record's name fields, ignoring case and accents.
+    /// Returns `None` unless they contain each of its words. A single word among several, such as a
+    /// first name, is only a `PartOfName`.
     fn name_likeness(&self, name: &str) -> Option<SameWord> {
         let own_name = key(&self.values_of(&NAME_FIELDS).join(" "));
         let own_words: Vec<&str> = own_name.split(' ').collect();

@@ -36,7 +36,8 @@ pub struct LentSearch {
 type Matches = Vec<(usize, FieldPath)>;
 
 impl LentSearch {
-    /// Returns the matches of one page, and the next cursor.
+    /// Searches one page of the records that the peer lends. Returns the paths of the matching
+    /// fields, each with the length of its normalised text, and the cursor of the next page.
     fn search_page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
         let peer = Relationship::resolve(tx, &self.peer)?;
         let purpose = self.purpose.as_ref();
@@ -69,7 +70,9 @@ impl LentSearch {
         Ok((found, listed.next))
     }
 
-    /// Some of the values that match, shortest first, and whether more follow.
+    /// Searches all that the peer lends. Returns `limit` matching fields after the first `skip`,
+    /// shortest first, and whether more follow. The returned fields are read again with an ordinary
+    /// `Get`, so that they count as used.
     pub async fn run(
         mut self,
         api: &Api,

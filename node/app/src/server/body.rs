@@ -20,9 +20,11 @@ use zeroize::Zeroizing;
 
 use super::{errors::ApiError, input::BufferedBody};
 
-/// Passes a request to the router, with its body as the extension [`BufferedBody`].
+/// Reads a request's whole body, and passes the request to the router with that body as the
+/// extension [`BufferedBody`]. `file_max_bytes` limits the body of an upload.
 ///
-/// `too_slow` starts the timer for the body, and again for each chunk of a file.
+/// `too_slow` makes a timer that ends with the failure for a slow caller. It is started once for
+/// the body, and again after each chunk of a file.
 pub async fn read_body_and_route<F: Future<Output = Failure>>(
     request: Request,
     router: Router,

@@ -56,7 +56,8 @@ fn not(keyword: Keyword) -> Keyword {
     Not(schema_of([keyword]))
 }
 
-/// The constraints on the field `name` of the operation or schema `owner`.
+/// Returns the JSON Schema keywords that constrain the field `name` of the operation or schema
+/// `owner`. The first matching arm wins, and most fields have none.
 fn field_constraints(owner: &str, name: &str) -> Vec<Keyword> {
     let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") {
         "SendAsk"
@@ -100,6 +101,7 @@ fn field_constraints(owner: &str, name: &str) -> Vec<Keyword> {
         ("AddLetterStep", "what") => vec![not(Enum(vec!["request", "escalation", "bounced"]))],
 
         ("Lend" | "PreviewGrant" | "SendAsk", "selectors" | "optional") => {
+            // An ask may leave one of its two lists empty. The others need at least one selector.
             let mut rule = list_of_strings(usize::from(owner != "SendAsk"), matching(&selector));
             rule.extend([MaxItems(SELECTORS_MAX), UniqueItems(true)]);
             rule
@@ -167,7 +169,8 @@ fn field_constraints(owner: &str, name: &str) -> Vec<Keyword> {
     }
 }
 
-/// Adds the rules that concern several members or parameters together.
+/// Adds to the schema `request` of the operation `owner` the rules that concern several of its
+/// members or parameters together.
 pub(super) fn add_cross_field_constraints(request: &mut Value, owner: &str) {
     let rules = match owner {
         "Unlock" => vec![not(AllOf(vec![present("passphrase"), present("phrase")]))],
@@ -194,7 +197,8 @@ pub(super) fn add_cross_field_constraints(request: &mut Value, owner: &str) {
     add_keywords(request, rules);
 }
 
-/// An answer by hand retains nothing, and any outcome but `done` needs a ground or a text.
+/// The schema rules for the answer to a rights request. One that is carried out `by_hand` has
+/// neither `keep` nor `until`, and any outcome but `done` needs a ground or a text.
 fn answer_right_constraints() -> Vec<Keyword> {
     let retains = schema_of([AnyOf(vec![not_empty("keep"), present("until")])]);
     vec![
@@ -207,7 +211,8 @@ fn answer_right_constraints() -> Vec<Keyword> {
     ]
 }
 
-/// A rule names a peer, unless it refuses by purpose or by what is asked for.
+/// The schema rule for adding one of the person's rules. It must name a peer, unless it refuses by
+/// purpose or by what is asked for.
 fn add_rule_constraints() -> Vec<Keyword> {
     let refuses_by = |name| schema_of([AllOf(vec![equals("action", "refuse"), not_empty(name)])]);
     vec![AnyOf(vec![
@@ -217,7 +222,8 @@ fn add_rule_constraints() -> Vec<Keyword> {
     ])]
 }
 
-/// An item writes one value to a field, or only says whom a record is about.
+/// The schema rules for an item of `POST /v1/set`. It writes exactly one value to a field, or only
+/// says whom a record is about.
 fn set_item_constraints() -> Vec<Keyword> {
     let contents = vec![present("value"), present("text"), present("bytes")];
     let writes_value = schema_of([

@@ -29,15 +29,15 @@ type AskHook = for<'a> fn(&'a Api, &'a AskView, &'a mut AskDetailJson) -> Outcom
 /// A route skips each hook that is not set. A hook's failure is the route's.
 #[derive(Default)]
 pub struct Hooks {
-    /// Reads own paths instead of the engine, if some of their values are not stored.
+    /// Reads own paths instead of the engine, if some of them are computed answers.
     pub read: Option<Hook<[Path], Option<Vec<FieldView>>>>,
-    /// Lists the versions of a path instead of the engine, if its values are not stored.
+    /// Lists the versions of a path instead of the engine, if it is a computed answer.
     pub history: Option<Hook<str, Option<Vec<FieldView>>>>,
-    /// Adds the values that are not stored to a preview.
+    /// Adds computed answers, which are not stored as records, to a preview.
     pub preview: Option<PreviewHook<OnMissingField>>,
-    /// Replaces those values by the ones that a peer holds.
+    /// Replaces the computed answers of a preview by the ones that a peer holds.
     pub preview_as_lent: Option<PreviewHook<String>>,
-    /// Supplies those values to a command that lends.
+    /// Supplies the values of computed answers to a command that lends them.
     pub before_lending: Option<Hook<[Selector], MonthlyAnswers>>,
     /// Completes what is shown of an ask.
     pub describe_ask: Option<AskHook>,

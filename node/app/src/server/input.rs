@@ -75,7 +75,8 @@ pub(super) fn parse_operation<O: Operation>(
     Ok(operation)
 }
 
-/// The reason goes to the caller that sent the request, and nowhere else.
+/// The refusal of a body that does not parse. Serde's reason may quote the body, so it goes to the
+/// caller that sent the request, and nowhere else.
 fn bad_body(error: serde_json::Error) -> Failure {
     NodeRefusal::BadBody {
         why: error.to_string(),
@@ -83,7 +84,8 @@ fn bad_body(error: serde_json::Error) -> Failure {
     .into()
 }
 
-/// Reads an operation for a layer in front of its handler.
+/// Parses a request as the operation `O` without consuming it, for middleware that runs before the
+/// handler.
 pub fn peek_operation<O: Operation>(request: &Parts) -> Result<O, Failure> {
     // An entry is made from the operation's schema, which is too slow to build for each request.
     static ENTRIES: Mutex<BTreeMap<TypeId, Arc<OperationEntry>>> = Mutex::new(BTreeMap::new());
@@ -106,6 +108,8 @@ pub fn reject_unknown_parameters(
     ))
 }
 
+/// The middleware that refuses a request with a query parameter that its route does not declare.
+/// `HEAD` counts as `GET`.
 async fn check_parameters(
     State(entries): State<Arc<[Arc<OperationEntry>]>>,
     path: MatchedPath,
@@ -135,7 +139,9 @@ pub fn parse_offset(after: Option<&str>) -> Result<u32, Failure> {
         .map_err(|_| bad_parameter("after", "is not a cursor"))
 }
 
-/// The parts of an operation's URL, and its other fields as a JSON object.
+/// Splits a request into the values of the operation's URL fields (`route.parts`), which come from
+/// the path or else the query, and its other fields as a JSON object. That object is the body, or
+/// is built from the query if the body is empty or the operation takes none.
 fn split_request(
     request: &mut Parts,
     entry: &OperationEntry,
@@ -356,8 +362,9 @@ pub fn require_mode(word: &Word<Mode>) -> Result<Mode, Failure> {
         .ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
-/// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be
-/// named.
+/// Returns the mode of a grant or an ask: the one that `word` names, or else the default for
+/// `selectors`, which are the required and the optional ones. If all of them are computed answers,
+/// the mode is `once`, and any other is refused.
 pub fn require_mode_for(
     word: Option<&Word<Mode>>,
     selectors: [&[Selector]; 2],

@@ -31,7 +31,9 @@ const SHOW_RECORDS: [Route; 4] = [
 /// The operations that change a setting outside the store.
 const CHANGE_SETTINGS: [Route; 2] = [SetReach::ROUTE, LetOthersReach::ROUTE];
 
-/// Runs the handler if the request is admitted, and audits what the engine does not.
+/// Serves a request of an employee's login: runs [`admit`] and then the handler. It adds a line to
+/// the audit if the request was forbidden, or changed a setting outside the store, since the engine
+/// records neither.
 pub(super) async fn serve(
     mut api: Api,
     parts: Parts,
@@ -61,8 +63,9 @@ pub(super) async fn serve(
     outcome
 }
 
-/// Audits a request that shows records, and refuses one that names a bank account which the login
-/// may not name.
+/// Checks an employee's request before its handler runs. It audits one that shows the company's
+/// records. It refuses one whose JSON body contains an IBAN that this login may not name, which is
+/// any but the company's own, unless an owner calls.
 async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
     if is_among(&SHOW_RECORDS, route) {
         api.run(audit::RecordView(vec![None])).await?;

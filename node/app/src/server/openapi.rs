@@ -51,7 +51,8 @@ impl TypeSchemas {
         }
     }
 
-    /// Adds them to the document's schemas, and returns what stands for the type.
+    /// Adds these schemas to the document's `schemas`. Returns the schema to use where the type
+    /// occurs: a `$ref`, or the type's own schema if it is inlined.
     fn add_to(self, schemas: &mut Value) -> Value {
         for (name, schema) in self.referenced {
             schemas[name] = schema;
@@ -81,7 +82,8 @@ pub(super) struct QueryField {
 }
 
 impl QueryField {
-    /// A query has no `null`, so an optional field gets the schema of its value.
+    /// Describes the property `name` of the schema `request` as a query parameter. A query has no
+    /// `null`, so an optional field gets the schema of its value.
     fn new(name: &str, request: &Value, schemas: &Value) -> Self {
         let declared = &request["properties"][name];
         let mut cases = declared["oneOf"].as_array().into_iter().flatten();
@@ -130,6 +132,8 @@ impl OperationEntry {
         Self::new(O::ROUTE, tag, handler, SchemaSource::of::<O>(), answer)
     }
 
+    /// Builds an entry from the schema of the request's type. Its fields are query parameters if
+    /// the route has a query, and else the members of a JSON body.
     fn new(
         route: Route,
         tag: &'static str,
@@ -353,7 +357,8 @@ enum Location {
     Query,
 }
 
-/// OpenAPI can state a rule between query parameters only if they are the members of one object.
+/// Joins the query parameters of the operation `owner` into one exploded object parameter. OpenAPI
+/// can state a rule between query parameters only if they are the members of one object.
 fn join_into_object<'e>(parameters: Vec<Parameter<'e>>, owner: &str) -> Parameter<'e> {
     let members = parameters
         .into_iter()

@@ -77,6 +77,8 @@ impl Routes {
         }
     }
 
+    /// Adds one route and its entry of the OpenAPI document. A request of an employee's login
+    /// passes through `logins::serve` on its way to `handler`.
     fn with_erased(mut self, entry: OperationEntry, handler: ErasedHandler) -> Self {
         let route = entry.route;
         let entry = Arc::new(entry);

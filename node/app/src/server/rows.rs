@@ -69,7 +69,8 @@ impl Api {
         self.write_row(change, OldBytes::Leave).await
     }
 
-    /// Changes a row to remove something private, which then goes from the store's old bytes too.
+    /// Changes a row to remove something private. The row's bucket is then sealed again in the
+    /// background, so that the old value can't be read from the store's files.
     pub async fn shred_in_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
@@ -77,6 +78,8 @@ impl Api {
         self.write_row(change, OldBytes::Shred).await.map(drop)
     }
 
+    /// Applies `change` to a row in one durable step, and returns the row as it was before. Nothing
+    /// is written if the row stays the same.
     async fn write_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,

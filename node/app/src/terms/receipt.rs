@@ -46,7 +46,9 @@ struct Signature {
 }
 
 impl Signature {
-    /// `signed` are the bytes that were signed under the label `context`.
+    /// Describes a signature that the party `by` made over the bytes `signed`, under the domain
+    /// separation label `context`. `message` is exactly what was signed: the label's length as one
+    /// byte, the label, and then those bytes.
     fn new(
         by: &'static str,
         about: &str,
@@ -131,7 +133,9 @@ fn signatures(receipt: &Receipt) -> Vec<Signature> {
     signatures
 }
 
-/// The signature of each step towards the agreement, and those of the company's domain.
+/// Lists the signature of each step of the negotiation, in which the person and the company take
+/// turns, and any signature that the company's domain key added to a step. It is empty for a grant
+/// whose terms nobody signed.
 fn negotiation_signatures(receipt: &Receipt) -> Vec<Signature> {
     let Some(negotiation) = &receipt.negotiation else {
         return Vec::new();

@@ -53,7 +53,8 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Runs a command about sets of terms, and returns the sets that it is about.
+/// Runs a command that lists or changes the user's named sets of terms. Returns the sets that it
+/// concerns, each with its English title.
 async fn run_sets_command(api: &Api, task: SetsTask) -> Reply<Items<TermsJson>> {
     let sets = api.output(task).await?.into_iter();
     Ok(sets
@@ -93,7 +94,8 @@ async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
     Ok(run_sets_command(&api, task).await?.items.remove(0))
 }
 
-/// Handles `POST /v1/accepted-terms`.
+/// Handles `POST /v1/accepted-terms`, which sets the terms that a company signs without being
+/// asked.
 async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>> {
     run_sets_command(&api, SetsTask::Accept(request.terms)).await
 }
@@ -140,7 +142,7 @@ async fn list_proposals(
     let peer = resolve_optional_peer(&api, request.who).await?;
     let page = parse_page(request.limit, request.after)?;
 
-    // A name is one shard's own.
+    // A petname is valid only within one shard, so the others are not asked about it.
     let others = if peer.is_some() {
         OtherShards::default()
     } else {
@@ -183,7 +185,8 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
     reload_proposal(&api, api.run(reply).await?).await
 }
 
-/// Handles `GET /v1/peers/{name}/terms`.
+/// Handles `GET /v1/peers/{name}/terms`, which shows the terms that a grant to this peer would have
+/// if the peer did not ask for it. Nothing is proposed.
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
     let loan = PlannedGrant::Unasked {
         peer: request.name,

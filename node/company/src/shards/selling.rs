@@ -239,7 +239,8 @@ async fn gather_all_parts<T: DeserializeOwned>(
     Ok(parts.into_values().collect())
 }
 
-/// The parts of some other shards, which are asked concurrently.
+/// The parts of some other shards, which are asked concurrently. A shard that fails is left out,
+/// and recorded in `call.missing`.
 async fn gather_parts<T: DeserializeOwned>(call: &ShardCall, others: &[u8]) -> BTreeMap<u8, T> {
     let mut fetches = Vec::new();
     for &shard in others {

@@ -86,7 +86,8 @@ impl Connection for AgentPool {
     }
 }
 
-/// Cuts an agent's connections when it is dropped with the agent still inside.
+/// Cuts the connections of an HTTP client when it is dropped, which interrupts a long poll whose
+/// caller gave up. A call that ends normally takes the client out first.
 struct ShutdownOnDrop(Option<Agent>);
 
 impl Drop for ShutdownOnDrop {

@@ -168,7 +168,9 @@ impl LoadedCertificate {
         })
     }
 
-    /// A verifier looks at the dates before it looks for the issuer, so it needs no roots for this.
+    /// Whether the certificate has expired, or will within `time`. It is verified as of that
+    /// moment. A verifier looks at the dates before it looks for the issuer, so it needs no roots
+    /// for this.
     fn expires_within(&self, time: Duration) -> bool {
         let then =
             UnixTime::since_unix_epoch(Duration::from_secs(UnixTime::now().as_secs()) + time);

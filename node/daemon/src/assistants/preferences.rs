@@ -5,12 +5,12 @@ use std::sync::Arc;
 use allod_app::server::Api;
 use allod_messages::locale::Locale;
 
-/// The person's choices as they are at the time of the call.
+/// The person's settings on the page, read anew at each call.
 pub trait Preferences: Send + Sync {
     /// The language in which summaries are written.
     fn locale(&self) -> Locale;
 
-    /// Whether the keyring opens this home.
+    /// Whether the system's keyring holds the passphrase of this home.
     fn uses_keyring(&self) -> bool;
 }
 

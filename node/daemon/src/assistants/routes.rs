@@ -42,7 +42,7 @@ pub fn routes() -> Routes {
 
 /// Lists the connected assistants.
 async fn list_agents(api: &Api) -> Reply<Vec<AgentJson>> {
-    // The gate is closed whenever an assistant is connected.
+    // `is_closed` means that at least one assistant is connected.
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
@@ -130,7 +130,9 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
     Ok(())
 }
 
-/// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
+/// Refuses to grant the ask with the id `ask` if an assistant made it. It is called for answers
+/// that come without the passphrase, which granting to an assistant needs even from a signed-in
+/// page.
 pub async fn reject_agent_ask(api: &Api, ask: &str) -> Reply<()> {
     if !api.node().gate.is_closed() {
         return Ok(());
@@ -150,6 +152,8 @@ async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
     Ok(Items::single_page(list_agents(&api).await?))
 }
 
+/// Connects a new assistant, opens its socket, and returns its details. The vault must have a
+/// passphrase that the assistant can't read, and the request must carry it (`proved`).
 async fn agent_add(
     api: Api,
     proved: Option<Extension<PassphraseVerified>>,
@@ -183,11 +187,13 @@ async fn agent_add(
     })
     .await?;
 
+    // An earlier assistant with the same name may have called, but this one has not.
     locked(&api.state::<ActiveAgents>().0).remove(&AgentId::from_name(&name));
     sockets::update(&api)?;
     find_agent(&api, &name).await
 }
 
+/// Disconnects an assistant, and removes its socket and the summaries that nobody else needs.
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
     let agent = find_agent(&api, &name).await?;
     api.run(command::Forget { peer: agent.id }).await?;

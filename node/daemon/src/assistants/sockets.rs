@@ -28,7 +28,8 @@ const CONNECTIONS_MAX: usize = 8;
 #[derive(Default)]
 struct SocketTasks(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
-/// Opens the sockets now, and keeps them in line with the assistants until the node stops.
+/// Opens a socket for each assistant, and spawns a task that updates the sockets whenever the list
+/// of assistants changes, until the node stops.
 pub fn start(api: Api) {
     let mut agents = api.node().gate.agents.subscribe();
     let stopping = api.stopping();

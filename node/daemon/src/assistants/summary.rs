@@ -33,13 +33,13 @@ const NAME_MAX_CHARS: usize = 40;
 /// The characters that are reserved for "and 12 more".
 const MORE_MAX_CHARS: usize = 40;
 
-/// Held from writing a summary until the ask that covers it exists, so that it is not removed in
-/// between.
+/// Held from writing a summary until the ask that covers it exists, so that `remove_unused` does
+/// not delete the summary in between.
 #[derive(Default)]
 pub struct SweepLock(pub tokio::sync::Mutex<()>);
 
-/// Returns the text of each summary among these paths. There is one even without payments, so that
-/// nothing about an ask depends on them.
+/// Returns the path and the text of each summary among `paths`. A summary has a text even if there
+/// are no payments, so that an ask does not reveal whether there are any.
 ///
 /// # Errors
 /// If a summary is requested and the books can't be loaded.
@@ -77,6 +77,8 @@ fn render_summary(locale: &Locale, books: &Books, summary: Summary) -> String {
     let (id, items, month) = match summary {
         Summary::Regular => (
             "agent-summary-regular",
+            // `id` names the opening sentence, and `month` is any day of the month that it
+            // mentions.
             contract_items(locale, books),
             today,
         ),
@@ -132,13 +134,17 @@ fn contract_items(locale: &Locale, books: &Books) -> Vec<String> {
         .collect()
 }
 
+/// Describes one regular payment for an assistant: the payee, the amount, how often it is paid, and
+/// the next date.
 fn describe_contract(locale: &Locale, contract: &Contract) -> String {
     let (id, every) = match contract.rhythm {
         Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
+        // A monthly payment that skips some months is described by its payments per year.
         Rhythm::Months(1) if contract.per_year < 12 => ("agent-summary-paused", contract.per_year),
         Rhythm::Months(months) => ("agent-summary-monthly", months),
     };
 
+    // The payee chooses its name, which must not close its quotation marks or start another item.
     let mut name = contract.name.replace([';', '"', '“', '”', '«', '»'], " ");
     if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
         name.replace_range(end.., "…");

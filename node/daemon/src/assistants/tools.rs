@@ -128,6 +128,8 @@ pub fn router(api: Api, id: AgentId) -> Router {
         .with_state(Caller { api, id })
 }
 
+/// Handles one request at an assistant's socket: records that the assistant has called, and runs
+/// the tool that the path names.
 async fn call_tool(
     State(caller): State<Caller>,
     uri: Uri,
@@ -182,7 +184,8 @@ impl Caller {
             terms: None,
         };
 
-        // Asks come newest first, so the limit is reached if this one is less than an hour old.
+        // Asks come newest first. The limit is reached if the `ASKS_PER_HOUR`th is less than an
+        // hour old.
         let (asks, _) = self.run(ListAsksAndFields).await?;
         let oldest_counted = asks.get(ASKS_PER_HOUR - 1);
         if oldest_counted.is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
@@ -285,7 +288,8 @@ impl Caller {
         Ok("imported")
     }
 
-    /// Ends the grant of one ask, or of all. An ask that is still open is withdrawn.
+    /// Ends the grant of the ask whose id begins with `give_back.ask`, or of all asks, and returns
+    /// the fields that were lent. An ask that is still open is withdrawn.
     async fn give_back(&self, give_back: GiveBack) -> Result<ToolAnswer, ToolError> {
         let (mut asks, loans) = self.run(ListAsksAndFields).await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
@@ -361,7 +365,8 @@ fn parse_field_paths(fields: &[String]) -> Result<Vec<FieldPath>, ToolError> {
     fields.iter().unique().map(parse_field).collect()
 }
 
-/// Refuses if the passphrase is known to be where an assistant could read it.
+/// Refuses if an assistant could read the passphrase: from the system's keyring, or from a
+/// passphrase file that this run or the autostart entry uses.
 pub fn require_typed_passphrase(api: &Api) -> Result<(), Failure> {
     let node = api.node();
     if preferences::from_api(api).uses_keyring() {

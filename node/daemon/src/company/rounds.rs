@@ -22,8 +22,8 @@ use tokio::time::sleep;
 use super::{Company, POLL_INTERVAL, poll_database};
 use crate::node::Node;
 
-/// The row that shard 0 writes after all that its home had. Until then the table does not show the
-/// company.
+/// The row that shard 0 writes once it has published all shared items of its home. Until then the
+/// table is incomplete, and the other shards wait.
 const FOUNDED: &str = "founded";
 /// The pause after a round that failed.
 const RETRY_AFTER: Duration = Duration::from_millis(500);
@@ -108,8 +108,10 @@ fn report_failure(company: &Company, failure: Failure) {
     }
 }
 
-/// Makes the engine a shard of the company, and loads the versions of its shared items.
+/// Makes the engine a shard of the company, and returns the version of each shared item in its
+/// store.
 async fn join_company(node: &Node, shard: u8) -> Result<KnownVersions, Failure> {
+    // `Join` works a page at a time, and returns `true` when it is done.
     while !node.engine.output(Join(shard)).await? {}
 
     let mut known = KnownVersions::new();
@@ -125,8 +127,9 @@ async fn join_company(node: &Node, shard: u8) -> Result<KnownVersions, Failure> 
 }
 
 impl Rounds<'_> {
-    /// Adopts and publishes all that is due. Returns the company's version, or `None` if it waits
-    /// for shard 0.
+    /// Adopts other shards' changes to the shared items, and publishes ours if `has_unpublished`.
+    /// With `needs_poll` it begins with a new poll of the database. Returns the company's version,
+    /// or `None` if shard 0 has yet to publish the first items.
     async fn run_round(
         &mut self,
         mut needs_poll: bool,
@@ -135,6 +138,7 @@ impl Rounds<'_> {
         loop {
             let look = self.recent_poll(needs_poll).await?;
             if look.version != self.version {
+                // Versions only grow, so a lower sum means that the table was rolled back.
                 self.adopt(look.version < self.version).await?;
             }
 
@@ -165,7 +169,8 @@ impl Rounds<'_> {
         }
     }
 
-    /// Returns what the shard last read from the database, and polls first if that is stale.
+    /// Returns the shard's last poll of the company's version. It polls again first if `is_forced`,
+    /// or if that poll is behind our own version or in the last third of its validity.
     async fn recent_poll(&self, is_forced: bool) -> Result<CompanyPoll, Failure> {
         let is_fresh = |last: &CompanyPoll| {
             !is_forced && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3
@@ -179,8 +184,9 @@ impl Rounds<'_> {
             .ok_or(NodeRefusal::CompanyUnread {})?)
     }
 
-    /// Passes the rows that we don't know to the engine. If the table was rolled back, it compares
-    /// all of them.
+    /// Reads the shared rows whose versions are new to this shard, has the engine apply them, and
+    /// records which of our own changes lost against them. If the table was rolled back, it passes
+    /// on all rows.
     async fn adopt(&mut self, is_rolled_back: bool) -> Result<(), Failure> {
         let database = Arc::clone(self.shard.database());
         let known = self.known.clone();

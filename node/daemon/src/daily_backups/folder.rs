@@ -1,6 +1,6 @@
 //! The backup files in the chosen folder.
 //!
-//! A file is ours only if its name has this home's mark, so nothing else in the folder is ever
+//! A file is ours only if its name has this home's random mark, so no other file there is ever
 //! touched. The name also holds the backup's time, so there is no list that could disagree with the
 //! folder.
 

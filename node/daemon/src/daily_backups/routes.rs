@@ -32,6 +32,8 @@ pub fn routes() -> Routes {
     routes!("node", [backups_show, backups_set, backups_stop])
 }
 
+/// Shows the state of backups: the time of the last one, the backup at a market, and the folder for
+/// daily backups with its files and its problem, if any.
 async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let schedule: Schedule = api.load_row().await?;
     let holds_lent = api.is_company();
@@ -46,7 +48,8 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     };
 
     let Some(folder) = schedule.active_folder(&api).cloned() else {
-        // If backups were not stopped, this folder was chosen before the home was restored.
+        // No folder is active. If backups were not stopped (`last_saved` is set), the folder was
+        // chosen before this home was restored, and the answer names it.
         let inherited = if schedule.last_saved.is_some() {
             schedule.chosen
         } else {
@@ -83,7 +86,7 @@ fn with_folder_contents(mut shown: BackupsJson, folder: &Folder, home: &Path) ->
 }
 
 /// Checks for `doctor` that there is a recent backup. A home that was set up today has none yet,
-/// which is reported but passes.
+/// which is reported but passes. Returns `None` on PostgreSQL, or if the state can't be read.
 pub async fn check_backups(api: &Api) -> Option<Check> {
     if api.node().shard.is_some() {
         return None;
@@ -130,6 +133,8 @@ pub async fn check_backups(api: &Api) -> Option<Check> {
     })
 }
 
+/// Turns on daily backups to a folder, and saves the first one at once. The folder must exist, have
+/// an absolute path, and be outside the home.
 async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     let keep_days = request.keep.unwrap_or(BACKUP_KEEP_DAYS);
     if !(1..=BACKUP_KEEP_DAYS_MAX).contains(&keep_days) {
@@ -169,7 +174,8 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
     let _guard = work.folder_lock.lock().await;
     let former = api.load_row::<Schedule>().await?;
 
-    // The mark stays, so that a folder that is chosen again is pruned of its older backups.
+    // The random mark in the files' names stays the same, so that a folder that is chosen again is
+    // pruned of its older backups.
     let mark = former.own_folder(api).map(|folder| folder.mark);
     let folder = Folder {
         path,
@@ -195,6 +201,7 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
     schedule::with_folder(api, &folder, move |folder| folder.prune(at)).await
 }
 
+/// Stops daily backups by clearing `last_saved`. The files stay in the folder.
 async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
     let work = api.state::<BackupState>();
     let _guard = work.folder_lock.lock().await;

@@ -29,10 +29,10 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(600);
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Schedule {
     pub chosen: Option<Folder>,
-    /// The time of the last backup that was handed out whole, to the folder or to the person.
+    /// The time of the last complete backup, whether it was saved to the folder or downloaded.
     pub last: Option<Timestamp>,
-    /// The time of the last one that may have gone to the chosen folder. It is `None` once they are
-    /// stopped.
+    /// The time of the last backup that may have been saved to the chosen folder. It is `None` once
+    /// daily backups are stopped.
     pub last_saved: Option<Timestamp>,
 }
 
@@ -52,9 +52,10 @@ impl Schedule {
         }
     }
 
-    /// The folder, unless this home was restored since it was chosen. A restored home must leave
-    /// the folder alone: the person may still need another of its backups, and the first home may
-    /// still use it. The homes of a shard are one, since only its writer saves.
+    /// The chosen folder, unless this home was restored since it was chosen, which shows in a
+    /// missing or different mark file. A restored home must leave the folder alone: the person may
+    /// still need another of its backups, and the first home may still use it. All nodes of a shard
+    /// own the folder, since only the writer saves.
     pub fn own_folder(&self, api: &Api) -> Option<&Folder> {
         let is_marked = |folder: &Folder| {
             fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes())
@@ -65,7 +66,8 @@ impl Schedule {
     }
 }
 
-/// The file in the home that repeats the folder's mark. No backup holds it.
+/// The path of the file in the home that holds a copy of `Folder::mark`. No backup includes this
+/// file, so a restored home lacks it.
 pub fn mark_file(api: &Api) -> PathBuf {
     api.home().join("backups.mark")
 }
@@ -80,6 +82,7 @@ pub struct BackupState {
     pub failure: Mutex<Option<String>>,
 }
 
+/// Limits how many backups are made or downloaded at once.
 struct Permits(Arc<Semaphore>);
 
 impl Default for Permits {
@@ -95,7 +98,7 @@ pub(crate) fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefu
         .map_err(|_| NodeRefusal::BackupUnderWay {})
 }
 
-/// Notes that the person has received a whole backup.
+/// Records that the person has downloaded a complete backup, which was made at `at`.
 ///
 /// # Errors
 /// If the engine can't store the time, for example because the node is locked.
@@ -105,7 +108,8 @@ pub async fn record_download(api: &Api, at: Timestamp) -> Result<(), Failure> {
         .map(drop)
 }
 
-/// The time until which a backup in the folder may hold what is removed now.
+/// The time until which data that is deleted now may survive in a daily backup. `None` if daily
+/// backups are off, or their schedule can't be read.
 pub async fn holds_until(api: &Api) -> Option<Timestamp> {
     let schedule: Schedule = api.load_row().await.ok()?;
     let days = u32::from(schedule.active_folder(api)?.keep_days);
@@ -129,6 +133,7 @@ pub async fn run_daily_backups(api: Api) {
             }
 
             drop(guard);
+            // While daily backups are off, only `wake` ends this wait.
             tokio::select! {
                 () = state.wakeup.notified() => {}
                 () = tokio::time::sleep(CHECK_INTERVAL), if schedule.is_none() || folder.is_some() => {}
@@ -138,7 +143,7 @@ pub async fn run_daily_backups(api: Api) {
     api.until_stopped(saving).await;
 }
 
-/// Has the folder checked now, as after unlocking.
+/// Wakes the task of daily backups, so that it checks at once whether one is due.
 pub fn wake(api: &Api) {
     api.state::<BackupState>().wakeup.notify_one();
 }
@@ -149,7 +154,8 @@ async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
     if with_folder(api, folder, move |folder| folder.is_due(at)).await? {
         // Expired backups go even if no new one can be saved, and they may be what fills the disk.
         let _ = with_folder(api, folder, move |folder| folder.prune(at)).await;
-        // A removal during the saving, or after a kill in it, has to count this backup already.
+        // The time is recorded first, so that `holds_until` includes this backup while it is being
+        // saved, and after a kill in the middle.
         let _ = api
             .change_row(move |row: &mut Schedule| row.last_saved = Some(at))
             .await;

@@ -26,7 +26,7 @@ pub(super) struct FairQueue<E> {
     /// No queue is empty.
     queues: BTreeMap<Lane, Queue<E>>,
     origins: BTreeMap<Link, Origin>,
-    /// The virtual time until which each party has had its turn.
+    /// For each party that caused a slow step, the virtual time before which it gets no new turn.
     served_until: BTreeMap<Party, Duration>,
     virtual_now: Duration,
     arrivals: u64,
@@ -117,6 +117,7 @@ impl<E> FairQueue<E> {
 
         let candidates = self.queues.iter().filter_map(|(lane, queue)| {
             let head = &queue.events[0];
+            // A failed dial waits for all posts that arrived before it.
             if *lane == Lane::AfterPosts && head.number >= oldest_post {
                 return None;
             }
@@ -127,7 +128,8 @@ impl<E> FairQueue<E> {
         Some((start, lane))
     }
 
-    /// The virtual time at which all who are charged for this event have their next turn.
+    /// The earliest virtual time at which this event may run: now, or when the last of the parties
+    /// that are charged for it has its next turn.
     fn start_time(&self, arrival: Arrival) -> Duration {
         self.parties(arrival)
             .into_iter()
@@ -136,8 +138,8 @@ impl<E> FairQueue<E> {
             .fold(self.virtual_now, Duration::max)
     }
 
-    /// Learns where links come from. It must see each event that is handled, whether or not that
-    /// has waited here.
+    /// Records the address of a link that comes up, and forgets it when the link goes down. It must
+    /// see each event that is handled, whether or not the event has waited here.
     pub(super) fn track_origin(&mut self, event: &NetworkEvent) {
         match event {
             NetworkEvent::LinkUp {
@@ -150,7 +152,8 @@ impl<E> FairQueue<E> {
         };
     }
 
-    /// Charges the time of an event's step to those who caused it.
+    /// Records that the engine took `time` for an event. If that was slow, the next events of the
+    /// same address or lane are put back by as much virtual time.
     pub(super) fn charge(&mut self, arrival: Arrival, time: Duration) {
         if time < SLOW_STEP {
             // Time passes for those who wait, or quick steps could starve them.

@@ -51,6 +51,9 @@ pub fn with_passphrase_check(router: Router, node: Arc<Node>) -> Router {
     router.layer(middleware::from_fn_with_state(node, require_passphrase))
 }
 
+/// The middleware that guards the control socket while an assistant is connected. It lets through
+/// exempt routes, the page's own requests, and requests with the right passphrase in a header.
+/// Other requests pass only while no assistant is connected.
 async fn require_passphrase(
     State(node): State<Arc<Node>>,
     mut request: Request,
@@ -66,6 +69,7 @@ async fn require_passphrase(
         .any(|exempt| exempt.matches(method, route))
     {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
+        // An assistant could read a passphrase file, so the node remembers that one was used.
         let from_file = has_passphrase && request.headers().contains_key(PASSPHRASE_FILE_HEADER);
         let response = next.run(request).await;
         if from_file && response.status().is_success() {
@@ -98,6 +102,7 @@ async fn require_passphrase(
         () = node.gate.wait_until_closed() => return Err(refuse_unproved(&node).await.into()),
         response = next.run(request) => response,
     };
+    // A body of known size is complete. Only a stream has to be cut off later.
     if response.body().size_hint().exact().is_some() {
         return Ok(response);
     }
@@ -108,8 +113,8 @@ async fn require_passphrase(
 
 /// The failure for a request that lacks the passphrase.
 async fn refuse_unproved(node: &Node) -> Failure {
-    // The command line prompts only if it sees an assistant's folder. This has the folder recreated
-    // if somebody deleted it.
+    // The command line prompts only if it sees an assistant's folder. Waking the task that keeps
+    // the assistants' sockets recreates that folder if somebody deleted it.
     node.gate.agents.send_modify(|_| ());
     match node.engine.store_state().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),

@@ -34,6 +34,8 @@ pub fn with_lease_check(router: Router, lease: Lease) -> Router {
     }
 }
 
+/// The middleware that lets an answer leave only while the node holds its shard's lease, except on
+/// exempt routes.
 async fn require_lease(
     State(lease): State<Lease>,
     request: Request,

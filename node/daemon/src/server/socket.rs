@@ -94,6 +94,7 @@ impl Socket {
         Arc::clone(&self.gone)
     }
 
+    /// Binds the socket again after its file was deleted. A failure is only logged.
     fn rebind(&mut self) {
         match Self::bind(self.path()) {
             Ok(mut rebound) => {

@@ -78,8 +78,9 @@ impl Rhythm {
         (2 * days_between(earlier, later) / self.days(1) + 1) / 2
     }
 
-    /// How many days apart the earliest and the latest payment are, each measured from its due day.
-    /// An automatic payment keeps its day, and somebody who visits a shop does not.
+    /// Measures how irregular payments on these `days` are: the number of days between the one that
+    /// came earliest and the one that came latest, each relative to its due day. An automatic
+    /// payment keeps its day, and somebody who visits a shop does not.
     pub(super) fn spread_days(self, days: &[Date]) -> i64 {
         let mut count = 0;
         let mut earliest = 0;

@@ -30,7 +30,8 @@ const FIXED_PRICE_CATEGORIES: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "
 const PRICE_MIN: u8 = 15;
 /// A series is sought from the payments of this many days before the latest.
 const SEARCH_DAYS: i64 = 400;
-/// After this many long series that did not count, the payee is a habit. This bounds the work.
+/// The search stops after this many long series that were not automatic, since the payee is then a
+/// shop that the person often visits. This bounds the work.
 const REJECTED_MAX: usize = 64;
 /// Whether a series keeps its day is judged by this many of its latest payments, since the day can
 /// be changed.
@@ -111,6 +112,8 @@ pub(super) fn find<'p>(
         }
     }
 
+    // The person marked the payee as a contract, so it gets one even if no running series was
+    // found.
     if is_confirmed
         && !found
             .iter()
@@ -172,25 +175,30 @@ fn series_with_nearest_rhythm<'p>(candidates: &[Candidate<'p>]) -> Option<Series
     })
 }
 
-/// Whether it is paid by a direct debit, or is a rent.
+/// Whether a payment is a direct debit, a rent or a standing order to a firm.
 fn is_standing_payment(payment: &Payment) -> bool {
     matches!(payment.means, Some(Means::DirectDebit | Means::Rent))
 }
 
+/// Whether a payment probably settles a bill, judging by how it was paid or by its category.
 fn is_bill(payment: &Payment) -> bool {
     is_standing_payment(payment) || BILLED_CATEGORIES.contains(&payment.category)
 }
 
+/// Whether a payment can belong to a contract whose amount differs each time, as a phone bill does.
 fn may_vary_in_amount(payment: &Payment) -> bool {
     let is_debit = payment.means == Some(Means::DirectDebit);
     METERED_CATEGORIES.contains(&payment.category)
         || (is_debit && !FIXED_PRICE_CATEGORIES.contains(&payment.category))
 }
 
+/// Whether a payment may have been made by card in a shop. An unknown means is taken for a card.
 fn is_by_card(payment: &Payment) -> bool {
     matches!(payment.means, Some(Means::Card | Means::Unknown))
 }
 
+/// Whether a payment can belong to a contract. Cash, card repayments and visits paid by card can't.
+/// Groceries from [`PRICE_MIN`] up can, since they may be a subscription to a food box.
 fn may_be_contract(payment: &Payment) -> bool {
     let is_food_box = payment.category == GROCERIES && payment.amount >= PRICE_MIN.into();
     let is_visit =
@@ -203,7 +211,9 @@ fn is_within_percent(a: Decimal, b: Decimal, percent: i64) -> bool {
     a == b || a.max(b) <= a.min(b) * Decimal::new(100 + percent, 2)
 }
 
-/// Follows a rhythm backwards from one payment, and returns the indexes, oldest first.
+/// Collects the payments that precede the one at `last` at the intervals of `rhythm`, and returns
+/// their indexes in `candidates`, oldest first and with `last` at the end. A few payments may be
+/// skipped, which is called a pause.
 fn follow_rhythm(candidates: &[Candidate<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
     let mut chain = vec![last];
     let mut length_at_last_pause = None;
@@ -237,8 +247,9 @@ fn follow_rhythm(candidates: &[Candidate<'_>], last: usize, rhythm: Rhythm) -> V
     chain
 }
 
-/// Finds the unassigned payment that lies `intervals` before the one at `index`, and has the
-/// nearest amount.
+/// Finds the payment that precedes the one at `index` in a series: the unassigned one that lies
+/// `intervals` earlier and has the nearest amount. Returns its index in `candidates`, or `None` if
+/// there is none or its amount is too different to belong to the same contract.
 fn find_previous(
     candidates: &[Candidate<'_>],
     index: usize,
@@ -299,6 +310,8 @@ fn near_day<'c, 'p>(
 }
 
 impl<'p> Series<'p> {
+    /// Makes a series of the candidates at the indexes in `chain`. A monthly rhythm becomes four
+    /// weeks if that fits the days clearly better.
     fn new(rhythm: Rhythm, candidates: &[Candidate<'p>], chain: &[usize]) -> Self {
         let (positions, payments) = chain
             .iter()
@@ -320,7 +333,8 @@ impl<'p> Series<'p> {
         series
     }
 
-    /// The calendar months that were left out each time. One gap is enough only for a bill.
+    /// The calendar months (1 to 12) in which a monthly series skipped its payment every year. A
+    /// month must have been skipped twice, or once if the payments are bills.
     fn months_never_paid(&self) -> Vec<i8> {
         // Months are counted from the first payment, and `skips` is indexed by that count
         // modulo 12.
@@ -351,6 +365,8 @@ impl<'p> Series<'p> {
         months
     }
 
+    /// How many days the latest [`JUDGED_PAYMENTS`] payments scatter around the due days of
+    /// `rhythm`.
     fn spread_days(&self, rhythm: Rhythm) -> i64 {
         let latest = self.payments.iter().tail(JUDGED_PAYMENTS);
         let days: Vec<Date> = latest.map(|payment| payment.day).collect();
@@ -381,6 +397,7 @@ impl<'p> Series<'p> {
             .filter(|(a, b)| !is_within_percent(*a, *b, tolerance_percent))
             .count();
 
+        // The price may change about once a year, or once in six payments if that is more.
         let years = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
         // Two equal purchases in a row are chance, and three are not.
         let changes_max = if is_bill(last) {
@@ -400,15 +417,19 @@ impl<'p> Series<'p> {
             .rhythm
             .intervals_between(self.payments[0].day, last.day)
             + 1;
+        // More than three quarters of the payments that were due must have been made.
         let has_most_due_payments = 4 * length as i64 > 3 * due_count;
         if length < self.length_min() || !self.is_punctual() || !has_most_due_payments {
             return false;
         }
 
+        // These are the payments to the payee during the series that belong to no series.
         let others: Vec<&Payment> = (chain[0]..chain[length - 1])
             .filter(|index| !candidates[*index].is_assigned && chain.binary_search(index).is_err())
             .map(|index| candidates[index].payment)
             .collect();
+        // Only a monthly or slower bill may change its amount often, and only if the payee gets few
+        // other payments.
         if !self.has_steady_price() {
             let others_max = if METERED_CATEGORIES.contains(&last.category) {
                 length
@@ -542,8 +563,10 @@ impl<'p> Series<'p> {
             .unwrap_or(after(1))
     }
 
-    /// The price, and if it last went up, the former price and the first day of the new one.
+    /// Returns the current price and, if its last change was a rise, the former price with the
+    /// first day of the new one.
     pub(super) fn price_and_rise(&self) -> (Decimal, Option<(Decimal, Date)>) {
+        // A run is a stretch of consecutive payments of the same amount.
         let mut runs: Vec<&[&Payment]> = self
             .payments
             .chunk_by(|a, b| a.amount == b.amount)
@@ -565,6 +588,8 @@ impl<'p> Series<'p> {
 
         let is_slow = self.rhythm.per_year() <= 2 && !may_vary_in_amount(self.last());
         let is_steady = self.has_steady_price();
+        // The former price is that of the previous run if it was paid more than once, or if the
+        // contract is paid rarely. Otherwise a single odd payment between two runs is passed over.
         let former = match earlier {
             [.., former]
                 if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) =>

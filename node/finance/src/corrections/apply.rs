@@ -53,6 +53,8 @@ impl GuessedPayee {
 }
 
 impl PayeeCorrection {
+    /// Gives a payment the corrected payee. If its category is only a guess, it also gets the
+    /// category that the person chose, or else a better guess in place of an unknown one.
     fn apply_to(&self, payment: &mut Payment) {
         if self.payee.is_some() {
             payment.payee.clone_from(&self.payee);
@@ -72,7 +74,8 @@ impl PayeeCorrection {
     }
 }
 
-/// The payees of the movements, sorted by key.
+/// The distinct payees of the movements, sorted by key, each with how often each category was
+/// guessed for its debits.
 fn guessed_payees(movements: &[Movement]) -> Vec<GuessedPayee> {
     let mut by_key: BTreeMap<&str, GuessedPayee> = BTreeMap::new();
     for movement in movements {
@@ -92,11 +95,14 @@ fn guessed_payees(movements: &[Movement]) -> Vec<GuessedPayee> {
     by_key.into_values().collect()
 }
 
+/// Whether a category says nothing about what the money was for.
 fn is_unknown(category: &str) -> bool {
     category == OTHER || category == TRANSFERS
 }
 
-/// Gives the movements whose category the person set the role that follows from it.
+/// Overrides the guessed role of each movement whose category the person chose. The category `own`
+/// makes it a transfer between their accounts, and any other makes a debit spending. A credit that
+/// is marked as a refund stays income here, until `refunds::mark_refunds` runs.
 pub(crate) fn assign_corrected_roles(movements: &mut [Movement]) {
     for movement in movements
         .iter_mut()
@@ -219,8 +225,9 @@ impl Corrections {
             .filter(|category| *category != OWN_TRANSFER)
     }
 
-    /// Finds the payees that the merges and removals of an older Allod meant. That version left
-    /// towns and the words of banks in their names.
+    /// Fills `index_by_legacy_key`, so that corrections without a time still find their payees. An
+    /// older Allod wrote them, and its payee names included towns and the bank's own words, so
+    /// their keys may match no present payee.
     fn match_legacy_corrections(&mut self, payees: &[GuessedPayee]) {
         let present: HashMap<String, &Payee> = payees
             .iter()
@@ -282,8 +289,8 @@ fn renamed_payee(payee: &Payee, name: &str) -> Arc<Payee> {
     })
 }
 
-/// What is merged into a known company, or renamed to one, is most likely of that company's
-/// category.
+/// Guesses the category of a company that was merged or renamed to `name`: the most common category
+/// of the first member that has one, or else that of the known brand with this name.
 fn guess_merged_category(members: &[&GuessedPayee], name: &str) -> Option<&'static str> {
     members
         .iter()
@@ -300,8 +307,9 @@ fn key_from_merged_name(correction: &Correction, former: &str) -> Option<String>
     Some(name_key(&payee::from_label("", name)?.name))
 }
 
-/// Finds the longest prefix of `former` that is a present payee's key, or else the longest such
-/// suffix.
+/// Finds the present payee that the legacy key `former` meant: the longest prefix of `former` that
+/// is a key in `present`, or else the longest such suffix. A known brand matches only if the rest
+/// of `former` is a word such as "SAS".
 fn find_shortened_key(former: &str, present: &HashMap<String, &Payee>) -> Option<String> {
     let splits = || {
         former

@@ -88,6 +88,7 @@ impl Correction {
             ids.into_iter().partition(|id| id.starts_with("c-"));
         peers.extend(list_field(row, "relationships").unwrap_or_default());
 
+        // A removal without a `name` field has the name in its record id.
         let name = text_field(row, "name")
             .or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")))
             .unwrap_or_default();

@@ -40,7 +40,8 @@ pub(super) struct Interval {
 pub(super) struct MeterDay {
     pub(super) meter: usize,
     pub(super) total: Decimal,
-    /// They do not overlap. There are none if only the total covers the whole day.
+    /// The readings of less than a day, which do not overlap. The list is empty if only `total`
+    /// covers the whole day.
     pub(super) intervals: Vec<Interval>,
 }
 
@@ -55,14 +56,16 @@ pub(super) struct DayCounts {
 }
 
 impl DayCounts {
-    /// The higher of the two totals.
+    /// The day's total: the sum of the named meters or that of the unnamed ones, whichever is
+    /// higher, since both measure the same energy.
     pub(super) fn total(&self) -> Decimal {
         total(&self.named)
             .max(total(&self.unnamed))
             .unwrap_or_default()
     }
 
-    /// The side with the higher total, unless the other has the same energy in more readings.
+    /// Chooses between the named and the unnamed meters. Those with the higher total win, unless
+    /// the others have nearly the same total in more intervals.
     fn into_most_detailed(self) -> Vec<MeterDay> {
         let (lower, higher) = if total(&self.named) <= total(&self.unnamed) {
             (self.named, self.unnamed)
@@ -135,8 +138,9 @@ pub(super) fn most_detailed_readings(
     all
 }
 
-/// A reading whose file names no end comes with one second. It gets the meter's usual step, or less
-/// if the next reading begins sooner.
+/// Gives an end to the readings whose file names none, which arrive here with a length of one
+/// second. Each gets the median time between two readings, or less if the next begins sooner.
+/// `readings` are those of one meter, oldest first.
 fn fill_missing_ends(readings: &mut [MeterReading]) {
     let gaps: Vec<i64> = readings
         .windows(2)

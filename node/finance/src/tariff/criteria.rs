@@ -47,6 +47,8 @@ pub fn evaluate_criterion(
     }
 }
 
+/// Tests the person's computed answer against a criterion's `min`, `max` and `is`. The error is the
+/// verdict that says why it is not met.
 fn check_criterion(
     criterion: &Criterion,
     currency: &str,

@@ -68,8 +68,8 @@ pub struct ReadingYear {
 }
 
 impl ReadingYear {
-    /// The readings are sorted by their start. `zone` is the person's, and decides where days and
-    /// months begin.
+    /// Arranges the newest 365 days of `readings`, which are sorted by their start. `zone` is the
+    /// person's, and decides where days and months begin.
     #[must_use]
     pub fn from_readings(readings: &[MeterReading], zone: &TimeZone) -> Self {
         let end = readings
@@ -177,8 +177,8 @@ impl ReadingYear {
         self.has_daily_readings
     }
 
-    /// The time that the readings cover. Whole days count as such, though a change of the clock
-    /// adds or takes an hour.
+    /// The seconds that the readings cover. A total that is exactly one hour off a whole number of
+    /// days is rounded to it, since daylight saving time adds or removes that hour.
     pub(super) fn covered_s(&self) -> i64 {
         let covered_s: i64 = self.months.iter().map(|month| month.covered_s).sum();
         let whole_days_s = (covered_s + DAY_SECONDS / 2) / DAY_SECONDS * DAY_SECONDS;
@@ -216,6 +216,8 @@ impl ReadingYear {
         offsets
     }
 
+    /// The UTC offsets of the time zone with this name, which are cached. Returns `None` if no zone
+    /// has this name.
     fn offsets_of_named_zone(&self, zone: &str) -> Option<ZoneOffsets> {
         let mut clocks = locked(&self.offsets_by_zone);
         let name = zone.to_ascii_lowercase();
@@ -227,8 +229,8 @@ impl ReadingYear {
         Some(clock)
     }
 
-    /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this
-    /// name.
+    /// The year's energy by month, weekday and minute, in the local time of `zone`, or of the
+    /// person's own zone for `None`. The result is cached. Returns `None` if no zone has this name.
     pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
         let clock = match zone {
             Some(name) => self.offsets_of_named_zone(name)?,
@@ -267,8 +269,8 @@ struct WeekdayEnergy {
 }
 
 impl WeekdayEnergy {
-    /// The energy before a minute, times the minutes of a day, so that a daily reading is spread
-    /// without a remainder.
+    /// The energy used on this weekday before `minute`. It is multiplied by the minutes of a day,
+    /// so that a daily reading is spread without a remainder. Returns `None` on overflow.
     fn energy_before(&self, minute: u16) -> Option<i128> {
         let earlier = &self.running_totals[..self
             .running_totals
@@ -288,6 +290,7 @@ pub(super) struct Buckets {
 }
 
 impl Buckets {
+    /// Sorts a year's readings by the weekday and the minute at which they start in `zone`.
     fn new(year: &ReadingYear, zone: &TimeZone) -> Self {
         let week = |days: &[i128; 7]| {
             days.map(|daily| WeekdayEnergy {
@@ -337,7 +340,8 @@ impl Buckets {
         bands.windows(2).any(is_cut)
     }
 
-    /// What the energy of each month costs, or `None` on overflow.
+    /// What the energy of each month costs, in millionths times [`super::ENERGY_UNITS`], or `None`
+    /// on overflow.
     pub(super) fn monthly_costs(&self, bands: &[Band]) -> Option<Vec<i128>> {
         self.months
             .iter()
@@ -346,6 +350,8 @@ impl Buckets {
     }
 }
 
+/// What one month's energy, given by weekday, costs at the prices of `bands`. The unit is
+/// millionths times [`super::ENERGY_UNITS`]. Returns `None` on overflow.
 fn week_cost(week: &[WeekdayEnergy; 7], bands: &[Band]) -> Option<i128> {
     let mut cost = 0_i128;
     for band in bands {

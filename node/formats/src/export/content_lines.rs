@@ -198,7 +198,8 @@ pub(super) fn to_vevent(record: &Json, exported: &str) -> Option<String> {
     Some(event.finish("VEVENT"))
 }
 
-/// Writes an event's start, end and exceptions. Returns `None` if it has no start.
+/// Writes an event's start and end, and the dates that change its series (`RECURRENCE-ID`,
+/// `EXDATE`, `RDATE`). Returns `None` if the event has no start.
 fn write_times(event: &mut Component) -> Option<()> {
     // A series keeps its local hour across daylight saving changes only if it names its zone.
     let name = event
@@ -207,6 +208,8 @@ fn write_times(event: &mut Component) -> Option<()> {
         .ok()
         .and_then(|zone| zone.name());
     let zone = name.and_then(|name| Some((TimeZone::get(&name).ok()?, format!(";TZID={name}"))));
+    // A time is taken from the field of its instant, else from the text of a local time whose zone
+    // is unknown, else from the field of its day.
     let mut take_time = |moment: &str, day: &str| {
         let at = event.take(moment);
         let floating = event.take(&format!("{moment}_text"));
@@ -249,6 +252,8 @@ fn write_times(event: &mut Component) -> Option<()> {
 }
 
 impl Component {
+    /// Starts the component `name`, such as `VCARD`, with all fields of `record` still to be
+    /// written.
     fn begin(name: &str, record: &Json) -> Self {
         let fields = record["fields"].as_object().into_iter().flatten();
         let left = fields
@@ -260,10 +265,14 @@ impl Component {
         }
     }
 
+    /// Removes a field from the pending ones, and returns its texts joined by commas. The result is
+    /// empty if the field is missing.
     fn take(&mut self, field: &str) -> String {
         self.pending.remove(field).unwrap_or_default().join(",")
     }
 
+    /// Removes a field from the pending ones, and returns its texts escaped and joined by commas.
+    /// The result is empty if the field is missing.
     fn take_escaped(&mut self, field: &str) -> String {
         self.pending
             .remove(field)
@@ -273,7 +282,8 @@ impl Component {
             .join(",")
     }
 
-    /// The values of `field`, `field_2` and so on.
+    /// Removes `field`, `field_2` and so on from the pending fields, and returns their values in
+    /// that order.
     fn take_all(&mut self, field: &str) -> Vec<String> {
         self.suffixes(&[field])
             .iter()
@@ -281,7 +291,8 @@ impl Component {
             .collect()
     }
 
-    /// The suffixes with which these fields occur, in order: none, `_2`, `_3`.
+    /// The suffixes with which any of `fields` occurs among the pending fields, in numeric order:
+    /// the empty one, `_2`, `_3`.
     fn suffixes(&self, fields: &[&str]) -> Vec<String> {
         let endings = self
             .pending
@@ -319,7 +330,8 @@ impl Component {
         self.written.push_str("\r\n");
     }
 
-    /// Writes each field that is left as an `X-` property.
+    /// Writes each pending field as an `X-` property, except the attributes `.property` and
+    /// `.zone`, which only describe how another field was written.
     fn write_remaining(&mut self) {
         for (name, texts) in std::mem::take(&mut self.pending) {
             if !name.ends_with(".property") && !name.ends_with(".zone") {
@@ -331,6 +343,8 @@ impl Component {
         }
     }
 
+    /// Writes the pending fields and the `END` line of the component `name`, and returns its whole
+    /// text.
     fn finish(mut self, name: &str) -> String {
         self.write_remaining();
         self.write_line("END", name);
@@ -338,6 +352,7 @@ impl Component {
     }
 }
 
+/// Escapes a text for use as a value in vCard or iCalendar.
 fn escape(text: &str) -> String {
     text.replace('\\', "\\\\")
         .replace(';', "\\;")

@@ -17,10 +17,13 @@ pub(super) struct Table {
     schema: Option<&'static Schema>,
     /// Each field's index in a row.
     columns: HashMap<String, usize>,
+    /// Each record's id and cells. A row ends at its last filled cell.
     rows: Vec<(String, Vec<String>)>,
 }
 
 impl Table {
+    /// Adds a record in the form `{"record","fields"}` as a row. A field that no earlier record had
+    /// gets a new column.
     pub(super) fn add(&mut self, record: &Json) {
         let (kind, id) = record["record"]
             .as_str()
@@ -38,6 +41,8 @@ impl Table {
         self.rows.push((escape_formulas(id), row));
     }
 
+    /// Writes the whole table as CSV. The columns are `id`, then the schema's fields in the
+    /// schema's order, then the other fields by name.
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         out.write_all("\u{feff}".as_bytes())?;

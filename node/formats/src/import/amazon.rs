@@ -16,6 +16,7 @@ use super::{
     derive_field_name,
 };
 
+/// Whether the first line of a text has the column titles of Amazon's order history.
 pub(super) fn recognises(text: &str) -> bool {
     let titles: Vec<_> = text
         .lines()
@@ -29,6 +30,8 @@ pub(super) fn recognises(text: &str) -> bool {
         .all(|wanted| titles.iter().any(|title| title == wanted))
 }
 
+/// Reads Amazon's order history into one `order` record for each row. A cell with an unknown title,
+/// or one that doesn't parse, is kept as text under its title.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut entries = Entries::new(bytes, "order", &["number", "asin"]);
     let (titles, rows) = csv::read_titled_rows(bytes, &mut entries);

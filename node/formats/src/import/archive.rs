@@ -55,13 +55,18 @@ impl UnpackBudget {
         size_bytes <= self.unpacked_bytes
     }
 
-    /// Reads a member, unless its format is unsupported or it exceeds the budget. The
-    /// `claimed_bytes` size is not trusted.
+    /// Reads one member of an archive into memory, and charges it to the budget. If its format is
+    /// unsupported, it is damaged or it exceeds the budget, the member carries that reason instead
+    /// of its bytes.
+    ///
+    /// Mail is only summarised, and an export of Apple Health is condensed. `claimed_bytes` is the
+    /// size that the archive states. It serves only to reject a member early, and is not trusted.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed_bytes: u64) -> Member {
         let limit = self
             .unpacked_bytes
             .min(self.retained_bytes)
             .min(FILE_MAX_BYTES as u64);
+        // The extra byte shows an excess: `file.limit()` reaches 0 only beyond the budget.
         let mut file = file.take(self.unpacked_bytes.saturating_add(1));
         let mut bytes = Vec::new();
         let mut mail = None;
@@ -130,7 +135,8 @@ impl Member {
 }
 
 impl<R: Read + Seek> Archive<R> {
-    /// Opens `file`, which has `size_bytes`, if it is an archive.
+    /// Opens `file`, whose length is `size_bytes`, as a ZIP archive. Returns `None` if it is not
+    /// one, or if it is an office document, which is a ZIP file too.
     pub fn open(mut file: R, size_bytes: u64) -> Option<Self> {
         let mut magic = [0; 4];
         if file.read_exact(&mut magic).is_err() || magic != ZIP_SIGNATURE {
@@ -155,6 +161,8 @@ impl<R: Read + Seek> Archive<R> {
 impl<R: Read + Seek> Iterator for Archive<R> {
     type Item = Member;
 
+    /// Unpacks the next file of the archive. Folders and the metadata that macOS adds are passed
+    /// over.
     fn next(&mut self) -> Option<Member> {
         loop {
             let name = self
@@ -176,8 +184,8 @@ impl<R: Read + Seek> Iterator for Archive<R> {
     }
 }
 
-/// Reads the beginning of a file into `bytes`, and says what the file is if no reader would take
-/// it.
+/// Reads the beginning of a file into `bytes`. Returns the file's apparent type if no reader
+/// supports it, or `None` if the file is worth reading in full.
 pub fn sniff_unsupported(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
     match file.take(SNIFF_MAX_BYTES as u64 + 1).read_to_end(bytes) {
         // An original goes back to its record as it is, whatever it holds.

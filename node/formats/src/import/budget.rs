@@ -28,11 +28,12 @@ pub(super) const BUDGET_EXCEEDED: ImportError = ImportError::Stopped {
 pub struct Budget {
     /// `None` once it is exceeded.
     remaining_bytes: Option<u64>,
-    /// What its papers may take on the disk.
+    /// How many more bytes of documents, such as PDFs, may be stored on disk as originals.
     originals_bytes: u64,
 }
 
 impl Budget {
+    /// The budget for reading one file of `file_bytes` bytes. It puts no limit on originals.
     pub(super) fn for_file(file_bytes: usize) -> Self {
         Self {
             remaining_bytes: Some(PRODUCED_BYTES.for_size(file_bytes as u64)),
@@ -51,7 +52,8 @@ impl Budget {
         }
     }
 
-    /// Counts a paper that would be kept as it is, and returns whether there is room for it.
+    /// Charges a document of this size, such as a PDF, that would be stored as an original. Returns
+    /// false, and charges nothing, if there is no room for it.
     pub fn charge_original(&mut self, bytes: usize) -> bool {
         let Some(remaining) = self.originals_bytes.checked_sub(bytes as u64) else {
             return false;
@@ -106,6 +108,7 @@ impl Budget {
         self.charge(RECORD_BYTES + texts.map(|text| PART_BYTES + text.len()).sum::<usize>())
     }
 
+    /// Subtracts `bytes` from the budget. Returns false if the budget is exceeded, which is final.
     fn charge(&mut self, bytes: usize) -> bool {
         self.remaining_bytes = self
             .remaining_bytes

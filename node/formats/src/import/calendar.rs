@@ -47,6 +47,8 @@ pub(super) fn recognises(text: &str) -> bool {
         .is_some_and(|start| start.eq_ignore_ascii_case("BEGIN:VCALENDAR"))
 }
 
+/// Reads an iCalendar file into `event` records. Tasks, journal entries, unfinished events and
+/// older versions of an event are reported as skipped.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut entries = Entries::new(bytes, "event", &["title", "from"]);
     // The current event, and the nesting depth inside it (alarms are nested).
@@ -181,7 +183,9 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
 }
 
 impl Event {
-    /// The sort key of an event's versions. Both times are in UTC, so they sort as text.
+    /// The key that orders the versions of an event, with the newest greatest: its `SEQUENCE`, its
+    /// `LAST-MODIFIED` (or else its `DTSTAMP`), and its `DTSTAMP`. Both times are in UTC, so they
+    /// sort as text.
     fn revision(&self) -> (u64, String, String) {
         let modified = Some(self.entry.get("last_modified")).filter(|time| !time.is_empty());
         let sequence = self.entry.get("sequence").parse().unwrap_or(0);
@@ -193,8 +197,9 @@ impl Event {
     }
 }
 
-/// The numbered lines. They are unfolded before decoding, since a fold may split a multi-byte
-/// character.
+/// Splits a file into content lines, and joins each continuation to its line. Each comes with the
+/// number of the line on which it begins. Lines are joined before decoding, since a fold may split
+/// a multi-byte character.
 fn unfold_lines(bytes: &[u8]) -> Vec<(u64, String)> {
     let (text, encoding) = decode(bytes);
     let bytes = if encoding.is_ascii_compatible() {
@@ -222,6 +227,8 @@ fn unfold_lines(bytes: &[u8]) -> Vec<(u64, String)> {
 }
 
 impl<'l> Property<'l> {
+    /// Splits a content line into name, parameters and value. Returns `None` if it has no colon
+    /// outside quotation marks.
     fn parse(line: &'l str) -> Option<Self> {
         let mut is_quoted = false;
         let (head, value) = line.split_once(|letter| {
@@ -280,8 +287,8 @@ impl<'l> Property<'l> {
             .map(|(_, zone)| zone.trim_matches('"').trim())
     }
 
-    /// The zone of its time, if the name alone identifies it. calcard knows the zone names of
-    /// Outlook and others.
+    /// The time zone of this property's value, if it is UTC or its `TZID` alone identifies it.
+    /// calcard knows the zone names of Outlook and others.
     fn known_zone(&self) -> Option<TimeZone> {
         if self.value.trim().ends_with('Z') {
             return Some(TimeZone::UTC);
@@ -293,7 +300,8 @@ impl<'l> Property<'l> {
         crate::time_text::find_zone(&standard_name.unwrap_or(name.into()))
     }
 
-    /// Its time as a moment, by a known zone or by one that the file defines.
+    /// Parses this property's value as an instant, in a well-known zone or in one of the `zones`
+    /// that the file defines. Returns `None` if the value is invalid or the zone is unknown.
     fn moment(&self, zones: &Zones) -> Option<Moment> {
         let value = self.value.trim();
         let time = value.trim_end_matches('Z').parse::<DateTime>().ok()?;

@@ -15,6 +15,7 @@ use super::{
     text::decode,
 };
 
+/// Whether a text that begins like this is the XML of a camt statement, report or notice.
 pub(super) fn recognises(text: &str) -> bool {
     text.starts_with('<')
         && ["camt.052", "camt.053", "camt.054", "<BkToCstmr"]
@@ -22,6 +23,9 @@ pub(super) fn recognises(text: &str) -> bool {
             .any(|mark| text.contains(mark))
 }
 
+/// Reads a camt file into payments. Entries that are not booked yet, and those that an earlier
+/// statement of the file already has, are skipped. A closing balance that doesn't follow from the
+/// entries is reported.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let mut entries = Entries::for_payments(bytes);
@@ -36,6 +40,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
                 .copied()
                 .find(|balance| codes.contains(&balance.text_at("Tp")))
         };
+        // The codes mean "opening booked" and "previously closed booked". `CLBD` is "closing
+        // booked".
         let mut sum = find_balance(&["OPBD", "PRCD"]).and_then(amount_of);
 
         for booking in statement.find_all(&["Ntry"]) {
@@ -88,6 +94,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     Ok(imported)
 }
 
+/// The signed amount of an entry or a balance. A debit is negative.
 fn amount_of(part: Tree<'_>) -> Option<Decimal> {
     parse_signed_amount(part.text_at("Amt"), part.text_at("CdtDbtInd"))
 }
@@ -102,7 +109,8 @@ fn parse_signed_amount(magnitude: &str, direction: &str) -> Option<Decimal> {
     }
 }
 
-/// Converts an `Ntry`. It reports the parts of a batch that are too many to become fields.
+/// Converts an `Ntry` of `account` to a payment. The parts of a batch become the fields
+/// `split_1.amount` and so on, and parts beyond the limit are reported to `entries`.
 fn read_payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     let day = |path| part.text_at(path).get(..10).and_then(Date::parse);
     let codes = ["BkTxCd/Fmly/Cd", "BkTxCd/SubFmlyCd", "Purp/Cd"]
@@ -214,6 +222,7 @@ fn read_payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     entry
 }
 
+/// The free text that the payer wrote: all `Ustrd` elements below `part`, joined by spaces.
 fn remittance_text(part: Tree<'_>) -> String {
     let lines = part
         .find_all(&["Ustrd"])

@@ -88,8 +88,9 @@ fn is_blank_or_apostrophe(letter: char) -> bool {
 }
 
 impl Affixes {
-    /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is
-    /// text.
+    /// Parses the text before or after a number's digits, and records its signs, parentheses,
+    /// currency or unit, and direction (such as `DR`). Returns `None` for anything else, which
+    /// means that the cell is text.
     fn parse(&mut self, text: &str) -> Option<()> {
         let mut rest = text.trim_start();
         while let Some(letter) = rest.chars().next() {
@@ -122,7 +123,8 @@ impl Affixes {
         Some(())
     }
 
-    /// Records a currency or a direction. Returns `None` for any other word, and for a second one.
+    /// Records a word as the currency or unit, or as the direction. Returns `None` if it is
+    /// neither, or if that part is already set.
     fn parse_word(&mut self, word: &str) -> Option<()> {
         if let Some(found) = parse_measure(word)
             && self.measure.is_none()
@@ -193,6 +195,8 @@ fn split_number(text: &str) -> Option<NumberParts<'_>> {
         (0, 0) => Separator::Absent,
         (1, 0) => classify_single_mark(body, '.'),
         (0, 1) => classify_single_mark(body, ','),
+        // A mark that occurs several times separates thousands, so the other one is the decimal
+        // separator. If both occur, the last one is.
         (_, 0) => Separator::Decimal(','),
         (0, _) => Separator::Decimal('.'),
         _ if body.rfind('.') > body.rfind(',') => Separator::Decimal('.'),
@@ -220,7 +224,8 @@ fn classify_single_mark(body: &str, mark: char) -> Separator {
     }
 }
 
-/// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
+/// Parses the digits and separators of a number, with `point` as the decimal separator. Returns
+/// `None` if the digits are wrongly grouped or too many.
 fn parse_magnitude(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
     let groups = whole
@@ -308,7 +313,7 @@ impl NumberFormat {
         if self == Self::default() { file } else { self }
     }
 
-    /// Combines the evidence of both.
+    /// Combines the decimal separators that two columns have shown.
     pub(super) fn merge(self, other: Self) -> Self {
         Self {
             has_decimal_dot: self.has_decimal_dot || other.has_decimal_dot,
@@ -316,14 +321,16 @@ impl NumberFormat {
         }
     }
 
-    /// Whether this number is still ambiguous.
+    /// Whether `text` is a number such as `1,234` that can be read in two ways, because the cells
+    /// have shown no decimal separator, or both.
     pub(super) fn is_ambiguous(self, text: &str) -> bool {
         self.has_decimal_dot == self.has_decimal_comma
             && split_number(text)
                 .is_some_and(|shape| matches!(shape.separator, Separator::Ambiguous(_)))
     }
 
-    /// The number, if it can be read in one way only.
+    /// Parses a cell as a number with its sign, direction and unit. Returns `None` if it is not a
+    /// number, or if its decimal separator is ambiguous.
     pub(super) fn parse_amount(self, text: &str) -> Option<Amount> {
         let NumberParts {
             digits: body,
@@ -367,9 +374,11 @@ pub(super) struct DateFormat {
     is_user_defined: bool,
 }
 
-/// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or
-/// `2026年3月14日`. A time without a colon may follow.
+/// Splits a numeric date such as `14.03.26`, `2026. 03. 14.`, `03/14'26` or `2026年3月14日`. Returns
+/// its first separator and its three numbers in the written order. A time without a colon may
+/// follow.
 fn split_date(text: &str) -> Option<(char, [&str; 3])> {
+    /// Splits a text after its leading digits, if there are one to four.
     fn take_digits(text: &str) -> Option<(&str, &str)> {
         let end = text
             .find(|letter: char| !letter.is_ascii_digit())
@@ -390,6 +399,8 @@ fn split_date(text: &str) -> Option<(char, [&str; 3])> {
                 .bytes()
                 .all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'h' | b'Z'))
     });
+    // Japanese, Chinese and Korean dates end in the word for "day", and Russian and Polish ones in
+    // an abbreviation of "year".
     let is_end = matches!(
         rest.trim().trim_end_matches('.'),
         "" | "日" | "일" | "г" | "r" | "Z"
@@ -443,7 +454,8 @@ fn split_date_with_month_name(text: &str) -> Option<(&str, u8, &str)> {
     })
 }
 
-/// Builds a date from its digits. A year of two digits needs a `century`.
+/// Builds a date from its digits. A year of two digits needs `century`, which is its missing first
+/// two digits, such as 20.
 fn date_from_parts(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
     let year = match (year.len(), century) {
         (4, _) => year.parse().ok()?,
@@ -502,7 +514,7 @@ impl DateFormat {
         if self == Self::default() { file } else { self }
     }
 
-    /// Combines the evidence of both.
+    /// Combines the orders of day and month that two columns have shown.
     pub(super) fn merge(self, other: Self) -> Self {
         Self {
             day_first: self.day_first || other.day_first,
@@ -511,8 +523,8 @@ impl DateFormat {
         }
     }
 
-    /// Uses the user's answer only if the cells prove nothing, since the answer may have been about
-    /// another file.
+    /// Applies the order that the user gave, if any. The answer may have been about another file,
+    /// so an order that the cells prove wins, unless the answer is that the year comes first.
     pub(super) fn or_answer(self, answer: Option<Self>) -> Self {
         match answer {
             Some(answer) if answer.year_first || self.day_first == self.month_first => answer,
@@ -523,9 +535,11 @@ impl DateFormat {
         }
     }
 
-    /// Whether this date is still ambiguous.
+    /// Whether `text` is a date that this format can't parse, but that would be valid if the order
+    /// of its parts were known.
     pub(super) fn is_ambiguous(self, text: &str) -> bool {
         let orders = [Self::DAY_FIRST, Self::MONTH_FIRST, Self::year_first()];
+        // Only a date of six digits is also tried with the year first.
         let orders = &orders[..if is_digits_of_length(text, &[6]) {
             3
         } else {
@@ -549,6 +563,7 @@ impl DateFormat {
         let compact = timed
             .or_else(|| text.split_once('['))
             .map_or(text, |(day, _)| day);
+        // These are the lengths of `YYYYMMDD`, alone or followed by `HHMM` or `HHMMSS`.
         if is_digits_of_length(compact, &[8, 12, 14])
             && let Some(day) = date_from_parts(&compact[..4], &compact[4..6], &compact[6..8], None)
         {
@@ -594,7 +609,8 @@ impl DateFormat {
     }
 }
 
-/// Whether this is a date in any order of its parts.
+/// Whether a cell is a date, with either the day or the month first. Plain numbers of 6, 12 or 14
+/// digits are left to [`is_compact_date`].
 pub(super) fn is_date(text: &str) -> bool {
     // This quickly rejects texts and amounts, which most cells are.
     if text.len() > CELL_MAX_BYTES
@@ -616,8 +632,9 @@ pub(super) fn is_compact_date(text: &str) -> bool {
             || DateFormat::default().is_ambiguous(text))
 }
 
-/// Whether dates such as `26-03-14` look as if the year came first: the last number changes more
-/// than the first.
+/// Whether a column of dates such as `26-03-14` looks as if the year came first. All its dates must
+/// be valid in that order. Then either the last number varies more than the first, or the dates
+/// have hyphens and a constant first number that exceeds the last.
 pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut firsts = BTreeSet::new();
     let mut lasts = BTreeSet::new();
@@ -668,6 +685,7 @@ pub(super) fn parse_with_pattern(format: &str, text: &str) -> Option<Date> {
 /// Parses a day between 2000 and 2060 from a spreadsheet's serial number or from Unix time in UTC.
 pub(super) fn parse_serial_date(text: &str) -> Option<Date> {
     const SPREADSHEET_1970: i64 = 25_569;
+    // Each range is the years 2000 to 2059: in spreadsheet days, Unix seconds and milliseconds.
     let seconds = match text.trim().parse::<i64>().ok()? {
         days @ 36_526..58_440 => (days - SPREADSHEET_1970) * 86_400,
         seconds @ 946_684_800..2_840_140_800 => seconds,
@@ -699,6 +717,7 @@ pub(super) fn parse_instant(text: &str) -> Option<Moment> {
         return Some(moment);
     }
 
+    // The date and the time up to its seconds take 19 bytes. A fraction may follow.
     let zone_at = text
         .get(19..)?
         .find(|letter: char| !letter.is_ascii_digit() && letter != '.')?

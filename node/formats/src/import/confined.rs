@@ -117,6 +117,8 @@ impl OwnedHints {
     }
 }
 
+/// The main function of the sandboxed child. It reads the hints and the file from the parent,
+/// parses the file, and sends the outcome back.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let hints: OwnedHints = parent.parameters()?;
     let outcome = super::read_encoded(&parent.read_whole_file()?, hints.as_hints());

@@ -72,8 +72,9 @@ pub(super) fn recognises(text: &str) -> bool {
     is_even || header::detect_kind(text, &SEPARATORS).is_some()
 }
 
-/// The non-empty rows and their line numbers, for readers of a fixed layout. Rows with an unclosed
-/// quote are reported and skipped.
+/// Splits a file into its non-empty rows, each with its line number, for readers of a fixed layout.
+/// A row with an unclosed quote is reported to `entries` and skipped. Reading stops after
+/// [`RECORDS_MAX`] rows and a header.
 pub(super) fn read_rows(
     bytes: &[u8],
     separator: char,
@@ -283,7 +284,8 @@ impl<'t> Source<'t> {
         preamble
     }
 
-    /// Returns the number of columns. Fails if more than [`COLUMNS_MAX`] are in use.
+    /// Returns the number of columns. It is that of `titles`, unless most rows are wider. Fails if
+    /// more than [`COLUMNS_MAX`] are in use.
     fn count_columns(&self, titles: &StringRecord) -> Result<usize, ImportError> {
         let widths: Vec<_> = self
             .body()
@@ -307,7 +309,8 @@ impl<'t> Source<'t> {
         Ok(width.min(COLUMNS_MAX))
     }
 
-    /// Gathers statistics about each column. It stops at the header of a second table.
+    /// Makes the first pass over the rows, and gathers statistics about each column. It stops at
+    /// the header of a second table, and reports the rest of the file as skipped.
     fn survey(
         &self,
         kind: Option<&Kind>,
@@ -418,6 +421,7 @@ impl<'t> Source<'t> {
         Ok(drafts)
     }
 
+    /// Reports each line that has a character which could not be decoded.
     fn report_undecodable_lines(&self, collected: &mut Collector) {
         for (number, line) in (self.first_line..).zip(self.text.lines()) {
             if line.contains(REPLACEMENT_CHARACTER) {
@@ -440,8 +444,11 @@ fn find_remembered_map(
     (is_for_kind && !is_contradicted_by_balance(map, columns, sample)).then(|| map.clone())
 }
 
-/// The kind of the rows, and whether it is a guess. A table with days and numbers may be payments,
-/// whatever its titles.
+/// Decides the record kind of the rows, and returns it with true if it is only a guess.
+///
+/// The kind that the user `requested` or that the map gives wins over the one that the titles
+/// suggest. If the titles suggest nothing or contacts, a table with dates and numbers is taken for
+/// payments. Fails if nothing gives a kind.
 fn decide_kind(
     requested: Option<Kind>,
     by_titles: Option<Kind>,
@@ -484,7 +491,8 @@ fn is_contradicted_by_balance(map: &TableMap, columns: &Columns, sample: &[Strin
 }
 
 /// Marks the date or the amount as unsure if most rows lack it, even if a title or a map names its
-/// column.
+/// column. The user is then asked about it. `may_be_payments` says that the table has a column of
+/// dates and one of numbers, so that an empty result is suspicious.
 fn mark_unparsed_as_unsure(
     table: &mut Table<'_>,
     drafts: &RowDrafts,
@@ -525,7 +533,8 @@ fn mark_unparsed_as_unsure(
     }
 }
 
-/// Parses a first line such as `sep=;`, which spreadsheets write.
+/// Parses a first line such as `sep=;`, which spreadsheets write. Returns the separator and the
+/// text after that line.
 fn parse_separator_line(text: &str) -> Option<(char, &str)> {
     let rest = text.strip_prefix("sep=")?;
     let separator = rest.chars().next().filter(char::is_ascii)?;
@@ -533,6 +542,7 @@ fn parse_separator_line(text: &str) -> Option<(char, &str)> {
     end.trim().is_empty().then_some((separator, rest))
 }
 
+/// The error for a table whose first row holds values instead of titles. It quotes one of them.
 fn no_header_error(first: &Row) -> ImportError {
     let cell = first
         .cells

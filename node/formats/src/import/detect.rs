@@ -101,6 +101,8 @@ fn text_sample(bytes: &[u8]) -> String {
     text.trim_start_matches('\u{feff}').to_owned()
 }
 
+/// Recognises, by its beginning, a text that no reader imports: an mbox, an invitation of Allod, or
+/// markup such as HTML.
 fn detect_by_prefix(text: &str) -> Option<LooksLike> {
     const KNOWN: [(&str, LooksLike); 2] =
         [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];

@@ -18,6 +18,7 @@ impl DigestBuilder {
         self.0.update(bytes);
     }
 
+    /// Adds a JSON value. The order of an object's members does not affect the digest.
     pub(super) fn add_json(&mut self, json: &serde_json::Value) {
         match json {
             serde_json::Value::Array(items) => {
@@ -63,7 +64,8 @@ impl Digest {
         HalfDigest(*self.0.first_chunk().expect("a digest has two halves"))
     }
 
-    /// See [`HalfDigest::short`].
+    /// The first twelve hex digits of the digest. See [`HalfDigest::short`] for how often they
+    /// collide.
     pub(super) fn short_hex(&self) -> String {
         self.half().short().to_string()
     }

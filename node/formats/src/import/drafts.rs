@@ -64,11 +64,11 @@ impl Draft {
             .collect()
     }
 
-    /// Whether two cards with one identifier are about one person. Some programs give all cards the
-    /// same one.
+    /// Whether this card is a version of `newest`, which has the same identifier. The identifier
+    /// alone doesn't prove that, since some programs give all cards the same one.
     ///
-    /// Under another name, a card must have been revised earlier and have something else in common
-    /// with the newer one.
+    /// Under another name, the card must have been revised earlier. It must also share a word of
+    /// the name or a detail such as the email address, unless the identifier is as long as a UUID.
     fn is_version_of(&self, newest: &Self) -> bool {
         let name = normalised_name(&self.fields);
         let new_name = normalised_name(&newest.fields);
@@ -166,7 +166,8 @@ impl<'k> Drafts<'k> {
         }
     }
 
-    /// Assigns the ids. Duplicates are skipped with the reason `duplicate_reason`.
+    /// Assigns the ids and identities, and adds the drafts to `collected` as records. Duplicates
+    /// are skipped with the reason `duplicate_reason`. Fails if the file exceeds a limit.
     pub(super) fn collect_records(
         self,
         duplicate_reason: &Reason,
@@ -244,8 +245,9 @@ impl<'k> Drafts<'k> {
         slug(&title)
     }
 
-    /// The identities by which a record can be recognised without an identifier. A name alone is
-    /// never enough.
+    /// The natural keys by which a later import can recognise a record without its identifier. A
+    /// name alone is never enough. If there is no other key, it is the content's digest with
+    /// `count`, which is the draft's number among those with equal content.
     fn likely_identities(&self, draft: &Draft, count: usize) -> Vec<String> {
         let name = normalised_name(&draft.fields);
         let mut likely: Vec<String> = draft
@@ -284,8 +286,8 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     shared
 }
 
-/// One identity for each combination of the name with an email address, a phone number or another
-/// distinguishing field.
+/// The natural keys of a contact: one for each combination of `name` with an email address or a
+/// phone number, or else with the next best distinguishing field.
 fn person_identities(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
     let mut identities = Vec::new();
     for distinguishing in DISTINGUISHING_FIELDS {
@@ -373,7 +375,8 @@ fn strip_field_number(name: &str) -> String {
     )
 }
 
-/// A digest of these fields, whatever their order and numbers.
+/// A digest of these fields that ignores their order, the numbers in names such as `phone_2`, and
+/// the exporting program's metadata.
 pub(super) fn content_digest(fields: &[(FieldName, Value)]) -> Digest {
     let is_exporter_field = |name: &FieldName| EXPORTER_FIELDS.contains(&name.as_str());
     let fields = fields.iter().filter(|(name, _)| !is_exporter_field(name));
@@ -388,7 +391,7 @@ pub(super) fn content_digest(fields: &[(FieldName, Value)]) -> Digest {
     )
 }
 
-/// Normalises a UID. The prefix `urn:uuid:` and the case of a UUID are ignored.
+/// Normalises a UID to the key `uid:…`. The prefix `urn:uuid:` and the case of a UUID are ignored.
 pub(super) fn normalise_uid(text: &str) -> String {
     let text = text.trim();
     let bare = text

@@ -20,10 +20,13 @@ const INTERVAL_MINUTES: [i64; 4] = [60, 10, 15, 30];
 /// How often an unusual interval must occur in a day to count. A stray row or a gap causes two.
 const OCCURRENCES_MIN: usize = 4;
 
+/// Whether a text has the column title that marks EDF's file of half-hourly power.
 pub(super) fn recognises(text: &str) -> bool {
     text.contains(";Puissance atteinte (W)")
 }
 
+/// Reads EDF's file into one reading in kWh for each interval. Rows without a time, between two
+/// regular readings or with a repeated time are skipped.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut entries = Entries::for_readings(bytes);
     let mut clock = FrenchClock::new();
@@ -38,6 +41,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
         })
         .collect();
 
+    // Each chunk is a line with a date, followed by that day's readings.
     for day_rows in rows.chunk_by(|_, (_, [first, ..])| parse_local_time(first).is_none()) {
         let [(_, [day, ..]), readings @ ..] = day_rows else {
             continue;
@@ -77,6 +81,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
                 continue;
             };
 
+            // The power is in watts, so its factor is 1.
             let mut entry =
                 clock.interval_entry(*line, start, minutes, parse_plain_number(power), 1);
             entry
@@ -88,7 +93,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     entries.finish(Format::Edf)
 }
 
-/// The most frequent interval in minutes between the times of one day.
+/// The most frequent interval in minutes between the times of one day. It is 30 unless another
+/// interval occurs more often, and at least [`OCCURRENCES_MIN`] times.
 fn usual_interval(times: &[Time]) -> i64 {
     let occurrences = |minutes: i64| {
         let count = times

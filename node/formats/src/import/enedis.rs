@@ -21,12 +21,16 @@ const INTERVAL_TITLES: [&str; 3] = ["Début", "Fin", "Valeur (en kW)"];
 const LEGACY_TITLES: [&str; 2] = ["Horodate", "Valeur"];
 const METER_DIGITS: usize = 14;
 
+/// Whether a text has the titles of one of Enedis's three tables.
 pub(super) fn recognises(text: &str) -> bool {
     text.contains(&DAILY_TITLES.join(";"))
         || text.contains(&INTERVAL_TITLES.join(";"))
         || (text.starts_with("Identifiant PRM") && text.contains("Courbe de charge"))
 }
 
+/// Reads a table of Enedis into readings in kWh, by day or by interval. The meter's number comes
+/// from the lines above the header. The energy is taken as fed in if those lines or the file's name
+/// mention production.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut entries = Entries::for_readings(bytes);
     let rows = csv::read_rows(bytes, ';', &mut entries);
@@ -101,8 +105,9 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
     entries.finish(Format::Enedis)
 }
 
-/// Start and minutes of the interval that ends with this row. It is as long as the step from the
-/// row before, or else to the next one.
+/// The start and the length in minutes of the interval that ends at the time in row `index`. The
+/// length is the step from the row before, or else to the next one, if that is at most an hour.
+/// Otherwise it is 30.
 fn interval_ending_at(rows: &[(u64, Vec<&str>)], index: usize) -> Option<(Timestamp, i64)> {
     let end = |index: usize| rows.get(index)?.1.first()?.parse::<Timestamp>().ok();
     let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());

@@ -95,6 +95,7 @@ pub const EXPORTS: [&str; 7] = [
     "bank", "contacts", "energy", "calendar", "orders", "health", "mail",
 ];
 
+/// The detector of a format that is not recognised by the beginning of its text.
 const fn never(_: &str) -> bool {
     false
 }

@@ -27,11 +27,14 @@ const LISTS: [(&str, &str); 3] = [
     ("website_", "url"),
 ];
 
+/// Whether the first line of a text has the column titles of Google Contacts.
 pub(super) fn recognises(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
     first.contains(',') && (first.contains("E-mail 1 - Value") || first.contains("Phone 1 - Value"))
 }
 
+/// Reads Google's table into one `contact` record for each row. Email addresses, phone numbers and
+/// websites become numbered fields with their labels.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut entries = Entries::new(bytes, "contact", &[]);
     let (titles, rows) = csv::read_titled_rows(bytes, &mut entries);

@@ -32,6 +32,8 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with('<') && text.contains("naesb.org/espi")
 }
 
+/// Reads a Green Button feed into one reading for each `IntervalReading`. A block with an unknown
+/// unit, or with the values of a cumulative counter, is reported and skipped.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let feed = document.root().find_all(&["entry"]);
@@ -69,6 +71,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
             continue;
         }
 
+        // These are ESPI's codes for natural gas and propane.
         let is_gas = ["7", "8"].contains(&reading_type.text_at("commodity"));
         let commodity = if is_gas {
             "gas"
@@ -127,6 +130,8 @@ struct LinkIndex<'d> {
 }
 
 impl<'d> LinkIndex<'d> {
+    /// Indexes the entries of `feed` that contain `element`, by the targets of their links with
+    /// `rel` equal to `relation`.
     fn new(feed: &[Tree<'d>], element: &str, relation: &'static str) -> Self {
         let entries: Vec<_> = feed
             .iter()
@@ -148,7 +153,8 @@ impl<'d> LinkIndex<'d> {
         }
     }
 
-    /// The entry that a link of `from` leads to. It is an empty element if there is none.
+    /// The indexed entry that a link of `from` with this `relation` leads to, or else the only
+    /// indexed entry. It is an empty element if there is neither.
     fn follow(&self, from: Tree<'d>, relation: &'static str) -> Tree<'d> {
         links(from, relation)
             .find_map(|link| self.by_link.get(link).copied())
@@ -161,6 +167,7 @@ fn contains_element(entry: Tree<'_>, name: &str) -> bool {
     entry.find(name).name() == name
 }
 
+/// The targets (`href`) of an Atom entry's links whose `rel` is `relation`.
 fn links<'d>(entry: Tree<'d>, relation: &'static str) -> impl Iterator<Item = &'d str> {
     entry
         .find_all(&["link"])
@@ -169,7 +176,8 @@ fn links<'d>(entry: Tree<'d>, relation: &'static str) -> impl Iterator<Item = &'
         .map(|link| link.attribute("href"))
 }
 
-/// Our word for a code, or else the code.
+/// Looks up an ESPI code in a table of codes and our words for them. An unknown code is returned as
+/// it is.
 fn translate_code<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
     words
         .iter()

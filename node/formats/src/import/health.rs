@@ -106,7 +106,9 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Reads the XML of an export, or what [`condense`] made of it.
+/// Reads the XML of an export of Apple Health, or what [`condense`] made of it, into one `health`
+/// record for each day, measure and source. Unreadable samples, other measures and an early end are
+/// reported.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let cut_off = || Condensed {
         stopped_at: Some((1, false)),

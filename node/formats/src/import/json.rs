@@ -59,6 +59,8 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with(['{', '['])
 }
 
+/// Reads a file of one or more JSON documents into records. Unless it is an export of Allod,
+/// `hints` must name their kind. Fails on invalid JSON, and then imports nothing.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let kind = hints.kind;
     let (text, encoding) = decode(bytes);
@@ -134,6 +136,8 @@ enum Level {
 }
 
 impl<'t> Reader<'t, '_> {
+    /// Imports one top-level JSON value: an array of items, an export of Allod, or a single item or
+    /// wrapper.
     fn read_document(&mut self, document: &'t RawValue) -> Result<(), ImportError> {
         match first_byte(document) {
             b'[' => self.read_items(self.parse_elements(document)?, Level::Element),
@@ -186,9 +190,10 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
-    /// Collects the lists of objects inside an object, and returns whether the object is only a
-    /// wrapper. Except in a whole document, the search stops as soon as the object turns out to be
-    /// a record.
+    /// Appends to `lists` the arrays of objects inside `json`, whose dotted path is `parent_path`.
+    /// Returns whether `json` is only a wrapper, which is an object without an id, a name or a
+    /// field of the schema. Except in a whole document, the search stops as soon as the object
+    /// turns out to be a record.
     fn collect_lists(
         &self,
         json: &'t RawValue,
@@ -222,6 +227,7 @@ impl<'t> Reader<'t, '_> {
                 b'{' if member.get().len() > 2 => {
                     is_wrapper &= self.collect_lists(member, &path, level, lists)?
                 }
+                // Other arrays, empty objects and `null` don't make an object a record.
                 b'[' | b'{' | b'n' => {}
                 _ => is_wrapper &= !self.marks_record(&plain),
             }
@@ -256,6 +262,8 @@ impl<'t> Reader<'t, '_> {
         Ok(!has_record_member)
     }
 
+    /// How many members of an object are named like fields of the schema. It is 0 for any other
+    /// JSON value.
     fn count_known_fields(&self, json: &'t RawValue) -> Result<usize, ImportError> {
         let members = if first_byte(json) == b'{' {
             self.parse_members(json)?
@@ -288,7 +296,8 @@ impl<'t> Reader<'t, '_> {
         elements.map_err(|error| self.parse_error(json, &error))
     }
 
-    /// Converts the parser's syntax error.
+    /// Converts a syntax error of `serde_json` in the whole text to an error with its line, column
+    /// and cause.
     fn syntax_error(&self, error: &serde_json::Error) -> ImportError {
         let line = error.line();
         let column = error.column();
@@ -340,7 +349,9 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
-    /// Imports one item, which should be an object.
+    /// Converts one JSON object to a draft, with nested objects flattened to dotted field names. An
+    /// item that is not an object, is empty or has too many fields is reported and skipped. Fails
+    /// if the item is too large, or if no kind was given.
     fn read_item(&mut self, raw: &'t RawValue) -> Result<(), ImportError> {
         self.item_count += 1;
         if raw.get().len() > JSON_ITEM_MAX_BYTES {
@@ -424,6 +435,9 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
+    /// Imports one record of an export of Allod, under its own path. Invalid fields, gifts that
+    /// were not accepted, and a record of another kind than the requested one are reported and
+    /// skipped.
     fn read_exported_record(&mut self, json: &Json) -> Result<(), ImportError> {
         self.item_count += 1;
         let item = self.item_count;
@@ -490,8 +504,9 @@ impl<'t> Reader<'t, '_> {
     }
 }
 
-/// An item's identifier. It is returned first if it is unique by itself, and second if it needs the
-/// name too.
+/// Finds an item's identifier among members such as `uid` and `id`. Returns `(Some(_), None)` if it
+/// is long enough to be unique by itself, `(None, Some(_))` if it identifies the item only together
+/// with its name, and `(None, None)` if there is none.
 fn find_identifier(members: &Members) -> (Option<String>, Option<String>) {
     let member = |key: &str| {
         members
@@ -526,7 +541,7 @@ fn last_segment(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or_default()
 }
 
-/// The first byte of a value, which says what it is.
+/// The first byte of a raw JSON value, which shows its type: `{`, `[`, `n` for null and so on.
 fn first_byte(json: &RawValue) -> u8 {
     json.get().as_bytes().first().copied().unwrap_or_default()
 }
@@ -535,7 +550,8 @@ fn begins_with_object(array: &RawValue) -> bool {
     array.get()[1..].trim_start().starts_with('{')
 }
 
-/// Parses a record. Two members with the same name are both kept, as `phone` and `phone_2`.
+/// Parses raw JSON into a tree of at most `levels` levels. Two members with the same name and
+/// different values are both kept, as `phone` and `phone_2`.
 fn parse_tree(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
     let fault = |error: serde_json::Error| JsonFault::from_message(&error.to_string());
     let levels_below = levels.checked_sub(1).ok_or(JsonFault::TooDeep)?;
@@ -570,6 +586,7 @@ fn parse_tree(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
     }
 }
 
+/// Parses a field `{"type","value"}` of an export of Allod, or returns the reason to skip it.
 fn parse_exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reason> {
     let field = FieldName::parse(name).map_err(|_| Reason::NoName {
         text: name.to_owned(),
@@ -607,7 +624,8 @@ fn type_name(json: &Json) -> &'static str {
     }
 }
 
-/// The members of an object and of those within it, each under its dotted name.
+/// Flattens an object to its values under dotted names, such as `venue.location.city`. If that
+/// gives more fields than a record holds, fewer levels are flattened.
 fn flatten(members: &Members) -> Vec<(String, &Json)> {
     let mut flat = Vec::new();
     for depth in FLATTENING_DEPTHS {
@@ -620,6 +638,8 @@ fn flatten(members: &Members) -> Vec<(String, &Json)> {
     flat
 }
 
+/// Appends the members of an object to `flat`, each under `parent_path` and its normalised name.
+/// Nested objects are flattened down to `depth` levels, and `null` is omitted.
 fn flatten_into<'j>(
     flat: &mut Vec<(String, &'j Json)>,
     parent_path: &str,

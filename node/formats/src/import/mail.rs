@@ -69,8 +69,9 @@ pub struct Sender {
 }
 
 impl Sender {
-    /// Merges the result of another survey. If the periods overlap, both may have seen the same
-    /// mails, so the larger count is kept.
+    /// Merges another survey's summary of the same sender into this one. If their periods are
+    /// disjoint, the counts are added. Otherwise both may have seen the same mails, so the larger
+    /// count is kept.
     pub fn merge(&mut self, other: Self) {
         let precedes =
             |first: &Self, second: &Self| !first.last.is_empty() && first.last < second.first;
@@ -81,7 +82,9 @@ impl Sender {
         }
     }
 
-    /// Takes the newer details of the two, and joins their counters with `combine_counts`.
+    /// Combines two summaries of one sender. It keeps the details of the one with the later mail,
+    /// and joins their counts with `combine_counts`. If the provider confirmed only one of them,
+    /// the other is discarded.
     fn combine(&mut self, mut other: Self, combine_counts: fn(u32, u32) -> u32) {
         // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to
         // confirmed ones.
@@ -181,8 +184,9 @@ impl Survey {
         }
     }
 
-    /// Adds another file. Two mailboxes may hold the same mails, while the files of a Maildir hold
-    /// one each.
+    /// Adds the survey of another file. The counts of a file with a single mail, as in a Maildir,
+    /// are added. Other files may hold the same mails, so their senders are merged by
+    /// [`Sender::merge`].
     pub fn add(&mut self, other: Self) {
         self.mails += other.mails;
         for sender in other.senders.into_values() {
@@ -199,6 +203,8 @@ impl Survey {
         self.people.extend(other.people.into_iter().take(capacity));
     }
 
+    /// Counts one mail, given by its headers, and records its author as a company or a private
+    /// person. Bytes without a `From` header are ignored.
     fn add_mail(&mut self, mail: &[u8]) {
         let Some(author) = author::parse_author(mail) else {
             return;

@@ -155,6 +155,7 @@ impl<'d> Tree<'d> {
         })
     }
 
+    /// The first direct child with this name, or an empty tree.
     pub(super) fn child(self, name: &str) -> Self {
         self.children()
             .find(|child| child.name() == name)
@@ -170,6 +171,8 @@ impl<'d> Tree<'d> {
         })
     }
 
+    /// The trimmed text between the element's start tag and the next tag. It is empty for an empty
+    /// tree.
     pub(super) fn own_text(self) -> &'d str {
         self.0.first().map_or("", |element| element.text.trim())
     }
@@ -182,7 +185,7 @@ impl<'d> Tree<'d> {
             .map_or("", |leaf| leaf.text.trim())
     }
 
-    /// The elements that hold a text, itself included.
+    /// The elements of this tree that hold a text, including its root.
     pub(super) fn leaves(self) -> impl Iterator<Item = &'d Element> {
         self.0
             .iter()

@@ -17,12 +17,15 @@ use super::{
     text::decode,
 };
 
+/// Whether a text has the tags of an MT940 statement's account and opening balance.
 pub(super) fn recognises(text: &str) -> bool {
     [":25:", ":60"]
         .iter()
         .all(|tag| text.lines().any(|line| line.starts_with(tag)))
 }
 
+/// Reads an MT940 file into payments. A payment that an earlier statement of the file already has
+/// is skipped, and a closing balance that doesn't follow from the payments is reported.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let text = decode(bytes).0;
     let mut entries = Entries::for_payments(bytes);
@@ -37,6 +40,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     let mut overlaps = Overlaps::default();
     let mut tags = split_tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {
+        // The tags are 25 account, 28 statement number, 60 opening balance, 61 payment, 86 its
+        // details, and 62 closing balance.
         match &tag[..2] {
             "25" => account = lines[0],
             "28" => number = lines[0],
@@ -102,6 +107,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     Ok(imported)
 }
 
+/// Whether a text has the shape of an IBAN. Its check digits are not verified.
 fn is_iban(text: &str) -> bool {
     let begins = matches!(
         text.as_bytes(),
@@ -112,7 +118,8 @@ fn is_iban(text: &str) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-/// Each tag with its line number and its lines.
+/// Splits a file into its fields, such as `:61:…`. Each is returned as its line number, its tag
+/// without the colons, and the lines of its value, of which there is at least one.
 fn split_tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     let mut tags: Vec<(u64, &str, Vec<&str>)> = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
@@ -144,8 +151,9 @@ fn parse_balance(text: &str) -> Option<Decimal> {
     })
 }
 
-/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type,
-/// references), and returns the amount.
+/// Parses a `:61:` line such as `2606060609D7,40NTRFNONREF` (value date, booking day, direction,
+/// amount, type, references). It adds the dates and references to `entry`, and returns the amount,
+/// which is negative for money out.
 fn read_statement_line(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
     let value_date = parse_compact_date(&format!("{}{}", century(days), days.get(..6)?));
@@ -197,14 +205,16 @@ fn type_code(statement_line: &str, text: &str) -> String {
     )
 }
 
-/// The format was made in the 1970s, and writes years with two digits.
+/// The first two digits of the year in a date `YYMMDD`. Years from 80 on are in the 1900s.
 fn century(day: &str) -> i16 {
     if day.starts_with(['8', '9']) { 19 } else { 20 }
 }
 
-/// The booking day has no year, and may lie on the other side of New Year from the value date.
+/// Parses the booking date from the digits `YYMMDDMMDD`, which are the value date and then the
+/// booking day. That has no year, and may lie on the other side of New Year from the value date.
 fn booking_day(days: &str) -> Option<Date> {
     let part = |at: usize| days.get(at..at + 2)?.parse::<u8>().ok();
+    // If the months are seven or more apart, the booking is in the next or the previous year.
     let years = (i16::from(part(2)?) - i16::from(part(6)?)) / 7;
     Date::new(
         century(days) * 100 + i16::from(part(0)?) + years,

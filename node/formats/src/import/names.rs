@@ -87,6 +87,7 @@ pub(super) fn fit_name(plain: String, original: &str) -> String {
     )
 }
 
+/// Twelve hex digits that stand for a name which can't be used in a field name as it is.
 pub(super) fn name_digest(name: &str) -> String {
     Digest::from_parts([name]).short_hex()
 }
@@ -129,12 +130,14 @@ impl<'s> FieldNamer<'s> {
         }
     }
 
+    /// Whether a normalised name is the name or an alias of one of the schema's fields.
     pub(super) fn knows(&self, plain: &str) -> bool {
         self.by_name.contains_key(plain) || self.by_alias.contains_key(plain)
     }
 
-    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second
-    /// of two equal names gets a number.
+    /// Gives each normalised name a distinct field name, with the schema's definition of that field
+    /// if there is one. A field's own name wins over an alias, and the second of two equal names
+    /// gets a number.
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
@@ -197,8 +200,9 @@ pub(super) struct IdAllocator {
 }
 
 impl IdAllocator {
-    /// The id of a record, or `None` for a duplicate of a named record. An unnamed record gets its
-    /// `day` and a digest.
+    /// Allocates the id of a record. If the record has the schema's key fields, such as a contact's
+    /// name, the id is their slug. Otherwise it is the `day` and the `content` digest. Returns
+    /// `None` if a record with the same slug and content already got an id.
     pub(super) fn allocate(
         &mut self,
         schema: Option<&Schema>,
@@ -221,7 +225,8 @@ impl IdAllocator {
         Some(self.allocate_numbered(base))
     }
 
-    /// `base` for the first that asks for it, `base-2` for the second.
+    /// Allocates a unique id: `base` the first time, then `base-2` and so on. The id `me` is never
+    /// allocated.
     pub(super) fn allocate_numbered(&mut self, base: String) -> RecordId {
         // A cell that should hold a day may hold any text.
         let base = if RecordId::parse(&base).is_ok() {
@@ -256,6 +261,7 @@ fn key_slug(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     })
 }
 
+/// The date, as `2026-03-14`, of the first field that holds a date or an instant.
 pub(super) fn first_day(fields: &[(FieldName, Value)]) -> Option<String> {
     fields.iter().find_map(|(_, value)| day_of(value))
 }

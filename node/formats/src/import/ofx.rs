@@ -36,6 +36,9 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>"))
 }
 
+/// Reads an OFX file into payments, and applies its corrections. Pending payments and trades in
+/// securities are skipped. If debits have no minus, the signs are set from the transaction types,
+/// and that is reported.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let mut entries = Entries::for_payments(bytes);
@@ -99,7 +102,9 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     Ok(imported)
 }
 
-/// The payments without those that another one replaces or cancels, and without the cancellations.
+/// Applies OFX corrections (`CORRECTFITID`). Returns the payments without those that another one
+/// replaces or cancels, and without the cancellations. The dropped ones are reported, and so is a
+/// correction of a payment that is not in this file.
 fn apply_corrections(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
     let key = |entry: &Entry, field: &str| (entry.get("account"), entry.get(field));
     let is_correction = |entry: &Entry| !entry.get("correctfitid").is_empty();
@@ -125,7 +130,8 @@ fn apply_corrections(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Ent
     payments
 }
 
-/// The line of the first non-zero debit, if only credits in this file have a minus.
+/// Detects a file that writes its debits without a minus. Returns the line of the first non-zero
+/// `DEBIT`, if no payment other than a `CREDIT` is negative.
 fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
     let has_minus = |entry: &Entry| {
         entry.get("amount").starts_with('-') && entry.get("booking_text") != "CREDIT"
@@ -139,6 +145,8 @@ fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
     payments.iter().find(is_debit).map(Entry::line)
 }
 
+/// Makes a payment's amount negative if its transaction type means money out, and positive
+/// otherwise. The type is in the field `booking_text`.
 fn set_sign_by_type(payment: &mut ImportItem) {
     let is_out = field_text(&payment.fields, "booking_text")
         .is_some_and(|sort| DEBIT_TYPES.contains(&sort.as_str()));
@@ -151,6 +159,8 @@ fn set_sign_by_type(payment: &mut ImportItem) {
     }
 }
 
+/// Converts a `STMTTRN` element to a payment. `currency` is the statement's, which the payment's
+/// own overrides. An unknown element is kept as text under its name.
 fn read_payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
     let mut entry = Entry::at_line(part.line());
     let own_currency = part.text_at("CURRENCY/CURSYM");

@@ -73,7 +73,7 @@ impl Default for Opener {
 }
 
 impl Opener {
-    /// Opens a file. This blocks.
+    /// Opens a file in the sandbox, and returns what it turned out to be. This blocks.
     ///
     /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. In an mbox, the
     /// first `known_bytes` are skipped.
@@ -125,6 +125,8 @@ pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Opened<F>, Stopp
     stream.require_end().map(|()| opened)
 }
 
+/// Receives and checks the next member of an archive from the child. Returns `None` after the last
+/// one.
 fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member>, Stopped> {
     let member = match stream.next_json(ANNOUNCEMENT_MAX_BYTES)? {
         None => return Ok(None),
@@ -147,6 +149,8 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
     }
 }
 
+/// Receives a survey of mail from the child: its counts, then each sender, then each private
+/// person's name.
 fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
     // The count of mails is a `u32`, so that no sum of them overflows.
     let (mails, senders, people): (u32, usize, usize) =
@@ -170,6 +174,9 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
     Ok(survey)
 }
 
+/// The main function of the sandboxed child. It detects whether the file is mail, a health export,
+/// an archive or an ordinary file, announces that, and then sends the survey, the condensed bytes
+/// or the members.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let OpenRequest { name, known_bytes } = parent.parameters()?;
     let mut file = parent.file();
@@ -200,6 +207,7 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
     }
 
     match parent.size_bytes() {
+        // An exported original is kept as it is, even if it is an archive.
         _ if crate::export::is_original(&name) => {}
         Some(size_bytes) => {
             file.rewind()?;
@@ -221,6 +229,8 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
     parent.send_json(&FileAnnouncement::Plain(looks_like))
 }
 
+/// Sends one member of an archive to the node: its name, and then its survey of mail, its bytes, or
+/// the reason why it is left out.
 fn send_member(parent: &Parent, member: Member) -> io::Result<()> {
     // Shorten a long name from the front, since its end says more than its folders.
     let mut name = member.name;

@@ -1,7 +1,9 @@
 //! Reads a bill or another paper into a `document` record.
 //!
-//! An invoice in XML is exact, alone or inside a PDF. All that is taken from the text of a PDF is a
-//! guess, and the record lists it as one. A PDF of which nothing can be read is still a paper.
+//! A paper is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF. All
+//! that is taken from the text of a PDF is a guess, and the record lists it as one. A PDF of which
+//! nothing can be read is still a paper. Variables call the [`PaperContent`] that was extracted
+//! from a paper its reading.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
@@ -40,7 +42,7 @@ const ID_DIGITS: usize = 24;
 /// The most discounts of one bill. Few have more than two.
 const DISCOUNTS_MAX: usize = 4;
 
-/// A file, and what it says.
+/// A PDF or an invoice in XML, and the values that were extracted from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paper {
     /// The file's [`fingerprint`].
@@ -51,7 +53,7 @@ pub struct Paper {
     pub content: PaperContent,
 }
 
-/// What a paper says.
+/// The values that were extracted from a paper, such as a bill's author, date and amount.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaperContent {
     pub category: Category,
@@ -117,7 +119,7 @@ impl Subtype {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the word that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -130,10 +132,11 @@ pub fn fingerprint(bytes: &[u8]) -> String {
     data_encoding::HEXLOWER.encode(&Sha256::digest(bytes))
 }
 
-/// The record of the file with this [`fingerprint`], by whichever way it came.
+/// The path of the record for the file with this [`fingerprint`]. It is the same however the file
+/// was imported.
 ///
 /// # Panics
-/// If that is not a fingerprint.
+/// If `fingerprint` is not one.
 #[must_use]
 pub fn record_path_for(fingerprint: &str) -> RecordPath {
     format!("document/{}", &fingerprint[..ID_DIGITS])
@@ -141,8 +144,8 @@ pub fn record_path_for(fingerprint: &str) -> RecordPath {
         .expect("hex digits are an id")
 }
 
-/// Guesses what a text says whose columns are separated by tabs. The rules are tested and fuzzed
-/// through this.
+/// Guesses a bill's values from a text whose columns are separated by tabs. Tests and fuzzers reach
+/// the guessing rules through this function.
 #[must_use]
 pub fn guess(text: &str) -> PaperContent {
     guess::guess_content(&rows::from_text(text)).sanitised()
@@ -216,6 +219,8 @@ impl Paper {
         item
     }
 
+    /// The title of the paper's record: its author and reference, or else the file's name without
+    /// its extension, or else its id.
     fn title(&self) -> String {
         let parts: Vec<_> = [&self.content.author, &self.content.reference]
             .into_iter()
@@ -234,7 +239,8 @@ impl Paper {
 }
 
 impl PaperContent {
-    /// The fields of a record with these values and this title.
+    /// The fields of a record with these values and this title. The field `guessed` lists those
+    /// whose values are not exact.
     #[must_use]
     pub fn fields(&self, title: &str) -> Vec<(FieldName, Value)> {
         let optional_text = |value: &Option<String>| text_value(value.as_deref()?);
@@ -289,7 +295,8 @@ impl PaperContent {
             .collect()
     }
 
-    /// Notes a discount of so many per cent of `base`, for a payment until this day.
+    /// Adds a discount of `percent` per cent of `base`, rounded to cents, for a payment by `until`.
+    /// A discount that is not positive is left out. Returns `None` if the numbers overflow.
     fn add_discount(&mut self, percent: Decimal, base: Decimal, until: Date) -> Option<()> {
         // Both factors are in millionths, and a per cent of a unit is a cent.
         const PRODUCT_PER_CENT: i128 = 1_000_000 * 1_000_000;
@@ -301,7 +308,8 @@ impl PaperContent {
         Some(())
     }
 
-    /// The day that is so many days after its date.
+    /// The paper's date plus `days`, which is a number up to 255 as text. Returns `None` if the
+    /// paper has no date or the number is invalid.
     fn date_plus_days(&self, days: &str) -> Option<Date> {
         let date: jiff::civil::Date = self.date?.to_string().parse().ok()?;
         let days = days.trim().parse::<u8>().ok()?;
@@ -309,7 +317,9 @@ impl PaperContent {
         Date::parse(&later.to_string())
     }
 
-    /// This reading without the values that are out of bounds or malformed.
+    /// This content without the values that are out of bounds or malformed, and with its texts
+    /// cleaned and shortened. A paper that is not a bill, a credit note or a price notice keeps
+    /// only its text, and the subtype `Unread`.
     fn sanitised(mut self) -> Self {
         let text = plain_lines(&self.text);
         let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)]
@@ -425,6 +435,8 @@ pub(super) fn import(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, I
     to_import_result(bytes, Paper::from_file(bytes, hints.name, last))
 }
 
+/// Turns the `paper` that was read from `bytes` into an import of one record. Fails if the file is
+/// too large, or if it gave no paper.
 fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport, ImportError> {
     if bytes.len() > PAPER_MAX_BYTES {
         return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
@@ -448,7 +460,8 @@ fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport,
     })
 }
 
-/// Calls `on_progress` each time that more of the file is known.
+/// Parses a PDF or an invoice in XML, and calls `on_progress` with the content each time that more
+/// of it is known. The last call has the best result. There is no call if nothing can be read.
 fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, PaperContent)) {
     if let Some(bytes) = find_pdf(bytes) {
         pdf::read(bytes, &mut |reading| {

@@ -8,7 +8,8 @@ use jiff::{SignedDuration, Timestamp, civil::DateTime, tz::TimeZone};
 
 use super::csv::entries::Entry;
 
-/// Converts the local times of one file to moments.
+/// Converts the French local times of one file to instants. It remembers those that it has
+/// returned, so each file needs a new one.
 pub(super) struct FrenchClock {
     zone: TimeZone,
     used: HashSet<Timestamp>,
@@ -28,8 +29,9 @@ impl FrenchClock {
         }
     }
 
-    /// Converts a local time, or returns `None` if the file has already used it. At the end of
-    /// October one hour comes twice.
+    /// Converts a French local time to an instant that has not been returned yet, or returns `None`
+    /// if there is none left. At the end of October one hour occurs twice, and the file's `order`
+    /// decides which of the two comes first.
     pub(super) fn resolve(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
         let moments = self.zone.to_ambiguous_timestamp(time);
         let mut both = [moments.compatible().ok()?, moments.later().ok()?];
@@ -39,7 +41,8 @@ impl FrenchClock {
         both.into_iter().find(|moment| self.used.insert(*moment))
     }
 
-    /// The reading of `minutes` from `start` on, at a mean power of `power` times `watts`.
+    /// Builds the reading in kWh of an interval that begins at `start` and lasts `minutes`. `power`
+    /// is the mean power, and `watts` is the size of its unit: 1 for W, or 1,000 for kW.
     pub(super) fn interval_entry(
         &self,
         line: u64,
@@ -72,8 +75,9 @@ pub(super) fn electricity_entry(line: u64, day: Option<Date>) -> Entry {
     entry
 }
 
-/// Converts power to energy. It is exact for quarter and half hours, and is cut after six more
-/// places for ten minutes.
+/// Converts mean power to kWh. `watt_minutes` is the size of the power's unit in watts, times the
+/// interval's minutes. The result has six more decimals than `power`, which is exact for quarter
+/// and half hours.
 fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
     let text = power.to_string();
     let places = text

@@ -44,6 +44,8 @@ pub(super) fn recognises(text: &str) -> bool {
     })
 }
 
+/// Reads a QIF file into payments, without opening balances. Fails with a question to the user if
+/// the order of day and month or the decimal separator is ambiguous.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let text = decode(bytes).0;
     let mut entries = Entries::for_payments(bytes);
@@ -126,12 +128,15 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
     entries.finish(Format::Qif)
 }
 
+/// Splits a file into the payments of its bank, cash and card sections. Other sections, and a last
+/// payment without its end, are reported to `entries`.
 fn split_payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
     let mut section = String::new();
     let mut account = "";
     let mut payments = Vec::new();
     let mut open = None;
     for (line, text) in (1..).zip(text.lines()) {
+        // `!` begins a section, `^` ends a payment, and `T` is a payment's amount.
         match text.trim().split_at_checked(1) {
             Some(("!", name)) => {
                 payments.extend(open.take());
@@ -165,6 +170,7 @@ fn split_payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> 
 }
 
 impl<'t> Payment<'t> {
+    /// The trimmed text of the payment's first line that begins with the letter `code`.
     fn part(&self, code: &str) -> Option<&'t str> {
         self.parts
             .iter()
@@ -180,8 +186,8 @@ impl<'t> Payment<'t> {
             .replace(&format!("{separator} "), &format!("{separator}0"))
     }
 
-    /// Splits two payments between which the `^` is missing. Returns the first, and becomes the
-    /// second.
+    /// Splits two payments between which the `^` is missing, at the second date line if there is
+    /// one. Returns the first payment. `self` becomes the second, which is reported at `line`.
     fn split_off_first(&mut self, line: u64) -> Self {
         let mut days = self
             .parts
@@ -217,6 +223,8 @@ impl<'t> Payment<'t> {
                 .is_some_and(|other| other == self.account.trim())
     }
 
+    /// The payment's amount as it is written, in its line `T` or else `U`. It is empty if there is
+    /// neither.
     fn amount(&self) -> &'t str {
         self.part("T")
             .or_else(|| self.part("U"))

@@ -36,6 +36,8 @@ pub enum Position {
 }
 
 impl Position {
+    /// The arguments with which a message describes this position. `place` selects the wording, and
+    /// the others are its number or name.
     fn facts(&self) -> Vec<(&'static str, Fact)> {
         let (word, number, field) = match self {
             Self::Line(line) => ("line", Some(("line", *line)), None),

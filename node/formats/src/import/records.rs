@@ -50,7 +50,7 @@ impl Records {
         item
     }
 
-    /// Changes each record, which comes with its index.
+    /// Decodes each record, passes it with its index to `change`, and encodes it again.
     pub fn edit(&mut self, mut change: impl FnMut(usize, &mut ImportItem)) {
         let mut former = std::mem::take(self);
         for index in 0..former.len() {
@@ -102,6 +102,7 @@ impl Records {
         self.retain_where(&mask);
     }
 
+    /// Keeps the records whose entry in `mask` is true. The bytes of the others are not freed.
     fn retain_where(&mut self, mask: &[bool]) {
         let mut mask = mask.iter();
         self.rows.locations.retain(|_| mask.next() == Some(&true));
@@ -183,12 +184,14 @@ impl Records {
         counts
     }
 
+    /// Decodes only the beginning of a record: its kind, its subject and its source's identifier.
     fn label(&self, index: usize) -> RecordPrefix<'_> {
         self.dictionary
             .take_prefix(&mut self.rows.get(index))
             .expect(VALID_ENCODING)
     }
 
+    /// Decodes only the kind, the subject and the source's identifier of each record.
     fn labels(&self) -> impl Iterator<Item = RecordPrefix<'_>> {
         (0..self.len()).map(|index| self.label(index))
     }

@@ -2,7 +2,7 @@
 //!
 //! The reference matches a payment in a later file that has more details. Banks reuse references,
 //! and some write the same one everywhere. A booked payment keeps its day and its amount, so a
-//! reference counts only together with both.
+//! reference is used only together with both.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -17,13 +17,15 @@ pub(super) enum DifferentReferences {
     TwoPayments,
 }
 
-/// Whether this is more than a filler such as `NONREF` or `0000`.
+/// Whether a bank's reference is real, and not a filler such as `NONREF` or `0000`. It must have a
+/// digit other than 0.
 pub(super) fn is_reference(text: &str) -> bool {
     text.contains(|letter| matches!(letter, '1'..='9'))
 }
 
-/// Adds the `bank_reference` to each payment's identity, unless it would match another payment of
-/// the file too.
+/// Adds keys made of the `bank_reference` to each payment's natural keys, except those that another
+/// payment of the file has too. With [`DifferentReferences::TwoPayments`], the first such key also
+/// becomes the payment's source identifier.
 pub(super) fn add_to_identities(payments: &mut Records, differing: DifferentReferences) {
     let keys: Vec<_> = payments
         .iter()
@@ -47,7 +49,9 @@ pub(super) fn add_to_identities(payments: &mut Records, differing: DifferentRefe
     });
 }
 
-/// One key for the booking day and one for the value date, since a notice may have only the second.
+/// The natural keys that a payment's bank reference gives it, together with its account and amount.
+/// There is one for the booking day and one for the value date, since a notice may have only the
+/// second. There are none without a reference.
 fn reference_keys(payment: &ImportItem) -> BTreeSet<String> {
     let text = |name| field_text(&payment.fields, name);
     let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else {
@@ -65,8 +69,9 @@ fn reference_keys(payment: &ImportItem) -> BTreeSet<String> {
 pub(super) struct Overlaps(HashMap<Digest, u64>);
 
 impl Overlaps {
-    /// Whether another statement had this payment. Equal payments within one statement are not
-    /// repeats.
+    /// Records that the statement with the number `statement` has a payment with these five
+    /// identifying texts. Returns whether another statement had it first. Equal payments within one
+    /// statement are not repeats.
     pub(super) fn is_repeated(&mut self, payment: [&str; 5], statement: u64) -> bool {
         *self
             .0

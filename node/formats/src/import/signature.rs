@@ -2,7 +2,8 @@
 
 use super::{LooksLike, limits::SNIFF_MAX_BYTES, text};
 
-/// What a file is, if it is empty or binary.
+/// Recognises a file that is empty or binary, by its first bytes. Returns `None` for what may be
+/// text.
 pub(super) fn detect_signature(bytes: &[u8]) -> Option<LooksLike> {
     const KNOWN: [(&[u8], LooksLike); 8] = [
         (b"%PDF", LooksLike::Pdf),

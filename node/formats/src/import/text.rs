@@ -34,6 +34,7 @@ pub(super) fn detect_encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
         return marked;
     }
 
+    // ASCII text in UTF-16 has a zero in every other byte.
     match bytes {
         [low, 0, next, 0, ..] if *low != 0 && *next != 0 => return (UTF_16LE, 0),
         [0, low, 0, next, ..] if *low != 0 && *next != 0 => return (UTF_16BE, 0),
@@ -68,6 +69,8 @@ pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding) {
     )
 }
 
+/// Guesses the encoding of a file that is not Unicode. It is Windows-1252 if the only other
+/// characters than ASCII are that encoding's common symbols.
 fn guess_legacy_encoding(bytes: &[u8]) -> &'static Encoding {
     if bytes
         .iter()

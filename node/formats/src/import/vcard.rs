@@ -71,6 +71,9 @@ pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(begins_card)
 }
 
+/// Reads a vCard file into one record for each card, which is a `contact` unless `hints` names
+/// another kind. Broken and empty cards, duplicates and older versions of a card are reported and
+/// skipped.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let (encoding, bom_length) = text::detect_encoding(bytes);
     let decoded;
@@ -122,13 +125,16 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
     ))
 }
 
-/// Converts a card. Returns `None` if it is empty.
+/// Converts a card to a draft of a record. Properties that can't be decoded or don't fit are
+/// reported to `collected`. Returns `None` if the card has no value besides its version.
 fn read_card(
     card: &Card<'_>,
     schema: Option<&'static Schema>,
     encoding: &'static Encoding,
     collected: &mut Collector,
 ) -> Option<Draft> {
+    // A blank after a soft line break of quoted-printable is normally part of the text. If all
+    // soft breaks of the card have one, it is taken for indentation.
     let mut breaks = 0;
     let mut indented_breaks = 0;
     for line in &card.lines {
@@ -205,7 +211,8 @@ fn read_card(
     })
 }
 
-/// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
+/// Removes the `X-ABLabel` properties that label another property of their group, as
+/// `item1.X-ABLabel` does `item1.TEL`. Returns the label of each group.
 fn extract_labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
     let is_label = |property: &Property| property.name == "X-ABLABEL";
     let labelled = properties
@@ -250,7 +257,9 @@ struct CardBuilder {
 }
 
 impl CardBuilder {
-    /// Converts a property to its fields, whose names get the first number that is free.
+    /// Converts a decoded property to its fields: its values, and its label, media type and other
+    /// parameters. A repeated property gets numbered names, such as `email_2`. A blank one gives no
+    /// fields.
     fn convert_property(
         &mut self,
         property: &Property,
@@ -336,7 +345,8 @@ impl CardBuilder {
         }
     }
 
-    /// The field of a property that we have no name for.
+    /// Derives a field name for a property that is not known. It gets the prefix `vcard-` if it
+    /// would otherwise be `id` or a field of the schema.
     fn derive_base_name(&self, name: &str) -> String {
         let plain =
             normalise_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
@@ -380,7 +390,7 @@ fn without_omitted_year(property: &Property, content: Content) -> Content {
     }
 }
 
-/// `image/jpeg` of a PHOTO whose type is `jpeg`.
+/// The media type for a property's `TYPE` word: `image/jpeg` for a `PHOTO` whose type is `jpeg`.
 fn media_type(property: &str, word: &str) -> String {
     match property {
         "PHOTO" | "LOGO" if !word.contains('/') => format!("image/{word}"),
@@ -426,7 +436,8 @@ fn known_base_name(property: &str) -> Option<&'static str> {
     })
 }
 
-/// The names, without numbers, and values of a property; none if it is blank.
+/// Converts the content of `property` to field names, which are not numbered yet, and their values.
+/// `base` is the name for a single value. A blank property gives none.
 fn property_values(property: &str, base: &str, content: Content) -> Vec<(String, Value)> {
     let single = |name: &str, value: Value| vec![(name.to_owned(), value)];
     match content {
@@ -486,6 +497,7 @@ fn property_values(property: &str, base: &str, content: Content) -> Vec<(String,
     }
 }
 
+/// Pairs the parts of a structured value with their field names, and leaves out the blank ones.
 fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
     let filled = names
         .iter()

@@ -94,12 +94,12 @@ pub(super) struct MeterWords {
     pub(super) hour: Stems,
 }
 
-/// Words, of which one that ends with `*` counts anywhere in another.
+/// A list of words to look for. One that ends with `*` also matches anywhere inside a longer word.
 #[derive(Debug, Deserialize)]
 pub(super) struct Stems(Vec<String>);
 
 impl Stems {
-    /// Whether one of them is in a plain name.
+    /// Whether one of these words occurs in a normalised name, whose words are joined by `_`.
     pub(super) fn occur_in(&self, plain: &str) -> bool {
         let is_in = |word: &String| match word.strip_suffix('*') {
             Some(stem) => plain.contains(stem),
@@ -151,8 +151,8 @@ impl Direction {
         }
     }
 
-    /// As [`Direction::from_marker`], and also `Expense` or `Einnahme`, which count only in a
-    /// column of their own.
+    /// Parses a cell of a direction column. It accepts the markers of [`Direction::from_marker`],
+    /// and also payment types such as `Expense` or `Einnahme`.
     pub(super) fn from_column_value(cell: &str) -> Option<Self> {
         if let Some(direction) = Self::from_marker(cell) {
             return Some(direction);
@@ -172,7 +172,8 @@ impl Vocabulary {
         !self.measures.without_cents.contains(currency)
     }
 
-    /// Whether this is the currency itself, or a sign that it shares with others.
+    /// Whether the currency as it is `written` may mean `code`: it is that code, or a sign such as
+    /// `$` that this currency shares with others.
     pub(super) fn may_stand_for(&self, written: &str, code: &str) -> bool {
         written == code
             || self
@@ -239,6 +240,8 @@ impl CellWords {
 }
 
 impl Measures {
+    /// Maps each way of writing a currency or unit to what is stored for it. A sign such as `€`
+    /// gives its code. Codes, units and signs that several currencies share stay as they are.
     fn by_sign(&self) -> HashMap<&str, &str> {
         let codes = self.codes.split(' ').map(|code| (code, code));
         let signs = self
@@ -258,7 +261,8 @@ fn has_digit(text: &str) -> bool {
     text.bytes().any(|byte| byte.is_ascii_digit())
 }
 
-/// The currency or unit beside a number: `€` is `EUR`.
+/// Recognises the currency or unit that is written beside a number, and returns its stored form:
+/// `€` gives `EUR`.
 pub(super) fn parse_measure(written: &str) -> Option<&'static str> {
     let look_up = |written: &str| MEASURES.get(written).copied();
     // `CAD$` names its dollar, and `kr.` is `kr`.
@@ -325,11 +329,13 @@ pub(super) fn split_measure_suffix(plain: &str) -> (&str, Option<&'static str>) 
     (name, Some(measure))
 }
 
+/// Whether a measure that [`parse_measure`] returned is a currency, and not a unit such as `kWh`.
 pub(super) fn is_currency(measure: &str) -> bool {
     !WORDS.measures.units.iter().any(|unit| unit == measure)
 }
 
-/// The month of a name, or of its beginning.
+/// The number, from 1, of the month with this name in any known language. An abbreviation must have
+/// at least three letters, and fit only one month.
 pub(super) fn parse_month(word: &str) -> Option<u8> {
     let plain = normalise_name(word, "").filter(|plain| plain.len() >= 3)?;
     let exact = (1..)

@@ -26,6 +26,11 @@ struct FailedSheet {
     error: ImportError,
 }
 
+/// Reads each sheet of a workbook as a table, and joins their records. A sheet without records is
+/// reported as skipped.
+///
+/// Fails if no sheet gives records, or if a sheet needs an answer from the user and the user's map
+/// has fitted none.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     reject_zip_bomb(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
@@ -121,7 +126,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
     Ok(merged)
 }
 
-/// Fails if the parts really unpack to too much, whatever sizes they claim.
+/// Fails if the parts of the workbook unpack to more than the largest file. They are really
+/// unpacked, since their stated sizes may be false.
 fn reject_zip_bomb(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
     let mut remaining_bytes = FILE_MAX_BYTES as u64;
@@ -190,7 +196,7 @@ fn sheet_to_csv(
     Ok(text + &";".repeat(width - column))
 }
 
-/// A cell as it would stand in a CSV file.
+/// Formats a cell for a CSV file with `;` between its cells.
 fn format_cell(cell: &DataRef<'_>) -> String {
     let quoted = |text: &str| {
         let text = text.trim().replace(['\r', '\n'], " ");

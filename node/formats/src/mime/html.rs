@@ -68,6 +68,7 @@ pub(super) fn to_text(html: &str) -> String {
         .join("\n")
 }
 
+/// Replaces the HTML entities in a line by their characters. An unknown entity stays as it is.
 fn decode_entities(line: &str) -> String {
     let mut pieces = line.split('&');
     let mut text = pieces.next().unwrap_or_default().to_owned();
@@ -82,6 +83,8 @@ fn decode_entities(line: &str) -> String {
     text
 }
 
+/// The character of an HTML entity, given without `&` and `;`. It may be a number such as `#233`, a
+/// known name such as `amp`, or a letter with an accent such as `eacute`.
 fn decode_entity(name: &str) -> Option<char> {
     if let Some(number) = name.strip_prefix('#') {
         let hexadecimal = number

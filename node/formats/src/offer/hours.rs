@@ -6,8 +6,8 @@ const DAY_MINUTES: u16 = 24 * 60;
 /// More ranges than any grid sets.
 const RANGES_MAX: usize = 8;
 
-/// From one minute of the day up to another, across midnight if that is lower. The same twice is
-/// the whole day.
+/// A range of the day, from one minute up to another. It crosses midnight if the end is lower than
+/// the start, and is the whole day if they are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HourRange {
     pub from_minute: u16,
@@ -58,7 +58,7 @@ impl fmt::Display for HourRange {
     }
 }
 
-/// Reads `06:30`, `6h30` or `6h`. `24:00` is midnight.
+/// Parses `06:30`, `6h30` or `6h` as the minutes since midnight. `24:00` gives 0.
 pub(super) fn parse_minute_of_day(text: &str) -> Option<u16> {
     let (hour, minute) = text.trim().split_once([':', 'h', 'H'])?;
     let minute = if text.trim().ends_with(['h', 'H']) && minute.is_empty() {

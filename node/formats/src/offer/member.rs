@@ -36,6 +36,8 @@ impl<'j> Member<'j> {
         }
     }
 
+    /// The member `name` of this object, which is `null` if it is missing. The name is cleaned and
+    /// shortened in the path, since errors show it.
     fn child(&self, name: &str) -> Self {
         let shown: String = plain(name).chars().take(NAME_MAX_BYTES).collect();
         let path = if self.path.is_empty() {
@@ -63,6 +65,7 @@ impl<'j> Member<'j> {
         }
     }
 
+    /// The member `name` of this object, or `None` if it is missing or `null`.
     pub(super) fn get(&self, name: &str) -> Option<Self> {
         Some(self.child(name)).filter(|child| !child.json.is_null())
     }
@@ -72,7 +75,8 @@ impl<'j> Member<'j> {
             .ok_or_else(|| self.child(name).error(Fault::Missing))
     }
 
-    /// Reads the list of this name, in which nothing may stand twice.
+    /// Reads the array in the member `name`, and converts each item with `read`. Returns `None` if
+    /// the member is missing. Fails if it has too many items, or one twice.
     pub(super) fn read_list<T: PartialEq>(
         &self,
         name: &str,
@@ -103,7 +107,8 @@ impl<'j> Member<'j> {
         Ok(Some(values))
     }
 
-    /// Reads a text with `parse`. Anything else is this `fault`.
+    /// Parses this value as a string with `parse`. Fails with `fault` if it is not a string, or if
+    /// `parse` rejects it.
     pub(super) fn parse_text<T>(
         &self,
         fault: Fault,
@@ -115,7 +120,7 @@ impl<'j> Member<'j> {
             .ok_or_else(|| self.error(fault))
     }
 
-    /// Reads one of a few words.
+    /// Parses this value as a keyword with `parse`. The error lists the `known` words.
     pub(super) fn read_keyword<T>(
         &self,
         known: impl IntoIterator<Item = &'static str>,

@@ -14,6 +14,8 @@ use super::{
 };
 use crate::time_text;
 
+/// Reads the member `price` of an offer's file. It needs a currency and at least one amount. Rates
+/// for certain hours also need a base price `kwh` and a time zone.
 pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     let price = price.require_object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
     let code = price
@@ -57,6 +59,9 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     })
 }
 
+/// Reads one rate: a price per kWh for a range of the day or for the meter's off-peak hours, and
+/// perhaps only on certain weekdays. The weekdays 1 to 7 become the bits 0 to 6. A rate with only
+/// `days` covers those whole days.
 fn read_rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     let rate = rate.require_object(&["from", "to", "hours", "days", "kwh"])?;
     let minute = |name| {
@@ -96,6 +101,7 @@ fn read_rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     })
 }
 
+/// Converts a price to the member `price` of an offer's file.
 pub(super) fn write(price: &Price) -> Json {
     let mut written = json!({
         "currency": price.currency,
@@ -112,6 +118,8 @@ pub(super) fn write(price: &Price) -> Json {
     written
 }
 
+/// Converts a rate to its JSON in an offer's file. `days` is left out if the rate applies every
+/// day.
 fn write_rate(rate: &Rate) -> Json {
     let mut written = match rate.hours {
         Hours::Between {

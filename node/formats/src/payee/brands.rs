@@ -1,8 +1,8 @@
 //! Recognises a known company at the beginning of a name, or by its web domain.
 //!
-//! `brands/own.txt` is written by hand and is asked first. `brands/open.txt` is made from
+//! `brands/own.txt` is written by hand and is searched first. `brands/open.txt` is made from
 //! OpenStreetMap's list of brands. A name that is also a word, a person or a town is weak: it
-//! counts only if nothing follows but a branch, a town or a legal form. So `ORANGE SA` is Orange,
+//! matches only if nothing follows but a branch, a town or a legal form. So `ORANGE SA` is Orange,
 //! and `ORANGE PRESSEE` is not.
 
 mod list;
@@ -75,7 +75,8 @@ pub fn is_town(text: &str) -> bool {
     spelling::town_length(&words) == Some(words.len())
 }
 
-/// The longest name of a sorted list with which these words begin, and the words after it.
+/// Finds the longest brand name of a sorted `list` with which these normalised words begin, and
+/// which allows what follows it. Returns its alias and the words after it.
 fn find_leading<'w>(
     list: &'static [Alias],
     words: &'w [String],
@@ -127,7 +128,9 @@ impl<'w> Prefix<'_, 'w> {
         &self.words[self.word_count..]
     }
 
-    /// The alias that is exactly this name, or else one that a bank has truncated to it.
+    /// The alias in `list` whose name is exactly this prefix, or else one that a bank may have
+    /// truncated to it. The alias must allow the words that follow. Returns `None` if the matching
+    /// aliases disagree about the category.
     fn find_alias(&self, list: &'static [Alias]) -> Option<&'static Alias> {
         let head = self.head;
         let candidates = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
@@ -161,7 +164,9 @@ impl<'w> Prefix<'_, 'w> {
         (self.word_count == 1 || trades::leading_trade(self.words).is_none()).then_some(alias)
     }
 
-    /// Whether what follows the name is allowed after this alias, whose strength is capped.
+    /// Whether this prefix can mean `alias`, given the text that follows it. A weak alias allows
+    /// only a branch after it, a fair one anything but another trade, and a strong one anything.
+    /// `max_strength` caps the alias's strength.
     fn fits(&self, alias: &Alias, max_strength: Strength) -> bool {
         let Some(own_strength) = effective_strength(alias, self.word_count, self.country) else {
             return false;
@@ -180,7 +185,7 @@ impl<'w> Prefix<'_, 'w> {
     }
 }
 
-/// The first of some names, unless another one that fits as well sells something else.
+/// The first of the aliases, unless another of them has a different category of spending.
 fn first_if_unanimous(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static Alias> {
     let first = aliases.next()?;
     aliases
@@ -188,8 +193,9 @@ fn first_if_unanimous(mut aliases: impl Iterator<Item = &'static Alias>) -> Opti
         .then_some(first)
 }
 
-/// The strength of a name that a label spells in so many words, or none if it cannot be meant in
-/// that country.
+/// How safely an alias identifies its brand in a label that spells it in `word_count` words. A
+/// short name, or one of a brand that is not listed in `country`, is weaker than the list says.
+/// Returns `None` if the brand can't be meant in that country.
 fn effective_strength(
     alias: &Alias,
     word_count: usize,
@@ -207,7 +213,8 @@ fn effective_strength(
     })
 }
 
-/// Whether the rest of a word leaves a name what it is: `TESCOSTORES`, but not `AMAZONIA`.
+/// Whether a word that is a brand's `name` followed directly by `rest` still means that brand.
+/// `rest` must be a known suffix or a town: `TESCOSTORES` is Tesco, but `AMAZONIA` is not Amazon.
 fn may_be_glued(name: &str, rest: &str) -> bool {
     let is_known =
         || SUFFIXES.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
@@ -215,6 +222,8 @@ fn may_be_glued(name: &str, rest: &str) -> bool {
     name.len() >= SHORT_LETTERS && rest.len() >= 2 && name.len() + rest.len() >= 9 && is_known()
 }
 
+/// Whether the words mention a trade, such as a bakery, whose category differs from that of the
+/// alias's brand.
 fn names_other_trade(alias: &Alias, words: &[String]) -> bool {
     alias
         .brand
@@ -222,7 +231,8 @@ fn names_other_trade(alias: &Alias, words: &[String]) -> bool {
         .is_some_and(|own| trades::category_of_words(words).is_some_and(|trade| trade != own))
 }
 
-/// Whether the `tail` of a name says no more than which of a company's branches it is.
+/// Whether `tail`, the words after a brand's alias, only says which branch of the company it is, by
+/// a number, a town or a known suffix. `name` is the whole text, including the alias.
 fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
     if alias.origin == Origin::Open && names_other_trade(alias, name) {
         return false;
@@ -255,7 +265,8 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
     true
 }
 
-/// A supermarket's petrol station or pharmacy is the same company in another category.
+/// Gives a supermarket the category of the department that the next three words name, such as its
+/// petrol station or pharmacy. Any other brand is returned unchanged.
 fn with_department(brand: Brand, tail: &[String]) -> Brand {
     let department = || {
         tail.iter()

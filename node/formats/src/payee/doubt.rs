@@ -1,4 +1,4 @@
-//! Tells when a name was not cut cleanly.
+//! Detects that the name which was extracted from a bank's label may be wrong.
 //!
 //! No table has every bank's words, and those that it lacks are taken for a name. A doubtful name
 //! is still shown as the payee, but it is not listed as a company.
@@ -14,8 +14,9 @@ const CODE_MAX_LETTERS: usize = 3;
 /// So many words from the name's first on are searched for a better name.
 const SEARCHED_WORDS: usize = 8;
 
-/// Whether the label names its payee after the name that was cut, which is the first `length` of
-/// the `words`.
+/// Whether the real payee seems to come later in a label than the extracted name, which is the
+/// first `length` of the `words`. The signs are a name that looks like a bank's code, a later
+/// payment processor, or a brand as the second word.
 ///
 /// The words end before the shop's address.
 pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<Country>) -> bool {
@@ -48,8 +49,8 @@ pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<
     is_code || has_processor || (has_brand && trades::category_of_name(first.text).is_none())
 }
 
-/// Whether a name may be a bank's notice or product. This matters if nothing shows a card payment
-/// or a direct debit.
+/// Whether an extracted `name`, followed by the words `after`, may be a bank's own notice or
+/// product rather than a payee. This matters if nothing shows a card payment or a direct debit.
 pub(super) fn may_be_notice(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
     use Class::{Card, Cash, Charge, Cheque, Debit, Fee, Lead, Transfer};
     let Some(first) = name.first() else {

@@ -1,4 +1,7 @@
-//! Joins what the fields of one payment say into its payee, its category and its means.
+//! Guesses a payment's payee, category and means of payment from all its fields.
+//!
+//! Variables call the name that was extracted from a field `cut`, and the means that the bank's own
+//! words give `stated`.
 
 use super::{
     Kind, Payee,
@@ -122,8 +125,8 @@ impl<'t> PaymentTexts<'t> {
         }
     }
 
-    /// Writes a text that is the same for payments that get the same guess, although their dates
-    /// and references differ.
+    /// Appends to `pattern` a key for caching guesses. It is the same for payments whose texts
+    /// differ only in their dates and references, which get the same guess.
     pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
         let texts = [
             self.counterparty,
@@ -153,8 +156,8 @@ impl<'t> PaymentTexts<'t> {
     }
 }
 
-/// Writes a word with zeros for a long number, and for a reference in which letters and digits
-/// alternate.
+/// Appends a word to `pattern`, with zeros in place of its digits if it has four or more, and in
+/// place of a reference in which letters and digits alternate.
 fn write_masked(word: &[u8], pattern: &mut Vec<u8>) {
     // A few digits may be part of a name, and `GVC105` is a type.
     let is_number = word.iter().filter(|byte| byte.is_ascii_digit()).count() >= 4;
@@ -185,7 +188,7 @@ pub struct Guess {
     pub category: &'static str,
     /// How the payee was paid. Money in has a means only if it is a salary.
     pub means: Option<Means>,
-    /// The means that the bank's own words tell, also for money in. [`Means::Rent`] stands for any
+    /// The means that the bank's own words give, also for money in. [`Means::Rent`] stands for any
     /// standing order.
     pub stated_means: Option<Means>,
 }
@@ -223,7 +226,7 @@ impl Guess {
             first = ultimate;
         }
 
-        // The terminal's name for a shop may tell the trade that the name of its account lacks.
+        // The card terminal's name for a shop may show the trade that its account's name lacks.
         let at_terminal = if second.is_shop {
             trades::category_of_name(&second.name)
         } else {
@@ -277,6 +280,7 @@ impl Guess {
     }
 }
 
+/// Builds the payee from an extracted name. A company of a known brand gets the brand's name.
 /// Returns `None` if no printable name remains.
 fn to_payee(cut: &ExtractedName, kind: Kind, is_transfer: bool) -> Option<Payee> {
     let name = match cut.brand {
@@ -297,8 +301,8 @@ fn to_payee(cut: &ExtractedName, kind: Kind, is_transfer: bool) -> Option<Payee>
     })
 }
 
-/// Extracts the names of the counterparty and the description, each with the means that the other
-/// shows.
+/// Extracts a name from the counterparty and one from the description, and returns them in that
+/// order. Each is parsed with the means of payment that the type or the other text shows.
 fn extract_names(
     counterparty: &str,
     description: &str,
@@ -331,7 +335,8 @@ fn extract_names(
     }
 }
 
-/// Whether the second text names the shop for which the first, a processor or a bank, collects.
+/// Whether `first` is a payment processor or a bank that only collects the money, and `second`
+/// names the shop that it collects for.
 fn is_shop_behind(first: &ExtractedName, second: &ExtractedName) -> bool {
     let is_known = |cut: &ExtractedName| cut.category().is_some();
     let is_named =
@@ -349,7 +354,10 @@ fn is_shop_behind(first: &ExtractedName, second: &ExtractedName) -> bool {
     }
 }
 
-/// Chooses between the counterparty and the description, and says whether it took the counterparty.
+/// Chooses the payee's name between `first`, from the counterparty, and `second`, from the
+/// description. The flag is true if it chose the counterparty. The description wins if the
+/// counterparty names nobody, or only a charge, a processor or a bank in the shop's place, and for
+/// a cash withdrawal.
 fn choose_name(first: ExtractedName, second: ExtractedName) -> (ExtractedName, bool) {
     let is_known = first.category().is_some();
     let is_second = match (first.kind, second.kind) {
@@ -371,7 +379,8 @@ fn choose_name(first: ExtractedName, second: ExtractedName) -> (ExtractedName, b
     }
 }
 
-/// What the text names, given that a column for the type may say "fee", "cash" or "cheque".
+/// Corrects the kind of an extracted name by the words of the payment's type, which may say that it
+/// is a fee, a cash withdrawal or a cheque.
 fn refine_kind_by_type(cut: &ExtractedName, types: &[Word<'_>]) -> NameKind {
     let is_type =
         |classes: &[Class]| types.len() <= TYPE_WORDS_MAX && contains_class(types, classes);
@@ -387,7 +396,8 @@ fn refine_kind_by_type(cut: &ExtractedName, types: &[Word<'_>]) -> NameKind {
     }
 }
 
-/// The category that the kind of payment, the brand or the merchant category code gives.
+/// The category of spending by strong evidence: a withdrawal or a bank fee, else the brand of the
+/// name `cut`, else the merchant category `code`.
 fn category_by_evidence(
     cut: &ExtractedName,
     stated: Option<Means>,
@@ -406,7 +416,9 @@ fn category_by_evidence(
     }
 }
 
-/// The category that the words of the name or of the purpose give.
+/// Guesses the category of spending from keywords: a trade in the extracted name `cut`, or a
+/// purpose in `all_texts`. The kind of the name and the `stated` means decide which of the two is
+/// used.
 fn category_by_words(
     cut: &ExtractedName,
     stated: Option<Means>,
@@ -432,8 +444,10 @@ fn category_by_words(
     }
 }
 
-/// Decides whether a name is a company's. `is_counterparty` says that it comes from that field, and
-/// `has_account` that the file gives the other party's account.
+/// Decides whether the extracted name `cut` is a company, a charge such as a fee, or unknown.
+/// Returns `None` if the payment has no payee, as with cash and cheques. `is_counterparty` says
+/// that the name comes from that field, and `has_account` that the file gives the other party's
+/// account.
 fn payee_kind_of(
     cut: &ExtractedName,
     stated: Option<Means>,

@@ -27,7 +27,7 @@ const BANK_WORD_CLASSES: [Class; 7] = [
     Class::Cheque,
 ];
 
-/// What the words in front of a name said.
+/// The bank's words in front of the name in a label, and what they show about the payment.
 #[derive(Default)]
 pub(super) struct LabelPrefix {
     /// The number of these words.
@@ -42,14 +42,16 @@ pub(super) struct LabelPrefix {
     pub(super) is_cash: bool,
     pub(super) is_cheque: bool,
     pub(super) has_legal_form: bool,
-    /// `CB` or `CARTE` is among them, which alone does not tell the country.
+    /// `CB` or `CARTE` is among the words, which alone does not show the country.
     pub(super) has_french_card: bool,
     /// Another field says that a card was used.
     is_known_card: bool,
 }
 
 impl LabelPrefix {
-    /// `country` is where the payment was probably made, unless the words tell another.
+    /// Reads the bank's words at the beginning of a label, up to the payee's name. `known` is the
+    /// means of payment that another field shows. `country` is where the payment was probably made,
+    /// unless the words show another.
     pub(super) fn parse(
         words: &[Word<'_>],
         known: Option<Means>,
@@ -75,7 +77,9 @@ impl LabelPrefix {
         lead
     }
 
-    /// Reads the next word or phrase, and returns its length, or 0 if the name begins there.
+    /// Reads the word or phrase of the label `all` that follows the prefix so far, and records what
+    /// it shows. Returns how many words it adds to the prefix, or 0 if the payee's name begins
+    /// there.
     fn consume_next(&mut self, all: &[Word<'_>]) -> usize {
         let (before, words) = all.split_at(self.length);
         let word = &words[0];
@@ -125,6 +129,8 @@ impl LabelPrefix {
             return length;
         }
 
+        // As the label's first word, only a legal form, the `To` of a transfer or a sign such as
+        // `&` belongs to the prefix.
         let Some(last) = before.last() else {
             self.has_legal_form = word.has_class(Class::FirstForm) && next.is_some();
             self.means = (word.text == "To" && !self.is_known_card).then_some(Means::Transfer);
@@ -135,8 +141,9 @@ impl LabelPrefix {
         usize::from(self.is_filler(last, word, next))
     }
 
-    /// Whether `word` still belongs to the bank's words, as a link, a date's part or a legal form
-    /// does.
+    /// Whether `word`, between `last` and `next`, is still in front of the payee's name. That holds
+    /// for a linking word such as `to`, a part of a date, a bank's letter code and a leading legal
+    /// form.
     fn is_filler(&self, last: &Word<'_>, word: &Word<'_>, next: Option<&Word<'_>>) -> bool {
         // After a card's words, `A`, `DE` and `CHEZ` begin a French shop's name.
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
@@ -161,7 +168,8 @@ impl LabelPrefix {
             || word.has_class(Class::FirstForm)
     }
 
-    /// Reads a word with digits. Returns 1 if it is the bank's, and 0 if the name begins with it.
+    /// Reads a number, date or reference in front of the name. Returns how many words it adds to
+    /// the prefix: 1 if it is the bank's, and 0 if the payee's name begins with it.
     fn consume_code(&mut self, word: &Word<'_>) -> usize {
         if word.digit_count <= 4 && self.begins_brand(word) {
             return 0;
@@ -180,7 +188,8 @@ impl LabelPrefix {
         usize::from(letters.key.len() < 4 || !has_vowel || letters.has_class(Class::End))
     }
 
-    /// Records what a phrase of the bank's says, and returns its `length`.
+    /// Records the means of payment, the country, and the cash or cheque that a phrase of the
+    /// bank's shows. Returns `length`, the phrase's number of words, unchanged.
     fn consume_phrase(&mut self, entry: Entry, length: usize) -> usize {
         let means = MEANS
             .iter()
@@ -196,7 +205,9 @@ impl LabelPrefix {
         length
     }
 
-    /// Whether a word that banks use too begins a shop's name here, as in `CB CASH PISCINES`.
+    /// Whether the bank's phrase `entry`, which is the first `length` of the `words`, really begins
+    /// a name here, as in `CB CASH PISCINES`. It must be a single word that a plain word follows,
+    /// and be a given name or a common word after a sign of a card payment.
     fn is_word_of_shop(&self, entry: Entry, words: &[Word<'_>], length: usize) -> bool {
         let goes_on = words
             .get(length)
@@ -231,6 +242,7 @@ impl LabelPrefix {
         name.is_some_and(|name| is_card || self.is_brand(name)) && !self.is_brand(word)
     }
 
+    /// Whether the label, from this word on, begins with a known brand.
     fn is_brand(&self, word: &Word<'_>) -> bool {
         brands::find(word.rest, self.country).is_some()
     }
@@ -246,7 +258,8 @@ impl LabelPrefix {
     }
 }
 
-/// Santander's cards write `PURCHASE - DOMESTIC, TOWN, NAME`. Gives the number of the town's words.
+/// Santander's cards write `PURCHASE - DOMESTIC, TOWN, NAME`. If `words` begin with such a town,
+/// this returns its number of words. `before` is the label up to there.
 fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize> {
     let (town, rest) = words.split_first()?;
     if before.last()?.key != "domestic" || town.gap != Gap::Wide {
@@ -255,7 +268,8 @@ fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize>
     Some(1 + rest.iter().position(|word| word.gap == Gap::Wide)?)
 }
 
-/// Crédit Mutuel and CIC write `PAIEMENT CB 1203 TOWN NAME`.
+/// Whether `word` is the date in `PAIEMENT CB 1203 TOWN NAME`, as Crédit Mutuel and CIC write it.
+/// `before` is the label up to that word.
 fn is_date_before_town(before: &[Word<'_>], word: &Word<'_>) -> bool {
     let is_date = word.digit_count == 4 && word.text.len() == 4;
     let [.., payment, card] = before else {

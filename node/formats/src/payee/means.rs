@@ -46,7 +46,8 @@ pub enum Means {
 }
 
 impl Means {
-    /// The means that a column for the type tells. [`Self::Rent`] stands for any standing order.
+    /// The means of payment that the words of a payment's type name. [`Self::Rent`] stands for any
+    /// standing order.
     pub(super) fn from_type_words(words: &[Word<'_>]) -> Option<Self> {
         // Some banks book a card payment as a debit, so the card is looked for first.
         let all = [
@@ -60,7 +61,9 @@ impl Means {
             .map(|(_, means)| *means)
     }
 
-    /// Refines the means that the bank's words `stated` by the rest of the payment. Money in has a
+    /// Refines the means that the bank's words `stated`, by keywords in the payment's texts. A
+    /// payment through a wallet, or by card on a web site, becomes `Online`. A transfer for rent
+    /// becomes `Rent`, and a standing order stays that only for rent or to a firm. Money in has a
     /// means only if it is a salary.
     pub(super) fn refine(
         stated: Option<Self>,
@@ -114,8 +117,8 @@ fn is_whole_words(text: &str, start: usize, phrase: &str) -> bool {
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
-/// The means that two fields tell together. The first decides, but a debit may be a card's and a
-/// transfer a standing order.
+/// Combines the means of payment that two fields show. The first wins, unless the second is more
+/// specific: a debit may be a card payment, and a transfer a standing order ([`Means::Rent`]).
 pub(super) fn combine(first: Option<Means>, second: Option<Means>) -> Option<Means> {
     match (first, second) {
         (Some(Means::DirectDebit), Some(Means::Card))

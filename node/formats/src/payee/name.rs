@@ -1,7 +1,8 @@
 //! Extracts the name from one text of a payment, and says what kind of name it is.
 //!
 //! A label is the bank's words (see `lead`), a name, and a tail of numbers, places and purposes.
-//! Some banks put the name after a tag instead.
+//! Some banks put the name after a tag instead. Variables call the bank's words `lead`, and the
+//! extracted name `cut`.
 
 use itertools::Itertools;
 
@@ -89,7 +90,7 @@ pub(super) struct ExtractedName {
     pub(super) kind: NameKind,
     pub(super) name: String,
     pub(super) brand: Option<Brand>,
-    /// The means that the text itself tells.
+    /// The means of payment that the text itself shows.
     pub(super) means: Option<Means>,
     /// The name has a legal form, a word such as "agency", or is a web address.
     pub(super) is_firm: bool,
@@ -104,7 +105,9 @@ pub(super) struct ExtractedName {
 }
 
 impl ExtractedName {
-    /// `known` is the means that another field shows.
+    /// Extracts the payee's name from one text of a payment. A name after a tag, such as
+    /// `purchase at` or `payee:`, wins over the one after the bank's leading words. `known` is the
+    /// means of payment that another field shows.
     pub(super) fn extract(
         text: &str,
         known: Option<Means>,
@@ -155,7 +158,9 @@ impl ExtractedName {
         self.brand?.category
     }
 
-    /// Reads a label whose `lead` is known.
+    /// Extracts the name from the words `all` of a label, which begin with the bank's words `lead`.
+    /// Cash and cheques have no name. After a payment processor, the name is the shop's, or the
+    /// processor's own if no shop follows.
     fn from_label(
         all: &[Word<'_>],
         lead: &LabelPrefix,
@@ -220,7 +225,9 @@ impl ExtractedName {
         }
     }
 
-    /// Reads the words from the name's first on.
+    /// Extracts and classifies the name with which `words` begin, after the bank's words `lead`. It
+    /// cuts off the address and other trailing words, looks for a brand, and decides whether the
+    /// name is a firm's, a person's or only a charge.
     fn from_name_words(
         words: &[Word<'_>],
         lead: &LabelPrefix,
@@ -326,6 +333,8 @@ impl ExtractedName {
         }
     }
 
+    /// Names a fee or charge of the kind `sort` by the label's first words, up to a number or a
+    /// reference.
     fn from_charge(sort: NameKind, words: &[Word<'_>]) -> Self {
         let fits = |word: &&Word<'_>| word.text.len() <= WORD_MAX_BYTES && !word.is_code();
         let length = words.iter().take(WORDS_MAX).take_while(fits).count();
@@ -354,7 +363,9 @@ struct Evidence<'e, 't> {
 }
 
 impl Evidence<'_, '_> {
-    /// The kind of the name. Returns `None` for an ordinary one, which a person may have too.
+    /// Classifies the name as a known brand's (`Name`), a withdrawal, a bank fee, another charge,
+    /// or nothing, as a mere town is. Returns `None` for an ordinary name, which may be a firm's or
+    /// a person's.
     fn classify(&self) -> Option<NameKind> {
         if self.brand.is_some_and(|brand| brand.category.is_some()) {
             return Some(NameKind::Name);
@@ -387,11 +398,13 @@ impl Evidence<'_, '_> {
         }
     }
 
-    /// The category that the label's words give as a purpose.
+    /// The category of spending that the label gives as its purpose, from the name on.
     fn purpose(&self) -> Option<&'static str> {
         trades::category_of_purpose(self.words[0].rest)
     }
 
+    /// Whether the name has a word for a fee, or names a bank's service. In free text without a
+    /// known means of payment, a word for a fee may also come after the name.
     fn mentions_fee(&self) -> bool {
         let is_free_label = self.means.is_none() && !self.is_exact;
         let searched = if is_free_label { self.words } else { self.name };
@@ -399,12 +412,16 @@ impl Evidence<'_, '_> {
             || trades::category_of_purpose(self.text) == Some("bank")
     }
 
+    /// Whether the label is a cash withdrawal. Its name has `ATM` and no word for a fee, or has two
+    /// letters while its purpose is cash.
     fn is_withdrawal(&self) -> bool {
         let names_machine = self.name.iter().any(|word| word.key == "atm");
         (names_machine && !self.mentions_fee())
             || (self.text.len() == 2 && self.purpose() == Some("cash"))
     }
 
+    /// Whether the label is a fee of the bank's, and not a payment to a business that has such a
+    /// word in its name.
     fn is_bank_fee(&self) -> bool {
         if !self.is_card && is_account_fee(self.name) {
             return true;
@@ -457,6 +474,8 @@ fn is_account_fee(name: &[Word<'_>]) -> bool {
     })
 }
 
+/// The text up to the first marker such as `EREF+`, which ends a name even without a space before
+/// it.
 fn before_glued_end(text: &str) -> &str {
     let lowercase = text.to_ascii_lowercase();
     let end = GLUED_ENDS
@@ -466,7 +485,8 @@ fn before_glued_end(text: &str) -> &str {
     &text[..end.unwrap_or(text.len())]
 }
 
-/// The means that a mark behind the name tells. Some British banks end a label with a code.
+/// The means of payment that a word after the name shows, such as the two-letter code with which
+/// some British banks end a label. `words` begin with the name, and `lowercase` is the whole label.
 fn means_from_suffix(words: &[Word<'_>], lowercase: &str) -> Option<Means> {
     let tail = words.get(1..).unwrap_or_default();
     let last = tail
@@ -476,6 +496,7 @@ fn means_from_suffix(words: &[Word<'_>], lowercase: &str) -> Option<Means> {
         contains_class(tail, mark)
             || last.is_some_and(|last| last.has_class(code) && last.key != "ba")
     };
+    // `)))` is the symbol for a contactless payment.
     if contains_class(tail, Class::CardMark) && !contains_class(tail, Class::DebitMark)
         || lowercase.contains(")))")
     {
@@ -502,7 +523,9 @@ fn is_german_card_label(words: &[Word<'_>]) -> bool {
     slashed.next().is_some() && (has_two_slashes || slashed.any(|word| word.text == "DE"))
 }
 
-/// The words of the name, without a number that is glued to the last and without a town.
+/// Takes the payee's name from the beginning of `words`, up to the first word that ends a name. It
+/// drops a number that is glued to the last word, and trailing articles. If `has_town` says that
+/// the label may end with a town, a known one is dropped too.
 fn take_name_words<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>> {
     let charge = leading_phrase(words, Class::Charge).map_or(0, |(length, _)| length);
     let mut name: Vec<Word<'t>> = words[..charge].to_vec();
@@ -548,8 +571,9 @@ fn take_name_words<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec
     name
 }
 
-/// Whether the word at `index` is no longer a part of the name. `is_open` says that the word before
-/// it can't be the last.
+/// Whether the word at `index` is past the end of the name. `is_open` says that the word before it
+/// is an article or a preposition, and so can't be the last. `is_card` says that this is a card
+/// payment, which has no purpose after the name.
 fn ends_name(words: &[Word<'_>], index: usize, is_open: bool, is_card: bool) -> bool {
     let word = &words[index];
     let rest = &words[index..];
@@ -586,6 +610,8 @@ fn ends_name(words: &[Word<'_>], index: usize, is_open: bool, is_card: bool) -> 
         || word.is_domain()
 }
 
+/// Removes articles, prepositions and words that end a name from the end of `name`. The first word
+/// always stays.
 fn trim_trailing_words(name: &mut Vec<Word<'_>>) {
     while name.len() > 1
         && name
@@ -596,20 +622,25 @@ fn trim_trailing_words(name: &mut Vec<Word<'_>>) {
     }
 }
 
+/// Whether a word is an article, a preposition, or a sign such as `&`.
 fn is_particle(word: &Word<'_>) -> bool {
     word.key.is_empty() || word.has_class(Class::Small)
 }
 
+/// Whether a name mentions a trade other than banking, such as a bakery.
 fn has_trade(name: &str) -> bool {
     trades::category_of_name(name).is_some_and(|category| category != "bank")
 }
 
+/// Whether a name has only words that banks use themselves, articles and prepositions.
 fn is_generic(name: &[Word<'_>]) -> bool {
     name.iter()
         .all(|word| word.is_bank_word() || word.has_class(Class::Small))
 }
 
-/// Whether a name looks as on a card's statement. Banks write their own notices in capitals too.
+/// Whether a name looks like a shop's on a card statement: it is in capitals, and has several words
+/// or is followed by something other than the bank's words (`after`). Banks write their own notices
+/// in capitals too, so a name that is half their words needs a branch number such as `#12`.
 fn is_printed(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
     let next = after.iter().find(|word| !is_particle(word));
     let is_notice = name.iter().filter(|word| word.is_bank_word()).count() * 2 >= name.len();
@@ -620,8 +651,10 @@ fn is_printed(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
             || next.is_some_and(|next| next.gap > Gap::Space || !next.is_bank_word()))
 }
 
-/// The words that name a person, without titles. Unless the name `is_exact`, a purpose may follow
-/// them.
+/// The words of `name` that name a person, without a title, or `None` if it doesn't look like a
+/// person's. It needs a known given name, an initial, a known family name alone, or a title. Unless
+/// `is_exact` says that the field holds only the name, further words are taken for a purpose and
+/// dropped.
 fn person_name<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]> {
     let title = leading_phrase(name, Class::Title).map_or(0, |(length, _)| length);
     let name = &name[title..];
@@ -665,7 +698,9 @@ fn format_name(name: &[Word<'_>]) -> String {
         .join(" ")
 }
 
-/// Formats one word of a name that has `word_count` words.
+/// Formats one word of a name that has `word_count` words. A word in capitals gets title case,
+/// unless it looks like an abbreviation: it has no vowel, or is the whole name and has at most
+/// three letters.
 fn format_word(word: &Word<'_>, word_count: usize) -> String {
     let mut text = word
         .text

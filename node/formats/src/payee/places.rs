@@ -19,7 +19,8 @@ pub(super) fn is_town(words: &[Word<'_>]) -> bool {
     !words.is_empty() && brands::is_town(&join_words(words))
 }
 
-/// How many of the last words are a known town. The first word never is.
+/// How many of the last words are a known town, or `None` if they end with none. The first word is
+/// never taken as a part of it.
 pub(super) fn known_town_at_end(words: &[Word<'_>]) -> Option<usize> {
     let is_cut = |end: &[Word<'_>]| {
         leading_phrase(end, Class::CutTown).is_some_and(|(length, _)| length == end.len())
@@ -30,7 +31,8 @@ pub(super) fn known_town_at_end(words: &[Word<'_>]) -> Option<usize> {
     ends.find(|end| is_town(end) || is_cut(end)).map(<[_]>::len)
 }
 
-/// How many of the last words are the town, where the label's shape says that it ends with one.
+/// How many of the last words are the town, in a label whose shape says that it ends with one. An
+/// unknown town is taken to be one word, unless its first or last word is typical of a longer name.
 fn town_length_at_end(words: &[Word<'_>]) -> usize {
     let has_class = |from_end: usize, class| {
         words.len() > from_end && words[words.len() - from_end].has_class(class)
@@ -75,6 +77,8 @@ pub(super) struct Address {
 }
 
 impl Address {
+    /// Finds the shop's address in `words`, which begin with its name: a town followed by the code
+    /// of a state or a country. `country` is where the payment was probably made.
     pub(super) fn find(words: &[Word<'_>], country: Option<Country>) -> Option<Self> {
         let may_be_american = matches!(country, None | Some(Country::UnitedStates));
         (1..words.len()).find_map(|index| {
@@ -129,7 +133,9 @@ impl Address {
         })
     }
 
-    /// A town that fills its column touches the state: `SAN FRANCISCOCA`.
+    /// Finds an American address whose last `word` is the end of a known town with the state's code
+    /// glued to it, as in `SAN FRANCISCOCA`. That happens if the town fills its column. `before`
+    /// are the words from the name's first up to `word`.
     fn with_glued_state(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
         let (end, state) = word
             .text
@@ -150,12 +156,14 @@ impl Address {
     }
 }
 
-/// `ID: 123` has no state in it.
+/// Whether no colon precedes `next`. If one does, the word before it is a tag and not a state, as
+/// in `ID: 123`.
 fn is_not_after_colon(next: &Word<'_>) -> bool {
     next.gap != Gap::Colon
 }
 
-/// How many of the first words are the town, in a label that puts it before the name.
+/// How many of the first words are the town, in a label that puts it before the shop's name. A
+/// known brand ends the town. Returns 0 if no name would be left after it.
 pub(super) fn town_length_at_start(words: &[Word<'_>]) -> usize {
     let known = (1..=words.len().min(TOWN_WORDS_MAX))
         .rev()

@@ -26,8 +26,9 @@ static TOWNS: LazyLock<HashSet<String>> = LazyLock::new(|| {
         .collect()
 });
 
-/// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become
-/// the same word.
+/// Splits a text into lowercase words without accents, and numbers. An `e` after `a`, `o` or `u` is
+/// dropped, so `Müller`, `MUELLER` and `MULLER` become the same word. "And" in each language
+/// becomes [`AND`].
 pub(super) fn normalise_words(text: &str) -> Vec<String> {
     let mut words = Vec::<String>::new();
     let mut last = ' ';

@@ -65,6 +65,7 @@ pub fn category_of_purpose(text: &str) -> Option<&'static str> {
     }
 }
 
+/// The category of the trade that these normalised words mention.
 pub(super) fn category_of_words(words: &[String]) -> Option<&'static str> {
     TRADES.find_in(words.to_vec())?.category
 }
@@ -93,6 +94,8 @@ pub(super) struct KeywordMatch {
 }
 
 impl Keywords {
+    /// Parses a built-in list of keywords, whose sections are titled with their categories. The
+    /// module's comment explains the marks `*` and `?`.
     pub(super) fn parse(list: &'static str) -> Self {
         let mut keywords = Self::default();
         for (title, entry) in spelling::section_entries(list) {
@@ -114,10 +117,14 @@ impl Keywords {
         keywords
     }
 
+    /// The keyword that decides the category of a text. See [`Self::find_in`].
     pub(super) fn find(&self, text: &str) -> Option<KeywordMatch> {
         self.find_in(spelling::normalise_words(text))
     }
 
+    /// The keyword that decides the category of these normalised words: the first strong one with a
+    /// category, or else a weak one. Known towns are passed over, and so are keywords that name a
+    /// street or a place.
     fn find_in(&self, words: Vec<String>) -> Option<KeywordMatch> {
         let words = without_and(words);
         let is_in = |list: &[&str], index: usize| {
@@ -183,7 +190,7 @@ impl Keywords {
     }
 }
 
-/// Many banks drop the `&`.
+/// Removes each `&` from normalised words, since many banks drop it.
 fn without_and(mut words: Vec<String>) -> Vec<String> {
     words.retain(|word| word != spelling::AND);
     words

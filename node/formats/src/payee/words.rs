@@ -20,8 +20,8 @@ const DOMAIN_ENDINGS: [&str; 13] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Class {
-    /// These four stand in front of the name, or in a column for the type, and tell the means of
-    /// payment.
+    /// This and the next three come in front of the name, or in a column for the type, and show the
+    /// means of payment.
     Card,
     Debit,
     Transfer,
@@ -62,12 +62,12 @@ pub(super) enum Class {
     Title,
     Given,
     Family,
-    /// These three tell the means of payment from behind the name.
+    /// This and the next two show the means of payment from behind the name.
     CardMark,
     DebitMark,
     TransferMark,
-    /// These count in a column for the type: the codes of OFX, ISO 20022, SWIFT and of single
-    /// banks.
+    /// This and the next five are recognised in a column for the type: the codes of OFX, ISO 20022,
+    /// SWIFT and of single banks.
     CardCode,
     DebitCode,
     TransferCode,
@@ -103,6 +103,7 @@ pub(super) struct Entry {
 }
 
 impl Entry {
+    /// Whether the word or phrase has at least one of these classes.
     pub(super) fn has_class(self, classes: impl AsRef<[Class]>) -> bool {
         classes
             .as_ref()
@@ -113,6 +114,9 @@ impl Entry {
 
 static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(parse_table);
 
+/// Parses `words.toml` into a table from each word or phrase to its classes. An entry gets a
+/// country only if French alone or German alone lists it. The first word of each phrase is marked,
+/// so that lookups know to read on.
 fn parse_table() -> HashMap<String, Entry> {
     let languages: BTreeMap<String, BTreeMap<Class, String>> =
         toml::from_str(include_str!("words.toml"))
@@ -142,7 +146,7 @@ fn parse_table() -> HashMap<String, Entry> {
     table
 }
 
-/// What stands between a word and the one before it. Of several, the last in this order counts.
+/// What separates a word from the one before it. Of several separators, the latest variant wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gap {
     Space,
@@ -167,6 +171,8 @@ pub(super) struct Word<'t> {
 }
 
 impl<'t> Word<'t> {
+    /// Builds a word, and looks up its classes. `rest` is the label from this word on, and `gap` is
+    /// what precedes it.
     pub(super) fn new(text: &'t str, rest: &'t str, gap: Gap) -> Self {
         let key = key_without_spaces(text);
         let mut entry = TABLE.get(&key).copied().unwrap_or_default();
@@ -205,7 +211,9 @@ impl<'t> Word<'t> {
             || self.text.starts_with('#')
     }
 
-    /// The letters in front of a number that is glued to them, as in `FOURNIL75PARIS`.
+    /// The letters in front of a number that is glued to them, as a word: `FOURNIL` of
+    /// `FOURNIL75PARIS`. Returns `None` if there are fewer than three, or if letters and digits
+    /// alternate further.
     pub(super) fn before_digits(&self) -> Option<Self> {
         let (letters, rest) = self
             .text
@@ -228,7 +236,9 @@ impl<'t> Word<'t> {
     }
 }
 
-/// `Online-Überweisung` counts as its parts do, and `Jean-Luc` as a given name.
+/// The entry for a hyphenated word that is not listed itself, with the classes of all its parts.
+/// The parts must all be bank words, as in `Online-Überweisung`, or all given names, as in
+/// `Jean-Luc`.
 fn hyphenated_entry(text: &str) -> Option<Entry> {
     use Class::{Card, Debit, Generic, Lead, Standing, Transfer};
     let parts: Vec<Entry> = text
@@ -266,7 +276,9 @@ fn is_domain_ending(text: &str) -> bool {
         .any(|ending| ending.eq_ignore_ascii_case(text))
 }
 
-/// The gap that a character makes, given the word so far and the text after it.
+/// Which separator the character `letter` is, between the `word` so far and the text `after` it.
+/// Returns `None` if it belongs to the word, as a letter does, or the punctuation in `12/03`, `c/o`
+/// or `shop.com`.
 fn classify_gap(letter: char, word: &str, after: &str) -> Option<Gap> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     match letter {
@@ -330,8 +342,8 @@ pub(super) fn split_label(label: &str) -> Vec<Word<'_>> {
     words
 }
 
-/// The longest entry of one of these classes with which the words begin, and the number of its
-/// words.
+/// Finds the longest word or phrase of one of these classes with which `words` begin. Returns its
+/// number of words and its entry.
 pub(super) fn leading_phrase(
     words: &[Word<'_>],
     classes: impl AsRef<[Class]> + Copy,
@@ -356,7 +368,7 @@ pub(super) fn begins_with_class(words: &[Word<'_>], classes: impl AsRef<[Class]>
     leading_phrase(words, classes).is_some()
 }
 
-/// Whether an entry of one of these classes stands anywhere among the words.
+/// Whether a word or phrase of one of these classes occurs anywhere among the words.
 pub(super) fn contains_class(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
     (0..words.len()).any(|start| begins_with_class(&words[start..], classes))
 }

@@ -1,7 +1,7 @@
-//! Tells whether a mail is a mail server's report about another mail, and what it reports.
+//! Detects whether a mail is a mail server's report about another mail, and what it reports.
 //!
 //! A standard report (RFC 3464) says so in its `Action` lines. Many servers write only prose, which
-//! counts if its sender or its subject is that of a report.
+//! is read if its sender or its subject is that of a report.
 
 use itertools::Itertools;
 use mail_parser::Message;
@@ -36,11 +36,14 @@ const FAILURE_PHRASES: &str = "permanent|given up|giving up|not be delivered|n't
     not delivered|undeliver|able to deliver|invalid|failed|failure|unknown|not found|not exist|\
     rejected|quota|is full|550 |552 |553 |554 ";
 
+/// Whether a text contains one of the phrases, which `|` separates.
 fn has_any_phrase(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| text.contains(phrase))
 }
 
-/// What a mail reports. `raw` is its undecoded body, and `text` is what a person would read.
+/// Detects a bounce or another delivery report, and returns what happened to the original mail.
+/// Returns `None` for an ordinary mail. `raw` is the undecoded body, and `text` is what a person
+/// would read.
 pub(super) fn parse_report(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
     let header = |name: &'static str| {
         mail.header_raw(name)
@@ -97,7 +100,8 @@ pub(super) fn parse_report(mail: &Message<'_>, raw: &str, text: &str) -> Option<
     }
 }
 
-/// The worst of a report's `Action` lines.
+/// The worst outcome among the `Action` lines of a delivery report, where a failure is worse than a
+/// delay. Returns `None` if there is no such line.
 fn worst_action(status: &str) -> Option<Delivery> {
     let lower = status.to_ascii_lowercase();
     let actions: Vec<&str> = lower

@@ -11,7 +11,7 @@ use serde::de::IgnoredAny;
 use super::{GATEWAY_EXAMPLE, GatewaySettings, edit_settings_file};
 
 impl GatewaySettings {
-    /// The lines of the table, or none if nothing is set.
+    /// These settings as TOML lines for a backup, or an empty text if nothing is set.
     #[must_use]
     pub fn to_text(&self) -> String {
         // Only a path that is not UTF-8 can't be written, and no settings file holds one.

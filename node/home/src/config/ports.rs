@@ -35,8 +35,8 @@ impl Ports {
         toml::from_str(&text).unwrap_or_default()
     }
 
-    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other
-    /// addresses are returned unchanged.
+    /// Returns `address` with its port 0 replaced by the remembered port if that is free, or else
+    /// by a new one, which is then remembered. Other addresses are returned unchanged.
     pub fn choose_free(&mut self, address: &str) -> String {
         let remembered = self
             .0
@@ -94,8 +94,9 @@ impl Ports {
     }
 }
 
-/// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and
-/// the address with it.
+/// Tests whether `port` can be bound in place of a multiaddress's port 0, where a `port` of 0 lets
+/// the system choose. Returns the bound port and the address with it, or `None` if binding fails or
+/// the address has no port 0.
 fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
     let parts: Vec<&str> = address.split('/').collect();
     let ["", family, ip, ref rest @ ..] = parts[..] else {

@@ -25,7 +25,7 @@ impl PostgresSettings {
         let path = home.join(FILE);
         let former = read_settings_file(&path).with_path(&path)?;
         let text = format!("{former}\n{}", self.to_text());
-        // An inline table `store` takes no further key.
+        // This fails if the file has `store` as an inline table, which takes no further key.
         Settings::parse(&text, &path)?;
         Ok(text)
     }

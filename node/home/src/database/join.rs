@@ -90,7 +90,8 @@ fn settings_for(database: &Database, existing: Option<u8>) -> Result<Settings, F
     Ok(settings)
 }
 
-/// The shard that an interrupted join in this directory has added.
+/// The number of the new shard that an interrupted join in this directory has added to the
+/// database, if any, so that joining again finishes it.
 fn find_interrupted_join(dir: &Path, database: &Database) -> Result<Option<u8>, Failure> {
     let Ok(Settings { node, store, .. }) = Settings::load(dir) else {
         return Ok(None);
@@ -100,6 +101,7 @@ fn find_interrupted_join(dir: &Path, database: &Database) -> Result<Option<u8>, 
     };
 
     // A shard that has had a writer is not new, even if this directory was about to join it.
+    // That shows in the notice, which stays empty until a writer announces something.
     let is_unused = offline_shard::load_row(database, shard)?
         .is_some_and(|row| row.notice == Default::default());
     if shard != 0 && is_unused && ShardSettings::load(database, shard)?.node == node {
@@ -127,12 +129,13 @@ fn add_shard(
     Err(NodeRefusal::TooManyShards {}.into())
 }
 
-/// The vault of shard 0 with new keys in all buckets. The 24 words and the blinded names stay the
-/// same, and no shard keeps a key that another one shreds.
+/// Makes the vault of a new shard: that of shard 0 with new keys in all buckets. The 24 words and
+/// the blinded names stay the same, and no shard keeps a key that another one shreds.
 fn new_vault(database: &Database) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
     let mut vault = open_vault(&database.load_vault(0)?)?;
     let rng = &mut rng();
     for bucket in 0..=u8::MAX {
+        // A rotation that is under way is ended first, so that a new one can begin.
         vault.finish_rotation(bucket, rng);
         vault
             .begin_rotation(bucket, rng)

@@ -212,6 +212,8 @@ impl Move {
         Ok(store)
     }
 
+    /// Writes the settings file that names the database, unless the home has it already. From then
+    /// on the home's own store is not served.
     fn switch_settings(&self) -> Result<(), Failure> {
         let path = self.home.dir().join(config::FILE);
         if let Some(text) = &self.new_settings_text {
@@ -256,7 +258,7 @@ fn write_in_batches(
     store.commit(&batch)
 }
 
-/// Checks that both have the same rows, and counts them.
+/// Checks that two stores have the same rows, and returns their number.
 fn count_if_equal(left: &dyn View, right: &dyn View) -> Result<u64, Failure> {
     let mut left_rows = scan_all_rows(left);
     let mut right_rows = scan_all_rows(right);

@@ -59,8 +59,8 @@ pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
     }
 }
 
-/// Takes over a shard that nobody serves, and gives it the jobs. It waits out a writer that was
-/// killed.
+/// Takes over a shard that nobody serves, and schedules the jobs that reseal all its rows under new
+/// keys. It waits out a writer that was killed, and refuses if one is alive.
 fn schedule_resealing(shard: &Arc<Shard>) -> Result<(), Failure> {
     let vault = loop {
         match shard.try_take_over()? {

@@ -51,6 +51,8 @@ pub(super) fn run_and_release<T>(
     outcome
 }
 
+/// Takes over a shard whose row `is_eligible`, runs `work` with its vault's bytes, and declares the
+/// shard ready. It refuses if the shard is not eligible, or if each attempt to take it over fails.
 fn seize_and_run<T>(
     shard: &Shard,
     is_eligible: impl Fn(&ShardRow) -> bool,

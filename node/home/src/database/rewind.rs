@@ -88,14 +88,15 @@ impl UnservedShard {
         self.row.shard
     }
 
-    /// Whether a home has noticed that it went back. Otherwise only its operator can know.
+    /// Whether a node has already detected that the shard's database went back in time. Otherwise
+    /// only its operator can know.
     #[must_use]
     pub fn is_rewind_noticed(&self) -> bool {
         self.row.state != ShardState::Ready
     }
 
-    /// Applies the rules of a restore. Returns the other shards that need the same. If nobody had
-    /// noticed, that may be all of them.
+    /// Applies the rules of a restore to this shard. Returns the numbers of the other shards that
+    /// need the same: those known to have gone back, or all if no node had detected the rewind.
     ///
     /// # Errors
     /// `NodeRefusal::ShardServed` if somebody has committed since [`UnservedShard::find`]. It also
@@ -132,7 +133,8 @@ fn has_gone_back(row: &ShardRow) -> bool {
     matches!(row.state, ShardState::WentBack | ShardState::Restoring)
 }
 
-/// Begins a new log with each customer, and approves the mirror.
+/// Treats a shard as restored from a backup: begins a new log with each customer, and approves the
+/// mirror, so that it goes on without the owner's review.
 fn apply_restore_rules(shard: &Arc<Shard>, vault: &[u8]) -> Result<(), Failure> {
     let vault = open_vault(vault)?;
     let now = Clock::start().now();

@@ -16,7 +16,8 @@ use crate::{
     database,
 };
 
-/// Runs them all. It blocks, for a lease's time if a shard has lost its writer.
+/// Runs `doctor`'s checks of a home on PostgreSQL: its credential files, the database, the replicas
+/// and the shards. It blocks, for as long as a lease if a shard has lost its writer.
 pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
     let Some(postgres) = &settings.store.postgres else {
         return Vec::new();
@@ -35,12 +36,15 @@ pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
     checks
 }
 
+/// Connects to the database, and checks this home's shard, the replicas, and whether any shard has
+/// gone back in time or has no writer.
 fn examine_database(
     home: &Path,
     settings: &Settings,
     postgres: &PostgresSettings,
 ) -> Result<Vec<Check>, Failure> {
-    // The marks are read first, since a commit may raise one while the rows are on their way.
+    // The highest positions that this home has seen are read first, since a commit may raise one
+    // while the rows are on their way.
     let marks = read_marks(home).with_path(home)?;
     let database = database::open(postgres)?;
     let rows = database.load_shards()?;
@@ -75,6 +79,9 @@ fn examine_database(
     Ok(checks)
 }
 
+/// Checks that the shard `number` exists, belongs to the home with the id `node`, has a vault that
+/// opens, is filled, and has not gone back in time. `marks` are the highest positions that this
+/// home has seen.
 fn check_own_shard(
     database: &Database,
     rows: &[ShardRow],
@@ -99,7 +106,8 @@ fn check_own_shard(
     Ok(Check::passed("shard", "doctor-shard-ok").with_number("shard", shard))
 }
 
-/// Whether a shard is marked as having gone back in time, or is behind this home's mark for it.
+/// Whether a shard has gone back in time: its state says so, or its position is below the highest
+/// that this home has seen (`marks`).
 fn has_gone_back(row: &ShardRow, marks: &[i64]) -> bool {
     match row.state {
         ShardState::WentBack | ShardState::Restoring => true,
@@ -121,7 +129,8 @@ fn report_shards(id: &'static str, rows: &[ShardRow]) -> Option<Check> {
     )
 }
 
-/// Those of the shards that have no writer, or one that commits nothing for a lease's time.
+/// Returns the shards among `suspects` that nobody serves: they are not ready, have no writer, or
+/// get no commit for as long as a lease. It blocks while it watches them.
 fn find_unserved(
     database: &Database,
     mut suspects: Vec<ShardRow>,
@@ -143,6 +152,8 @@ fn find_unserved(
     Ok(suspects)
 }
 
+/// Reports whether commits survive the loss of the database's leader: `fsync` must be on, and if
+/// there are replicas, a commit must wait for one.
 fn check_replicas(replicas: Replicas) -> Check {
     const NAME: &str = "replicas";
     let Replicas {

@@ -65,7 +65,8 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
         }
     }
 
-    /// Takes only static strings, so that no value can be passed.
+    /// Logs a library's warning or error at its 1st, 2nd, 4th and so on occurrence. It takes only
+    /// static strings, so that no personal value can be passed.
     fn report(
         &self,
         level: &'static str,
@@ -88,6 +89,7 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
         let _ = self.writer.make_writer().write_all(entry.as_bytes());
     }
 
+    /// Counts one more occurrence of the log statement at this place, and returns its total.
     fn increment(&self, module: &'static str, line: u32) -> u64 {
         let mut counts = self.counts.lock().unwrap_or_else(PoisonError::into_inner);
         let times = counts.entry((module, line)).or_default();

@@ -48,11 +48,13 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         self.command_max_bytes = COMMAND_MAX_BYTES;
     }
 
-    /// Whether the last command brought a response that was too long.
+    /// Whether the last command skipped a response because it was too long.
     pub fn has_skipped(&self) -> bool {
         self.has_skipped
     }
 
+    /// Reads the server's first line, which must be `* OK`. A `* BYE` means that the server takes
+    /// no connection now.
     pub async fn read_greeting(&mut self) -> Result<(), Error> {
         match self.read_response(RESPONSE_MAX_BYTES).await? {
             Some(line) if strip_prefix_ignore_case(&line, "* OK").is_some() => Ok(()),
@@ -63,7 +65,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         }
     }
 
-    /// Returns the stream, ready for the handshake.
+    /// Reads the greeting and sends `STARTTLS`. Returns the stream, ready for the TLS handshake.
     pub async fn start_tls(mut self) -> Result<S, Error> {
         self.read_greeting().await?;
         match self.execute("STARTTLS", RESPONSE_MAX_BYTES, |_| {}).await {
@@ -99,6 +101,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         timeout(COMMAND_TIMEOUT, running).await?
     }
 
+    /// Sends a tagged command, and reads responses until the one with its tag. Untagged ones go to
+    /// `on_response`, those over `max_bytes` are skipped, and `argument` is sent when the server
+    /// asks for more with `+`.
     async fn run(
         &mut self,
         command: &str,
@@ -110,6 +115,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         if command.contains(['\r', '\n', '\0']) {
             return Err(Error::rejected(b"bad name"));
         }
+        // The flag stays set unless this command runs to its end, so a connection on which one
+        // failed or was cancelled is never used again.
         if std::mem::replace(&mut self.is_poisoned, true) {
             return Err(Error::Unreachable);
         }

@@ -14,7 +14,8 @@ pub enum Value<'a> {
 }
 
 impl<'a> Value<'a> {
-    /// `None` if the response is malformed, nests too deeply, or has too many values.
+    /// Parses all values of a response. Returns `None` if it is malformed, nests too deeply, or has
+    /// too many values.
     pub fn parse_all(response: &'a [u8]) -> Option<Vec<Self>> {
         let mut reader = Reader {
             rest: response,
@@ -89,6 +90,7 @@ impl<'a> Reader<'a> {
         self.take(end.unwrap_or(self.rest.len()))
     }
 
+    /// Reads a string in double quotes, and removes its escapes.
     fn read_quoted(&mut self) -> Option<Vec<u8>> {
         let mut text = Vec::new();
         self.take(1)?;
@@ -114,7 +116,7 @@ impl<'a> Reader<'a> {
 pub struct FetchResponse<'a>(Vec<Value<'a>>);
 
 impl<'a> FetchResponse<'a> {
-    /// Returns `None` for any other response.
+    /// Parses `NUMBER FETCH (ITEMS)`. Returns `None` for any other response.
     pub fn parse(response: &'a [u8]) -> Option<Self> {
         match <[Value<'a>; 3]>::try_from(Value::parse_all(response)?).ok()? {
             [_, keyword, Value::List(items)] if keyword.matches("FETCH") => Some(Self(items)),

@@ -71,6 +71,7 @@ async fn read_reply(
         offers_tls |= line
             .get(4..)
             .is_some_and(|offer| offer.trim_ascii().eq_ignore_ascii_case(b"STARTTLS"));
+        // A line begins with a code of three digits. A dash after it means that more lines follow.
         match line[..] {
             [b'2', _, _, b'-', ..] => {}
             [b'2', _, _, ..] => return Ok(offers_tls),

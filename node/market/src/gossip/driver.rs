@@ -48,6 +48,7 @@ pub(super) struct LinkedPeer {
 pub(super) struct Signals {
     /// Something happened that is a reason to read the other market now.
     pub(super) wake: Notify,
+    /// The other market has exceeded its quota of gossip, and must be cut off.
     pub(super) flood: Notify,
     /// One page is served to it at a time.
     pub(super) serving: Arc<Semaphore>,
@@ -111,6 +112,8 @@ impl Driver {
         }
     }
 
+    /// Drives the swarm, carries out commands, and sends finished pages of notices. It never
+    /// returns.
     pub(super) async fn run(mut self, mut commands: mpsc::Receiver<Command>) {
         let mut ticks = interval(TICK);
         loop {
@@ -126,16 +129,18 @@ impl Driver {
         }
     }
 
+    /// Carries out one command of a link's task or of the task that announces notices.
     fn handle_command(&mut self, command: Command) {
         match command {
-            Command::Admit(url, seat) => {
-                self.linked_peers.insert(url, seat);
+            Command::Admit(url, linked_peer) => {
+                self.linked_peers.insert(url, linked_peer);
                 self.update_allowed_peers();
             }
             Command::Request(peer, addresses, request, reply) => {
-                // From our listening port, two markets that dial at once would meet as two callers,
-                // and fail. The dial is refused if we are connected, and any other failure reaches
-                // the request.
+                // The dial uses a new port. If two markets dialled each other from their listening
+                // ports, TCP would merge both into one connection with two initiators, whose
+                // handshake fails. The dial is refused if we are connected already, and any other
+                // failure reaches the request.
                 let dial = DialOpts::peer_id(peer)
                     .allocate_new_port()
                     .addresses(addresses)
@@ -171,8 +176,13 @@ impl Driver {
 
     /// Allows the keys of the linked markets, and disconnects all others.
     fn update_allowed_peers(&mut self) {
-        self.linked_peers.retain(|_, seat| !seat.inbox.is_closed());
-        let admitted: HashSet<PeerId> = self.linked_peers.values().map(|seat| seat.peer).collect();
+        self.linked_peers
+            .retain(|_, linked_peer| !linked_peer.inbox.is_closed());
+        let admitted: HashSet<PeerId> = self
+            .linked_peers
+            .values()
+            .map(|linked_peer| linked_peer.peer)
+            .collect();
         let linked = &mut self.swarm.behaviour_mut().linked;
         // `^` gives the peers that are in only one of the two sets.
         for peer in linked.allowed_peers() ^ &admitted {
@@ -184,6 +194,8 @@ impl Driver {
         }
     }
 
+    /// Handles an event of the swarm. A linked market that connects to us, or a confirmed one whose
+    /// last connection closes, wakes its link's task. Gossip and catch-up messages are passed on.
     fn handle_swarm_event(&mut self, event: SwarmEvent<BehaviourEvent>) {
         match event {
             SwarmEvent::ConnectionEstablished {
@@ -209,7 +221,7 @@ impl Driver {
                     .remove_explicit_peer(&peer_id);
                 if self
                     .find_linked_peer(peer_id)
-                    .is_some_and(|(_, seat)| seat.is_confirmed)
+                    .is_some_and(|(_, linked_peer)| linked_peer.is_confirmed)
                 {
                     self.wake_link(peer_id);
                 }
@@ -253,6 +265,8 @@ impl Driver {
         }
     }
 
+    /// Answers a linked market's catch-up request, or passes the outcome of a request of ours to
+    /// the task that waits for it.
     fn handle_catch_up_event(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
         let (id, outcome) = match event {
             request_response::Event::Message {
@@ -283,7 +297,9 @@ impl Driver {
         }
     }
 
-    /// Answers a linked market's request. Dropping the channel refuses it.
+    /// Answers a linked market's request: `News` wakes its link's task, and `Read` gets a page of
+    /// notices. An invalid request, or a second `Read` at the same time, is refused by dropping the
+    /// channel.
     fn answer_request(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
         match Request::decode(request) {
             Ok(Request::News) => {
@@ -335,6 +351,7 @@ impl Driver {
             .report_message_validation_result(id, from, verdict);
     }
 
+    /// Makes the task of each link with this peer's key catch up, or reconnect, now.
     fn wake_link(&self, peer: PeerId) {
         self.linked_peers
             .values()
@@ -342,8 +359,8 @@ impl Driver {
             .for_each(|linked| linked.signals.wake.notify_one());
     }
 
-    /// Finds the link of a key. If two links name one key, it belongs to the one under whose
-    /// address it answers.
+    /// Finds the link to the market with this peer id. If two links name the same key, the
+    /// confirmed one wins, since the key has answered under its URL.
     fn find_linked_peer(&self, peer: PeerId) -> Option<(&MarketUrl, &LinkedPeer)> {
         self.linked_peers
             .iter()

@@ -1,8 +1,8 @@
 //! Validates the notices that one linked market sends, and stores the valid ones.
 //!
-//! A notice counts if its signature verifies, its origin's own `GET /v1/market` names that key, its
-//! content is valid, and its seller's domain names the seller's key. The linked market is trusted
-//! for none of these.
+//! A notice is accepted if its signature verifies, its origin's own `GET /v1/market` names that
+//! key, its content is valid, and its seller's domain names the seller's key. The linked market is
+//! trusted for none of these.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -38,6 +38,7 @@ impl SeenNotices {
         locked(&self.0).clear();
     }
 
+    /// Remembers a notice's hash. A full set is emptied first, which only costs repeated checks.
     fn insert(&self, hash: [u8; 32]) {
         let mut seen = locked(&self.0);
         if seen.len() >= KEYS_MAX {
@@ -53,7 +54,8 @@ pub(super) enum Verdict {
     Stored,
     /// It was stored before.
     Known,
-    /// It is over, banned, not carried here, or of a later version. An honest market may send such.
+    /// It has ended, is banned, is for a board that we don't carry, or has a newer format. An
+    /// honest market may send such a notice.
     Dropped,
     Invalid,
     /// It may become valid later. `is_all` is set if that applies to every notice of this origin,
@@ -114,6 +116,7 @@ impl Intake {
         }
 
         let authentic = self.retain_authentic(checked, &mut verdicts).await?;
+        // A notice whose seller is not verified yet is stored in a second attempt.
         let unproven = self.store_notices(authentic, &mut verdicts).await?;
         self.verify_sellers(&unproven).await;
         self.store_notices(unproven, &mut verdicts).await?;
@@ -193,7 +196,9 @@ impl Intake {
         Ok(notices)
     }
 
-    /// Returns `None` if this is the origin's key, and otherwise the verdict on what it signed.
+    /// Checks that `key` is the signing key of the market `origin`, and asks that market if its
+    /// stored key differs or is stale. Returns `None` if it is, and otherwise the verdict on all
+    /// notices that it signed for that origin.
     async fn check_origin_key(
         &self,
         origin: &MarketUrl,
@@ -253,8 +258,8 @@ impl Intake {
             .start((origin.clone(), origin.host()), (), now, fetch)
     }
 
-    /// Stores the notices and sets their verdicts. Returns those that lack only their seller's
-    /// proof.
+    /// Stores the notices, and writes each one's verdict at its index in `verdicts`. Returns the
+    /// notices that were refused only because their seller's domain has not confirmed its key yet.
     async fn store_notices(
         &self,
         batch: Vec<CheckedNotice>,
@@ -295,8 +300,9 @@ impl Intake {
     }
 }
 
-/// Asks a market for its key, and stores it. Returns the key, and the address at which the market
-/// listens.
+/// Asks a market's `GET /v1/market` for its key, and stores that key as learned through the link
+/// `via`. Returns the key as a peer id, and the market's gossip address. `None` if the market does
+/// not answer under this URL or does not gossip, or if the key can't be stored.
 pub(super) async fn fetch_origin_key(
     context: &Context,
     access: MarketAccess,

@@ -44,7 +44,7 @@ const ADDRESSES_MAX: usize = 4;
 
 /// Why a link stopped working.
 enum LinkError {
-    /// The connection stood, and the other market ended it.
+    /// The connection was established, and the other market ended it.
     HungUp,
     Failed,
     /// It floods, or sends what no honest market would.
@@ -139,6 +139,7 @@ impl LinkTask {
             } else {
                 (2 * pause).clamp(SECOND, REDIAL_MAX)
             };
+            // It waits for the pause or for a wake-up, but always for at least a second.
             let _ = tokio::join!(sleep(SECOND), timeout(pause, signals.wake.notified()));
         }
     }
@@ -170,6 +171,7 @@ impl LinkTask {
                 catch_up_at = Instant::now() + CATCH_UP_EVERY;
             }
 
+            // The market's key and address are fetched again each day. Another key ends the link.
             if resolved_at.elapsed() >= PROOF_FRESH {
                 endpoint = match self.resolve().await {
                     Some(fresh) if fresh.peer == endpoint.peer => fresh,
@@ -221,7 +223,9 @@ impl LinkTask {
         Some(Endpoint { peer, addresses })
     }
 
-    /// Reads all pages after the link's cursor, and stores the cursor after each.
+    /// Fetches and stores all notices of the linked market after our cursor, page by page. After
+    /// each page it saves the cursor, and the origins whose notices were deferred and must be read
+    /// again.
     async fn catch_up(&mut self, endpoint: &Endpoint) -> Result<(), LinkError> {
         let store = self.context.store.clone();
         let url = self.url.clone();
@@ -251,7 +255,9 @@ impl LinkTask {
         }
     }
 
-    /// Reads one origin's notices again, if a gap is due.
+    /// Retries one gap whose time has come, if there is one. A gap is a range of one origin's
+    /// notices that could not be accepted earlier. It stays, from the first page that is still
+    /// deferred, until all are settled.
     async fn fill_due_gap(&mut self, endpoint: &Endpoint) -> Result<(), LinkError> {
         let store = self.context.store.clone();
         let url = self.url.clone();
@@ -289,7 +295,9 @@ impl LinkTask {
         Ok(())
     }
 
-    /// Fetches one page, and ingests its notices. The first page confirms the link.
+    /// Fetches the page of notices after the cursor `after`, of one `origin` or of all, and stores
+    /// the valid ones. Returns the page and a verdict for each notice. The first page that arrives
+    /// marks the link as working.
     async fn read_page(
         &mut self,
         endpoint: &Endpoint,
@@ -343,8 +351,8 @@ impl LinkTask {
         }
     }
 
-    /// Ingests gossip, and lets gossipsub forward what is newly stored. What is deferred comes
-    /// again with catching up.
+    /// Validates and stores a batch of gossiped notices, and lets gossipsub forward only those that
+    /// are newly stored. A deferred notice comes again with catching up.
     async fn validate_gossip(&mut self, batch: Vec<GossipMessage>) -> Result<(), LinkError> {
         let (misrouted, batch): (Vec<_>, Vec<_>) = batch.into_iter().partition(is_in_wrong_topic);
         self.invalid_count += misrouted.len();
@@ -401,6 +409,7 @@ impl LinkTask {
         }
     }
 
+    /// Has the swarm's task accept connections from this linked market.
     async fn admit(&self, linked_peer: LinkedPeer) -> Result<(), LinkError> {
         self.send(Command::Admit(self.url.clone(), linked_peer))
             .await

@@ -95,8 +95,8 @@ pub(super) fn build_swarm(
     Ok(swarm)
 }
 
-/// gossipsub signs nothing, since each notice bears its origin's signature, and forwards only what
-/// we have accepted.
+/// Builds the gossipsub behaviour for the boards. It signs nothing, since each notice bears its
+/// origin's signature, and forwards only what we have accepted.
 fn build_gossipsub(
     topics: Topics,
 ) -> Result<gossipsub::Behaviour<Topics, TopicFilter>, Box<dyn std::error::Error>> {
@@ -134,7 +134,7 @@ pub(super) fn board_topic(board: &str) -> IdentTopic {
     IdentTopic::new(format!("{GOSSIP}/{board}"))
 }
 
-/// The topics that we subscribe to. Messages to others are dropped here, or they would fill
+/// The topics that we subscribe to. Messages for other topics are dropped here, or they would fill
 /// gossipsub's caches unseen.
 #[derive(Clone, Default)]
 pub(super) struct Topics(Arc<Mutex<HashSet<TopicHash>>>);
@@ -148,6 +148,8 @@ impl Topics {
 }
 
 impl DataTransform for Topics {
+    /// Rejects a gossiped message that is too large or for a topic that we don't subscribe to, and
+    /// passes on any other.
     fn inbound_transform(&self, raw: RawMessage) -> io::Result<Message> {
         if raw.data.len() > Notice::MAX_BYTES || !locked(&self.0).contains(&raw.topic) {
             return Err(io::ErrorKind::InvalidData.into());
@@ -170,6 +172,8 @@ impl DataTransform for Topics {
 #[derive(Clone, Default)]
 pub(super) struct WholeStreamCodec;
 
+/// Reads a stream to its end, but at most `max_bytes + 1` bytes. The extra byte lets decoding
+/// refuse an oversized message.
 async fn read_limited(io: impl AsyncRead + Unpin, max_bytes: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     io.take(max_bytes as u64 + 1)

@@ -54,6 +54,7 @@ impl Counters {
         self.served.fetch_add(1, Ordering::Relaxed);
     }
 
+    /// Counts a request that failed or was refused, and the limit that it hit, if any.
     pub(super) fn count_refused(&self, refusal: &Refusal) {
         let counter = if matches!(refusal, Refusal::Fault(_)) {
             &self.failed
@@ -118,6 +119,7 @@ pub(crate) async fn serve(server: Arc<Server>, listener: TcpListener) {
     }
 }
 
+/// Answers one request on a connection to the metrics port, within `CLIENT_DEADLINE`.
 async fn serve_scrape(server: Arc<Server>, stream: TcpStream) {
     let service = service_fn(|request| {
         Box::pin(async { Ok::<_, Infallible>(handle_request(&server, request).await) })
@@ -149,6 +151,8 @@ async fn handle_request(server: &Server, request: Request<Incoming>) -> Response
     response
 }
 
+/// Gathers the market's metrics. Those of its storage are left out if the database does not answer
+/// in time.
 async fn collect_metrics(server: &Server) -> Metrics {
     let loading = server.context.store.read(|ledger| ledger.storage_stats());
     let stock = timeout(STORE_WAIT, loading).await;

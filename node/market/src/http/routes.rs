@@ -37,8 +37,8 @@ const NO_ROUTE: Refusal =
     Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
 
 impl Server {
-    /// Passes a request to its handler. `share` is the request's part of those that are answered at
-    /// once.
+    /// Passes a request under `/v1/` to its handler, and returns the body of the answer. `share` is
+    /// the request's place in the limit on concurrent requests.
     pub(super) async fn route(
         &self,
         request: Request<Incoming>,
@@ -170,7 +170,8 @@ impl Server {
         }
     }
 
-    /// Delivers a frame, a quote, a choice or a kept message to a box.
+    /// Delivers a post to a box, and answers with its id. A frame of a live connection stays in
+    /// memory. A quote, a choice or a kept message is stored on disk.
     async fn post_to_box(
         &self,
         to: BoxName,
@@ -187,6 +188,7 @@ impl Server {
                     bytes,
                     shares: _shares,
                 } = body;
+                // A frame is not written to disk, so it needs no transaction.
                 self.context
                     .store
                     .read(move |ledger| ledger.post_frame(to, from, part, (id, bytes)))
@@ -240,7 +242,8 @@ impl Server {
         self.json_body(&Posted { id }, from)
     }
 
-    /// Makes a change. If only a seller's proof is missing, it asks the domain and tries once more.
+    /// Runs `work` in a transaction. If it is refused only because a seller's key is unverified,
+    /// this checks the key at the seller's domain and runs `work` once more.
     async fn write_with_proof(
         &self,
         from: ClientAddress,
@@ -264,9 +267,9 @@ impl Server {
         }
     }
 
-    /// Reads boxes, and waits up to `wait` if they are empty. A read that may wait releases its
-    /// `request` share, so waiting ones crowd out no other request. One that finds no capacity to
-    /// wait is answered at once.
+    /// Reads boxes after their cursors, and long-polls for up to `wait` if they are empty. A read
+    /// that waits releases its `request` share, so that it crowds out no other request. If there is
+    /// no capacity for waiting, it is answered at once.
     async fn read_boxes(
         &self,
         boxes: Arc<[(BoxName, String)]>,
@@ -309,7 +312,8 @@ impl Server {
         }
     }
 
-    /// Takes the shares that a waiting read of so many boxes needs.
+    /// Reserves capacity for one waiting read that watches this many `boxes`. Returns `None`, and
+    /// counts that in the metrics, if a limit is reached.
     fn reserve_waiting(&self, boxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
         let (Ok(read), Ok(watched)) = (
             self.waiting_reads.try_acquire(Some(from), 1),
@@ -323,8 +327,8 @@ impl Server {
         Some([read, watched])
     }
 
-    /// Reads the database, with a few reads of each site at a time. The permit goes with the work,
-    /// so that hanging up does not release it early.
+    /// Runs a read on the database's thread, with only a few at a time from each IPv4 address or
+    /// IPv6 /48. The permit moves into the job, so that hanging up does not release it early.
     async fn read_fairly<T: Send + 'static>(
         &self,
         from: ClientAddress,
@@ -338,6 +342,7 @@ impl Server {
         self.context.store.read(with_permit).await
     }
 
+    /// Parses a board's name, and refuses it unless this market carries that board.
     fn parse_carried_board(&self, board: &str) -> RequestResult<Board> {
         let board = Board::parse(board).filter(|board| self.context.config.carried.includes(board));
         board.ok_or(Refusal::NotFound(
@@ -349,6 +354,8 @@ impl Server {
 /// The boxes of a read with their cursors, each once, and its wait.
 type ParsedRead = (Arc<[(BoxName, String)]>, Duration);
 
+/// Parses the body of `POST /v1/read` into the boxes that its secrets open, each with its cursor,
+/// and how long the read may wait.
 fn parse_read(body: &[u8]) -> RequestResult<ParsedRead> {
     /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
     const CURSOR_MAX_LETTERS: usize = 64;
@@ -380,7 +387,8 @@ fn query_parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// Parses a backup's version from the query. An earlier program names none.
+/// Parses a backup's version from the query parameter `name`. Older clients send none, which gives
+/// `BackupVersion::NONE`.
 fn parse_version_parameter(query: &str, name: &str) -> RequestResult<BackupVersion> {
     let Some(text) = query_parameter(query, name) else {
         return Ok(BackupVersion::NONE);
@@ -398,6 +406,7 @@ fn authorized_box(headers: &HeaderMap) -> Option<BoxName> {
     box_name_from_secret(secret)
 }
 
+/// Derives a box's name from its secret in hexadecimal. `None` if the text is not a secret.
 fn box_name_from_secret(secret: &str) -> Option<BoxName> {
     Some(BoxSecret::from_bytes(from_hex(secret)?).name())
 }

@@ -23,7 +23,9 @@ use crate::{
 const OVERHEAD_BYTES: u64 = 4_096;
 
 impl Ledger {
-    /// Stores a backup in place of the one with the `expected` version.
+    /// Stores a backup as `version`, in place of the one with the `expected` version, and reserves
+    /// space for it to grow. If no more space can be reserved, a backup that fits its old
+    /// reservation is still accepted.
     pub(crate) fn put_backup(
         &mut self,
         name: BoxName,
@@ -108,18 +110,18 @@ impl Ledger {
         Ok(())
     }
 
-    /// The weight of all backups.
+    /// The bytes that all backups take, with their overhead in the database.
     pub(super) fn backups_bytes(&self) -> RequestResult<u64> {
         self.query_number("SELECT weight FROM backup_usage", [])
     }
 
-    /// The weight of all backups, with the space that they reserve for growing.
+    /// The bytes that all backups take, with the space that they reserve for growing.
     pub(super) fn backups_reserved_bytes(&self) -> RequestResult<u64> {
         Ok(self.backups_bytes()? + self.query_number("SELECT spare FROM backup_spare", [])?)
     }
 
-    /// Refuses unless the stored backup has the `expected` version. One without a version is that
-    /// of an earlier program, and anybody with the secret replaces it.
+    /// Refuses if a backup is stored under this name with another version than `expected`. One that
+    /// an older program stored has no version, and anybody with the secret may replace it.
     fn check_version(&self, name: BoxName, expected: BackupVersion) -> RequestResult<()> {
         let stored = self.backup_version(name)?;
         if stored == BackupVersion::NONE || stored == expected {
@@ -129,7 +131,8 @@ impl Ledger {
         }
     }
 
-    /// Lets a backup's reservation grow from `current` to `wanted`. New backups may fill only three
+    /// Checks that a backup's reservation may grow from `current` to `wanted` bytes, and charges
+    /// the growth to the caller's daily limit. New backups (`current` is 0) may fill only three
     /// quarters of the capacity.
     fn reserve(&mut self, from: ClientAddress, current: u64, wanted: u64) -> RequestResult<()> {
         let growth = wanted.saturating_sub(current);
@@ -152,7 +155,8 @@ impl Ledger {
     }
 }
 
-/// Each page of the database spends four of its 4,096 bytes on the link to the next.
+/// Estimates the bytes that a backup takes in the database. It adds a thousandth, since each page
+/// spends four of its 4,096 bytes on the link to the next.
 fn backup_weight(body_bytes: usize) -> u64 {
     (body_bytes + body_bytes / 1_000) as u64 + OVERHEAD_BYTES
 }

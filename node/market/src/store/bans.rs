@@ -31,7 +31,7 @@ impl fmt::Display for Ban {
 const IN_DOMAIN: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
 
 impl Ledger {
-    /// Stores a ban, and removes what it covers. Returns how many messages that were.
+    /// Stores a ban, and removes the messages that it covers. Returns how many were removed.
     pub(crate) fn ban(&self, ban: &Ban) -> RequestResult<usize> {
         self.execute("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
         match ban {
@@ -49,8 +49,8 @@ impl Ledger {
         }
     }
 
-    /// Returns whether there was such a ban. The linked markets are read again, since they still
-    /// have what it removed.
+    /// Removes a ban, and returns whether it existed. If so, the linked markets are read again from
+    /// the start, since they still have the notices that it removed.
     pub(crate) fn lift_ban(&self, ban: &Ban) -> RequestResult<bool> {
         let was_banned = self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
         self.execute(
@@ -69,6 +69,7 @@ impl Ledger {
         let Some(bytes) = WishId::parse_prefix(text) else {
             return Ok(Vec::new());
         };
+        // Only a wish's notice has no seller's domain.
         let sql = "SELECT DISTINCT id FROM notices \
             WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
         let ids: Vec<[u8; 16]> = self.query_column(sql, [bytes])?;

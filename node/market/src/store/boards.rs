@@ -1,9 +1,9 @@
 //! The boards: each origin's notices, and the one listing that readers see of them.
 //!
 //! A wish is listed while the copy of any of its origins is open, and only an origin's own closing
-//! ends its copy. Of a seller's offers and withdrawals of one name, the latest counts, whichever
-//! origin brought it. What ended a message is kept until that message would have expired, which for
-//! a seller means the longest life of any offer.
+//! ends its copy. Of a seller's offers and withdrawals of one name, the latest wins, whichever
+//! origin brought it. A closing or a withdrawal is kept until the message that it ended would have
+//! expired, which for a seller means the longest life of any offer.
 
 use std::cmp::Ordering;
 
@@ -41,7 +41,8 @@ struct Rival {
 }
 
 impl Ledger {
-    /// Takes an offer or a withdrawal that was posted here.
+    /// Signs and stores an offer or a withdrawal that was posted at this market. The sender is
+    /// charged only if it is new.
     pub(crate) fn post_offer(
         &mut self,
         entry: &BoardEntry,
@@ -55,7 +56,10 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a notice that a linked market brought, or one of our own. Returns whether it is new.
+    /// Stores a notice that the linked market `via` brought, or one of our own, in place of those
+    /// that it outranks, and updates the board's listing. Returns `true` if it is new, and `false`
+    /// for a duplicate. It refuses a notice that is outranked, banned, over a limit or from an
+    /// unverified seller.
     pub(crate) fn store_notice(
         &mut self,
         notice: &Notice,
@@ -143,8 +147,9 @@ impl Ledger {
         Ok(true)
     }
 
-    /// Loads the notices in an entry's slot. A seller's messages compete across origins, and a
-    /// wish's only within one.
+    /// Loads the stored notices that compete with a new entry for its slot, which is one wish or
+    /// one named offer of a seller. A seller's messages compete across origins, and a wish's only
+    /// within one.
     fn load_rivals(
         &self,
         board: &str,
@@ -172,14 +177,16 @@ impl Ledger {
         Ok(rivals)
     }
 
-    /// Reads one page of a board. A cursor holds a position, and the day on which its reader was
-    /// last up to date.
+    /// Reads the page of a board after the cursor `after`: new items, and the ids of those that are
+    /// gone. A cursor holds a position, and the day on which its reader was last up to date. With
+    /// an unknown cursor, or one from before yesterday, the reader starts over.
     pub(crate) fn read_board(
         &mut self,
         board: &Board,
         after: &str,
         by: ClientAddress,
     ) -> RequestResult<BoardPage> {
+        // An amount of 0 refuses only a reader who is already over the limit.
         self.reads.check(by, 0, self.now())?;
         let cursor = self
             .parse_cursor::<2>(after)?
@@ -245,8 +252,8 @@ impl Ledger {
         .sign(&self.key)
     }
 
-    /// Takes the open notices that a condition selects off their boards. Returns how many there
-    /// were.
+    /// Takes the wishes and offers that the SQL `condition` selects off their boards, and returns
+    /// how many there were. Their rows stay without a body. An even rank means a wish or an offer.
     pub(super) fn remove_notices(
         &self,
         condition: &str,
@@ -267,7 +274,9 @@ impl Ledger {
         Ok(open.len())
     }
 
-    /// Makes the listing of a slot follow its notices.
+    /// Updates what readers of a board see for one slot, after its notices have changed. The item
+    /// that was listed is marked as gone, and the slot's open wish or offer (even rank, with a
+    /// body) is listed instead. Both get new positions, so that readers with a cursor see them.
     fn update_listing(&self, board: &str, slot: [u8; 16]) -> RequestResult<()> {
         let sql = "SELECT id, until FROM notices \
             WHERE board = ? AND slot = ? AND rank % 2 = 0 AND signed IS NOT NULL";
@@ -296,6 +305,8 @@ impl Ledger {
         Ok(())
     }
 
+    /// Refuses an entry whose origin, seller or wish is banned. The closing of a banned wish
+    /// passes.
     fn check_entry_not_banned(&self, entry: &BoardEntry, origin: &str) -> RequestResult<()> {
         self.check_not_banned(origin)?;
         match &entry.seller {
@@ -307,8 +318,9 @@ impl Ledger {
         }
     }
 
-    /// Checks a seller's limits on a board, and its proof. The proof comes last, so that no site is
-    /// asked about a message that would be refused anyway.
+    /// Checks the limits on a seller's open offers and offer names on a board, and that its domain
+    /// has confirmed its key. That check comes last, so that no site is asked about a message that
+    /// would be refused anyway. An entry without a seller passes.
     fn check_seller(&self, entry: &BoardEntry, is_new_name: bool) -> RequestResult<()> {
         let Some(claim) = &entry.seller else {
             return Ok(());
@@ -335,8 +347,8 @@ impl Ledger {
         self.check_proven(claim)
     }
 
-    /// Keeps a linked market, an origin, and all other markets together within their shares of the
-    /// size.
+    /// Refuses a notice of `weight` bytes if its origin, the link `via` that brought it, or all
+    /// links together would exceed their share of this market's size.
     fn check_share(&self, via: &MarketUrl, origin: &str, weight: u64) -> RequestResult<()> {
         let all_links_max = self.size_max_bytes / 2;
         let link_count = self.query_number("SELECT count(*) FROM links", [])?;

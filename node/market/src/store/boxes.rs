@@ -51,7 +51,8 @@ struct StoredMessage {
 }
 
 impl Ledger {
-    /// Opens a box or renews it. Returns whether it is new, or was in a restored copy.
+    /// Opens a box or renews it. Returns `true` if its owner must assume that messages were lost:
+    /// the box is new, or the database was restored since the owner last opened it.
     pub(crate) fn open_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<bool> {
         if self.touch(name)? {
             return self.acknowledge_restore(name);
@@ -88,7 +89,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// Passes on a frame. `part` is `None` if this program can't read it.
+    /// Queues a frame of a live connection in memory for the box `to`, within the sender's limits,
+    /// and wakes the box's readers. `part` is what the frame carries, or `None` if this program
+    /// can't decode it.
     pub(crate) fn post_frame(
         &mut self,
         to: BoxName,
@@ -121,7 +124,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// Stores a quote, a choice or a kept message.
+    /// Stores a quote, a choice or a kept message in the box `to`, and wakes the box's readers. A
+    /// kept message replaces the one in its slot. Posting the same message again stores nothing
+    /// new.
     pub(crate) fn post_message(
         &mut self,
         to: BoxName,
@@ -146,8 +151,8 @@ impl Ledger {
         if let Some(previous) = &previous
             && previous.id == id
         {
-            // In the second half of its life a repeat renews a message, and counts, so that nothing
-            // stays for free.
+            // A repeat renews a message only in the second half of its life. It is charged again
+            // then, so that nothing stays for free.
             let is_half_over =
                 previous.until - to_sql_millis(now) <= to_sql_millis(until) - previous.until;
             if is_half_over {
@@ -228,8 +233,8 @@ impl Ledger {
         }))
     }
 
-    /// Finds space in a box for a message that may replace another. Returns the weight to store for
-    /// it.
+    /// Makes sure that a box has space for a message, which may replace another. A new small kept
+    /// message may evict an older one. Returns the size in bytes to record for the message.
     fn find_space(
         &mut self,
         to: BoxName,
@@ -257,8 +262,9 @@ impl Ledger {
         }
     }
 
-    /// Reads boxes after their cursors. Strangers can use up an address's allowance by filling one
-    /// of its boxes, so each box still gets a few small items beyond it.
+    /// Reads boxes after their cursors, drops the frames that the cursors acknowledge, and lists
+    /// the boxes that are closed or restored as missing. Strangers can use up an address's read
+    /// allowance by filling one of its boxes, so each box still gets a few small items beyond it.
     pub(crate) fn read_boxes(
         &mut self,
         boxes: &[(BoxName, String)],
@@ -297,7 +303,8 @@ impl Ledger {
         Ok(mail)
     }
 
-    /// The weight of a box's frames, and of its stored messages after `stored_seq`.
+    /// The unread bytes in a box: its frames, and its stored messages after the position
+    /// `stored_seq`.
     fn unread_weight(&self, name: BoxName, stored_seq: i64) -> RequestResult<u64> {
         let frames = self.frames.in_box(name, self.now());
         let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
@@ -310,7 +317,8 @@ impl Ledger {
     }
 
     /// Reads a box's stored messages and frames in the order of their arrival, as far as the budget
-    /// allows.
+    /// allows. `cursor` holds the positions of the last stored message and the last frame that were
+    /// read. Returns `None` if there is nothing to send.
     fn read_box(
         &mut self,
         name: BoxName,
@@ -332,8 +340,8 @@ impl Ledger {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
                 frame_seq = frame.seq;
-                // Its sender has paid for the first read. If a frame had to wait, junk could close
-                // a counter.
+                // A frame's first read is free, since its sender was charged for it. If it had to
+                // wait, junk in a box could block pairing at a counter code.
                 let is_repeated = frame.was_read.replace(true);
                 let needs_spare = is_repeated && budget.is_over_allowance;
                 if needs_spare
@@ -377,13 +385,15 @@ impl Ledger {
         }))
     }
 
+    /// Refuses unless a box of this name exists.
     pub(super) fn require_box(&self, name: BoxName) -> RequestResult<()> {
         self.query_value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?
             .map(drop)
             .ok_or(NO_BOX)
     }
 
-    /// Refuses the box of a wish, in the same words whether the wish is open or closed.
+    /// Refuses a box that belongs to a wish, since that takes only quotes. The refusal is the same
+    /// whether the wish is open or closed.
     fn reject_wish_box(&self, name: BoxName) -> RequestResult<()> {
         let is_free =
             self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
@@ -426,7 +436,8 @@ impl Ledger {
         }
     }
 
-    /// Notes that a box's owner was here today. Returns whether it is open.
+    /// Records that a box's owner has used it today, which keeps it from expiring. The next sweep
+    /// writes that day. Returns whether the box exists and is not being closed.
     fn touch(&mut self, name: BoxName) -> RequestResult<bool> {
         let day: Option<i64> =
             self.query_value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
@@ -455,7 +466,8 @@ impl Ledger {
         Ok(self.open_wish_expiry(to, &quote.wish)?.after(QUOTE_GRACE))
     }
 
-    /// Checks the limits on quotes for one wish, and the seller's proof.
+    /// Checks the limits on quotes for one wish, and that the seller's domain has confirmed its
+    /// key.
     fn check_quote(&self, to: BoxName, quote: &Quote) -> RequestResult<()> {
         let sellers: Vec<String> = self.query_column(
             "SELECT domain FROM messages WHERE box = ? AND kind = ?",

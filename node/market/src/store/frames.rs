@@ -24,7 +24,8 @@ pub(super) struct Frames {
 
 pub(super) struct Frame {
     pub(super) seq: i64,
-    /// The last stored message's position when it came, which orders it among the stored ones.
+    /// The position of the last stored message when the frame came. It orders the frame among the
+    /// stored messages.
     pub(super) follows: i64,
     pub(super) id: [u8; 16],
     pub(super) body: Vec<u8>,
@@ -88,8 +89,8 @@ impl Frames {
         Ok(())
     }
 
-    /// Drops the frames up to the one at this position. A position of an earlier run names none,
-    /// and drops none.
+    /// Drops a box's frames up to and including the one at position `seq`, which its owner has
+    /// read. An unknown position, such as one from before a restart, drops none.
     pub(super) fn acknowledge(&mut self, name: BoxName, seq: i64) {
         if let Some(frames) = self.boxes.get_mut(&name)
             && let Some(index) = frames.iter().position(|frame| frame.seq == seq)

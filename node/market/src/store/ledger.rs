@@ -63,7 +63,7 @@ pub(crate) struct Ledger {
     pub(super) frames: Frames,
     pub(super) slots: Slots,
     pub(crate) watchers: Watchers,
-    /// The boxes whose day of reading is not yet written.
+    /// The boxes that were used today, until the next sweep writes their `read_day`.
     pub(super) touched: HashSet<BoxName>,
     pub(super) daily: DailyQuotas,
     /// What each address has read in this minute.
@@ -242,7 +242,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Removes some of what has expired. Returns whether more may be left.
+    /// Removes expired frames, and up to `SWEEP_ROWS` expired rows of each table. It first writes
+    /// which boxes were used today. Returns whether more expired rows may be left.
     pub(crate) fn remove_expired(&mut self) -> RequestResult<bool> {
         let now = to_sql_millis(self.now());
         let today = self.today();
@@ -295,6 +296,7 @@ impl Ledger {
         self.outside.now()
     }
 
+    /// The current UTC day, in days since 1970.
     pub(super) fn today(&self) -> i64 {
         self.now().day().cast_signed()
     }
@@ -307,8 +309,8 @@ impl Ledger {
         }
     }
 
-    /// Counts what an address has read. Only its next read is refused, since this one's work is
-    /// done.
+    /// Charges an answer's `items` and its number of `gone` ids to the reader's allowance for this
+    /// minute. Only the next read can be refused, since this one's work is done.
     pub(super) fn count_read<'a>(
         &mut self,
         by: ClientAddress,
@@ -322,8 +324,8 @@ impl Ledger {
         }
     }
 
-    /// The next position. It follows the clock, so that a cursor does not tell how much others have
-    /// posted.
+    /// Allocates the next position for a stored row. It is the time in microseconds, raised if
+    /// needed so that it only grows. So a cursor does not reveal how much others have posted.
     pub(super) fn next_seq(&self) -> RequestResult<i64> {
         self.execute(
             "UPDATE market SET seq = max(seq + 1, ?)",
@@ -332,12 +334,14 @@ impl Ledger {
         self.last_seq()
     }
 
+    /// The last position that was allocated to a stored row.
     pub(super) fn last_seq(&self) -> RequestResult<i64> {
         self.query_value("SELECT seq FROM market", [])?
             .ok_or(Refusal::Fault(None))
     }
 
-    /// Writes positions as a cursor of this database.
+    /// Writes positions as a cursor: the database's id and each position in hexadecimal, joined by
+    /// dots.
     pub(super) fn format_cursor(&self, positions: &[i64]) -> String {
         let mut cursor = format!("{:x}", self.database_id);
         for position in positions {

@@ -66,7 +66,7 @@ impl Ledger {
         Ok(true)
     }
 
-    /// Returns whether there was such a link.
+    /// Removes the link to a market, and returns whether there was one.
     pub(crate) fn remove_link(&self, url: &MarketUrl) -> RequestResult<bool> {
         Ok(self.execute("DELETE FROM links WHERE url = ?", [url.as_str()])? > 0)
     }
@@ -83,8 +83,9 @@ impl Ledger {
         Ok(links.collect())
     }
 
-    /// Resets every link's state, and its cursor if other boards are carried now. Returns the
-    /// boards that have notices, and the last position.
+    /// Resets every link's state at the start, and also its cursor if the market now carries other
+    /// boards than in its last run. Returns the boards that have notices, and the last allocated
+    /// position.
     pub(crate) fn reset_links(&self, carried: &BoardFilter) -> RequestResult<(Vec<String>, i64)> {
         let countries = carried.countries.iter().map(|country| country.as_str());
         let categories = carried.categories.iter().map(|category| category.as_str());
@@ -101,7 +102,8 @@ impl Ledger {
         Ok((boards, self.last_seq()?))
     }
 
-    /// Returns all links, and those that need a new task, which it marks as being tried.
+    /// Returns the URLs of all links, and of those that are new or reset and so need a new task. It
+    /// sets the state of the latter to `trying`.
     pub(crate) fn poll_links(&self) -> RequestResult<(Vec<MarketUrl>, Vec<MarketUrl>)> {
         let query_urls = |sql| -> RequestResult<Vec<MarketUrl>> {
             let urls: Vec<String> = self.query_column(sql, [])?;
@@ -117,6 +119,7 @@ impl Ledger {
         Ok((all, added))
     }
 
+    /// Stores a link's state, unless the operator has reset the link meanwhile.
     pub(crate) fn set_link_state(&self, url: &MarketUrl, state: LinkState) -> RequestResult<()> {
         let sql = "UPDATE links SET state = ? WHERE url = ? AND state IS NOT NULL";
         self.execute(sql, [state.as_str(), url.as_str()])?;
@@ -130,8 +133,8 @@ impl Ledger {
             .unwrap_or_default())
     }
 
-    /// Moves a link's cursor past a page, and opens a gap before it for each origin that was
-    /// deferred.
+    /// Moves the cursor of the link `via` from `after` to `next`. For each origin whose notices on
+    /// that page were deferred it records a gap, so that they are read again later from `after`.
     pub(crate) fn advance_cursor(
         &self,
         via: &MarketUrl,
@@ -159,7 +162,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// An origin that is to be read again at this link, and from where.
+    /// The most overdue gap of the link `via`, if any is due: the origin whose deferred notices
+    /// must be read again, and the cursor from which to read.
     pub(crate) fn next_due_gap(
         &self,
         via: &MarketUrl,
@@ -174,7 +178,9 @@ impl Ledger {
             .map(|origin| (origin, cursor)))
     }
 
-    /// Closes a gap. If a part remains, it is read again from that cursor after a longer pause.
+    /// Records the outcome of reading an origin's deferred notices again. If `remaining` is `None`
+    /// the gap is deleted. Otherwise it is retried from that cursor, after a pause that doubles
+    /// each time.
     pub(crate) fn update_gap(
         &self,
         via: &MarketUrl,
@@ -192,6 +198,7 @@ impl Ledger {
         };
 
         let sql = "SELECT tries FROM gaps WHERE via = ? AND origin = ?";
+        // The cap keeps the power of two from overflowing.
         let tries = self.query_number(sql, [via, origin])?.min(20) as u32 + 1;
         let (first_pause, longest_pause) = GAP_PAUSE;
         let pause = (first_pause * 2_u32.pow(tries)).min(longest_pause);
@@ -202,7 +209,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// The notices after a cursor that a linked market wants. It gets none of its own back.
+    /// Reads the page of notices after a cursor for the linked market `asker`, of the boards in
+    /// `filter` and optionally of one `origin`. Removed notices, and those that originate at
+    /// `asker`, are skipped.
     pub(crate) fn read_notice_page(
         &self,
         after: &str,

@@ -35,8 +35,9 @@ impl Ledger {
         })
     }
 
-    /// Stores a market's key. Each origin gets a share of the size, so one link and one domain may
-    /// bring only a few.
+    /// Stores or refreshes the key of the market `url`, which we learned of through the link `via`.
+    /// Each origin gets a share of our size, so one link and one domain may introduce only a
+    /// limited number, unless the origin is itself linked.
     pub(crate) fn store_origin_key(
         &self,
         url: &MarketUrl,

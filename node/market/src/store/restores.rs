@@ -18,7 +18,9 @@ use crate::refusal::RequestResult;
 const STOP_MARK: &str = "stopped-at-";
 
 impl Ledger {
-    /// Compares the database with what the last run left, in the first transaction of a start.
+    /// Detects at the start whether the database is a restored copy: it is behind the position of
+    /// the last stop, or is in another file than before. If so, it flags the boxes so that their
+    /// owners learn of a possible loss.
     pub(crate) fn detect_restore(&mut self) -> RequestResult<()> {
         let last = self.last_seq()?;
         let is_behind = self.stop_marks().iter().any(|(_, seq)| *seq > last);
@@ -32,7 +34,9 @@ impl Ledger {
         self.adopt_file()
     }
 
-    /// Marks every box but those of wishes, which take no revocation. Returns how many are marked.
+    /// Flags the boxes as restored, so that each reads as missing until its owner opens it again.
+    /// The boxes of wishes are left out, since they take no revocation. Returns how many boxes are
+    /// flagged.
     pub(crate) fn note_restore(&mut self) -> RequestResult<u64> {
         let mark = "INSERT OR IGNORE INTO restored_boxes
             SELECT name FROM boxes WHERE name NOT IN (SELECT box FROM wishes)";
@@ -40,7 +44,8 @@ impl Ledger {
         self.query_number("SELECT count(*) FROM restored_boxes", [])
     }
 
-    /// Records the present file as the database's own.
+    /// Stores the inode and the creation time of the database's file, by which a later start
+    /// recognises a copy.
     pub(crate) fn adopt_file(&mut self) -> RequestResult<()> {
         self.execute(
             "INSERT OR REPLACE INTO own_file VALUES (0, ?, ?)",
@@ -49,8 +54,8 @@ impl Ledger {
         .map(drop)
     }
 
-    /// Removes the marks of earlier stops. What [`Ledger::detect_restore`] found must be committed
-    /// first.
+    /// Deletes the files that record the positions at earlier stops. What
+    /// [`Ledger::detect_restore`] found must be committed first.
     pub(crate) fn remove_stop_marks(&self) {
         for (path, _) in self.stop_marks() {
             if let Err(error) = fs::remove_file(path) {
@@ -59,6 +64,8 @@ impl Ledger {
         }
     }
 
+    /// Creates an empty file whose name holds the database's last position, so that the next start
+    /// can detect an older copy.
     pub(super) fn leave_stop_mark(&self) -> io::Result<()> {
         let seq = self
             .last_seq()
@@ -68,6 +75,7 @@ impl Ledger {
             .map(drop)
     }
 
+    /// Whether a box was in a restored copy of the database, and its owner has not opened it since.
     pub(super) fn is_restored(&self, name: BoxName) -> RequestResult<bool> {
         Ok(self.query_number(
             "SELECT count(*) FROM restored_boxes WHERE name = ?",
@@ -75,11 +83,13 @@ impl Ledger {
         )? > 0)
     }
 
-    /// Ends a box's mark, and returns whether it had one.
+    /// Clears a box's flag of having been restored, and returns whether it was set.
     pub(super) fn acknowledge_restore(&self, name: BoxName) -> RequestResult<bool> {
         Ok(self.execute("DELETE FROM restored_boxes WHERE name = ?", [name.0])? > 0)
     }
 
+    /// Whether the database's file has another inode or creation time than the stored ones, which
+    /// means that it is a copy. Unknown values don't count as different.
     fn is_in_another_file(&self) -> RequestResult<bool> {
         let stored: Option<(Option<i64>, Option<i64>)> = self
             .query_rows("SELECT inode, created FROM own_file", [])?
@@ -112,6 +122,8 @@ impl Ledger {
         )
     }
 
+    /// The files that earlier stops left in the home, each with the database's last position at
+    /// that stop.
     fn stop_marks(&self) -> Vec<(PathBuf, i64)> {
         let mark = |entry: fs::DirEntry| {
             let seq: i64 = entry

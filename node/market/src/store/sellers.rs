@@ -28,8 +28,9 @@ impl Ledger {
         }
     }
 
-    /// Stores what a domain's file said. A seller that it denies, or whose site stays silent, loses
-    /// its offers.
+    /// Stores the result of checking a seller's key at its domain. The seller loses its verified
+    /// state and its offers if the domain's file does not name the key, or if the site has not
+    /// answered for `PROOF_STALE`.
     pub(crate) fn record_proof(
         &self,
         claim: &DomainClaim,
@@ -64,8 +65,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Some sellers that must be checked again. One without offers is forgotten instead, until it
-    /// posts again.
+    /// Returns up to `limit` sellers whose keys must be checked again, and postpones their next
+    /// check. A seller without open offers is deleted instead, and is checked when it posts again.
     pub(crate) fn take_due_sellers(&self, limit: i64) -> RequestResult<Vec<DomainClaim>> {
         let now = self.now();
         let sql = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";

@@ -56,7 +56,9 @@ impl Slots {
 }
 
 impl Ledger {
-    /// Finds a slot for a new small kept message, if need be by removing another.
+    /// Makes sure that a box has a slot for a new small kept message. If all slots are taken, or
+    /// the market is full and the box's reserved slots are used, it evicts another message or
+    /// refuses.
     pub(super) fn allocate_slot(
         &mut self,
         name: BoxName,
@@ -97,7 +99,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Notes where the kept message at this position came from.
+    /// Stores an anonymous tag for the sender of the kept message at position `seq`, by which
+    /// eviction groups a box's messages.
     pub(super) fn record_sender(
         &self,
         name: BoxName,
@@ -109,7 +112,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// The position of the kept message that gives way to one from this address.
+    /// Chooses the kept message, of at most `weight_max` bytes, to evict from a box for a new one
+    /// from this address. Returns its position, or `None` if no message may be evicted.
     fn find_evictable(
         &self,
         name: BoxName,

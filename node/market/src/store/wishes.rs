@@ -31,7 +31,9 @@ const CLOSE: &str =
     WHERE state IN ('waiting', 'released') AND";
 
 impl Ledger {
-    /// Keeps a wish for the next round. `owned` is the box whose secret came with it.
+    /// Stores a wish until the next round publishes it. `owned` is the box whose secret came with
+    /// it, which the wish must name and no other wish may have used. Posting an open wish again
+    /// changes nothing.
     pub(crate) fn post_wish(
         &mut self,
         wish: &Wish,
@@ -77,6 +79,7 @@ impl Ledger {
 
     /// Puts the new wishes and closings on their boards, in a random order.
     pub(crate) fn release_round(&mut self) -> RequestResult<()> {
+        // These boxes were closed by their owners, and stayed only until this round.
         self.execute("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
 
         let sql = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
@@ -88,6 +91,7 @@ impl Ledger {
             let body: Option<Vec<u8>> = self
                 .query_value("SELECT body FROM wishes WHERE id = ?", [id])?
                 .flatten();
+            // A wish that is being closed has no body.
             let state = if body.is_some() { "released" } else { "closed" };
             self.execute(
                 "UPDATE wishes SET state = ?, body = NULL WHERE id = ?",
@@ -112,11 +116,15 @@ impl Ledger {
         Ok(())
     }
 
+    /// Closes the wish that uses this box. If it is already published, the next round publishes its
+    /// closing.
     pub(super) fn close_wish_by_box(&self, name: BoxName) -> RequestResult<()> {
         self.execute(&format!("{CLOSE} box = ?"), [name.0])
             .map(drop)
     }
 
+    /// Closes the wish with this id. If it is already published, the next round publishes its
+    /// closing.
     pub(super) fn close_wish(&self, id: [u8; 16]) -> RequestResult<()> {
         self.execute(&format!("{CLOSE} id = ?"), [id]).map(drop)
     }
@@ -128,6 +136,7 @@ impl Ledger {
         name: BoxName,
         hash: &[u8; 32],
     ) -> RequestResult<Timestamp> {
+        // A wish's id is the first 16 bytes of its hash.
         let sql = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
         let row: Option<(i64, bool)> = self.query_rows(sql, params![&hash[..16], name.0])?.pop();
         let Some((until, is_open)) = row else {

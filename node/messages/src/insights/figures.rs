@@ -14,7 +14,7 @@ use crate::{Messages, locale::Locale, plain};
 /// Larger figures are left out, so that no sum can overflow.
 const FIGURE_MAX: u32 = 1_000_000;
 
-/// Parses a decimal of an answer. Anything else counts as zero.
+/// Parses a decimal from an API response. An invalid text gives zero.
 pub fn parse_number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
 }
@@ -26,7 +26,7 @@ pub fn parse_plausible(text: &str) -> Option<Decimal> {
         .filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
 }
 
-/// Parses a date of an answer. Anything else gives the default date.
+/// Parses a date from an API response. An invalid text gives the default date.
 pub fn parse_day(text: &str) -> Date {
     text.parse().unwrap_or_default()
 }
@@ -35,7 +35,8 @@ pub fn months_before(day: Date, months: i64) -> Date {
     day.saturating_sub(Span::new().months(months))
 }
 
-/// Scales `part` so that `whole` equals `steps`.
+/// Returns `part / whole * steps`, rounded, such as a percentage for 100 steps. It is 0 if `whole`
+/// is zero or the result is negative.
 pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
     let scaled = (part * Decimal::from(steps)).checked_div(whole);
     scaled
@@ -67,7 +68,8 @@ pub fn format_quantity(locale: &Locale, amount: Decimal, unit: &str) -> String {
     format!("{digits}\u{a0}{unit}").trim_end().to_owned()
 }
 
-/// Joins the two texts that a bank gives a payment.
+/// Joins a payment's counterparty and description into one label. The counterparty is left out if
+/// the description contains it.
 pub fn payment_label([counterparty, description]: [String; 2]) -> String {
     let joined = if description.contains(&counterparty) {
         description
@@ -90,7 +92,8 @@ pub(crate) fn find_group_name(locale: &Locale, group: &str) -> Option<String> {
     locale.find(&format!("insights-group-{}", group.replace('_', "-")))
 }
 
-/// A month's name from one of the catalogue's lists.
+/// The name of `day`'s month. `list` is the id of a message that lists all twelve, such as
+/// `page-months`.
 pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
     Messages::of(locale.lang()).listed_name(list, day.month())
 }
@@ -120,6 +123,8 @@ impl<'s> Series<'s> {
         Self::split(sums, |sum| &sum.group)
     }
 
+    /// Splits sums into one series for each unit and value of `group`. The series with the most
+    /// payments or days comes first.
     fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
         let parts = sums
             .iter()
@@ -176,8 +181,8 @@ pub fn payments_url(contract: &ContractJson) -> Url {
     Url::new("/payments").with_param("contract", &contract.record)
 }
 
-/// What tells a contract from the payee's others: its name, or else its price. An only contract
-/// needs neither.
+/// The name that distinguishes a contract from the payee's other contracts: its own name, or else
+/// its price. A payee's only contract has none, unless it was named.
 pub fn own_name(locale: &Locale, contract: &ContractJson) -> Option<String> {
     if contract.name.is_some() {
         return contract.name.clone();

@@ -64,7 +64,8 @@ impl<'c> ContractSummary<'c> {
         ))
     }
 
-    /// Those whose price rose, the latest first, each with the sentence that says so.
+    /// The contracts whose price rose in the last [`RISE_DAYS`] days, the latest first, each with a
+    /// sentence about the rise. There are at most [`NAMED_MAX`].
     pub fn price_rises(&self) -> Vec<(&'c ContractJson, String)> {
         let risen = self
             .contracts
@@ -77,7 +78,8 @@ impl<'c> ContractSummary<'c> {
             .collect()
     }
 
-    /// Says how many contracts are not named, if there are any.
+    /// A text that says how many more contracts there are than the [`NAMED_MAX`] that are listed,
+    /// if there are more.
     pub fn unnamed_text(&self) -> Option<String> {
         let count = self.contracts.len().saturating_sub(NAMED_MAX);
         if count == 0 {

@@ -129,7 +129,8 @@ impl Period {
             .with_optional_param("until", day_text(self.until).as_deref())
     }
 
-    /// Insights of this month or year, or else of the newest month.
+    /// The URL of the insights screen for this period if it is a month or a year, and otherwise for
+    /// the newest month.
     pub fn insights_url(self) -> Url {
         let url = Url::new("/insights");
         match self.since {

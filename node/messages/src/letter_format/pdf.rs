@@ -108,6 +108,8 @@ struct Layout {
 }
 
 impl Layout {
+    /// Lays out one letter from a new page: sender, recipient in the envelope's window, date,
+    /// subject, body and signature.
     fn add_letter(&mut self, letter: &Letter) {
         let regular = TextRenderingMode::Fill;
         self.new_page();
@@ -222,7 +224,7 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
 }
 
 /// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the
-/// text.
+/// text. `next` is the next free object number. Returns the font's reference.
 fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Layout) -> Ref {
     let font = next.bump();
     let descendant = next.bump();

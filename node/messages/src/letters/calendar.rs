@@ -27,6 +27,7 @@ impl LegalPeriod {
     }
 
     /// Returns the period's last day, if it begins after `start` and is paused for `paused_days`.
+    /// An end on a weekend or a holiday moves to the next working day.
     pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
         let end = match self {
             Self::WorkingDays(days) => {
@@ -67,6 +68,7 @@ impl Holidays {
         first_weekday(day, &holidays)
     }
 
+    /// The public holidays of a year, with the substitute days for those that fall on a weekend.
     fn in_year(&self, year: i16) -> Vec<Day> {
         let mut days: Vec<Day> = self
             .fixed

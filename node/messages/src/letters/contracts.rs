@@ -63,8 +63,8 @@ pub fn find_rule(notice: &ContractNotice) -> Option<&'static TerminationRule> {
         .find(|rule| rule.country == notice.country && rule.kinds.contains(&notice.kind))
 }
 
-/// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a
-/// tenancy must too.
+/// The only valid ways to send a cancellation, or `None` if it need not be on paper. Where the law
+/// is not known, a tenancy is assumed to need paper.
 pub fn paper_ways(notice: &ContractNotice) -> Option<&'static [Medium]> {
     match find_rule(notice) {
         Some(rule) => rule.ways.as_deref(),
@@ -86,7 +86,9 @@ pub fn allows_medium(notice: &ContractNotice, by: Medium) -> bool {
     }
 }
 
-/// The likely last day of the contract. These periods do not move for a weekend or a holiday.
+/// The likely last day of a contract whose cancellation arrives on `arrival`, sent by the medium
+/// `by`. Returns `None` if the law is not known or the day depends on the contract. These periods
+/// do not move for a weekend or a holiday.
 pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Option<Day> {
     let rule = find_rule(notice)?;
     if by == Some(Medium::Insurer) {
@@ -146,7 +148,8 @@ pub fn source_note(notice: &ContractNotice, lang: Lang) -> String {
     Messages::of(lang).text(msg!("letter-rule-source", cite, version))
 }
 
-/// The country whose rules apply: the person's own, unless they chose another law.
+/// The code of the country whose rules for contracts apply: the one that the person lives in,
+/// unless they chose another law. It is empty if no country's rules are known to apply.
 pub fn country_of(lives_in: &str, chosen: Option<Law>) -> String {
     let own = country::find_code(lives_in).unwrap_or_default();
     match chosen {

@@ -29,8 +29,9 @@ pub fn covered_questions(proceeding: &Proceeding, text: &str) -> Vec<String> {
     questions
 }
 
-/// A reply in lower case and on one line, without its quotations of the request, whose own words
-/// prove nothing. Not every mail program marks a quotation.
+/// Returns a company's reply in lower case and on one line, without the lines that quote our own
+/// letters, since those would seem to answer every question. Not every mail program marks a
+/// quotation with `>`, so long lines are also compared with the letters.
 fn unquoted_text(proceeding: &Proceeding, reply: &str) -> String {
     let letters = proceeding
         .steps

@@ -111,7 +111,8 @@ pub fn holidays(law: Law) -> &'static Holidays {
     &HOLIDAYS.laws[&law]
 }
 
-/// The periods of a right. One that has none of its own has those of all rights about data.
+/// The legal deadlines for a right under a law. A right without its own has the general ones for
+/// rights about data.
 pub fn deadlines(law: Law, right: RightWord) -> &'static LegalDeadlines {
     let clocks = &rules(law).clocks;
     clocks.get(right.word()).unwrap_or(&clocks["data"])
@@ -143,8 +144,9 @@ pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Aut
     &rules(law).authorities[right.family()]
 }
 
-/// A text from the first of these tables that has it. A law's own texts come before those that it
-/// shares.
+/// Looks up the letter text `key`. It tries the law's own section, then that of the law which it
+/// resembles, then the common one. In each section, the sub-tables named in `tables` come first, in
+/// their order.
 pub fn find_text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
     let file = lang.pick(&ENGLISH, &FRENCH);
     let law_names = [

@@ -32,7 +32,8 @@ pub fn public_bodies(lives_in: &str, lang: Lang) -> Vec<[String; 2]> {
         .collect()
 }
 
-/// The title of a role, and what those in it need.
+/// The heading for the companies with this role in a move, such as banks, and a text about what
+/// they need to be told.
 pub fn role_texts(role: MoveRole, lang: Lang) -> [String; 2] {
     let ids = match role {
         MoveRole::Bank => ["letter-move-role-bank", "letter-move-needs-bank"],
@@ -87,7 +88,7 @@ pub fn effect(view: &MoveJson, lang: Lang) -> Message {
     }
 }
 
-/// Where a line of the checklist stands.
+/// The id of the message about the state of one task on the moving checklist.
 pub fn task_state_id(task: &MoveTaskJson, stage: MoveStage) -> &'static str {
     match task.state {
         MoveTaskState::Untold => "moving-is-untold",

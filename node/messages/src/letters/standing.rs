@@ -27,7 +27,8 @@ fn arrival(posted: PostedLetter<'_>) -> Day {
     }
 }
 
-/// What [`arrival`] rests on.
+/// What the day that [`arrival`] returns is based on: a known day of receipt, the usual delay of
+/// the post, or the day of sending.
 fn arrival_basis(posted: PostedLetter<'_>) -> ClockStart {
     match (posted.sent.received, posted.sent.by) {
         (Some(_), _) => ClockStart::Received,
@@ -41,7 +42,8 @@ pub fn deadlines(proceeding: &Proceeding) -> &'static LegalDeadlines {
     law::deadlines(proceeding.law, proceeding.governed_by())
 }
 
-/// The only valid ways to send the letter at this index, if it must be on paper.
+/// The only valid ways to send the letter of the step at `index`, if it must be on paper. That can
+/// apply only to the first letter of a contract's cancellation.
 pub fn paper_ways(proceeding: &Proceeding, index: usize) -> Option<&'static [Medium]> {
     if index != 0 {
         return None;
@@ -73,7 +75,8 @@ pub fn questions_and_paths(proceeding: &Proceeding) -> Vec<String> {
     }
 }
 
-/// Whether the next complaint goes to the company itself.
+/// Whether the next complaint must go to the company itself and not to the authority. That is so if
+/// the law demands this step and it has not been sent yet.
 pub fn escalates(proceeding: &Proceeding) -> bool {
     deadlines(proceeding).escalation.is_some()
         && proceeding.last_posted(StepKind::Escalation).is_none()
@@ -92,6 +95,8 @@ struct Pauses {
     since: Option<Day>,
 }
 
+/// Adds up the days during which a request's legal deadline was paused. A pause ends when it is
+/// resumed or the company answers.
 fn count_pauses(proceeding: &Proceeding, today: Day) -> Pauses {
     let mut days = 0;
     let mut since = None;
@@ -116,7 +121,8 @@ fn count_pauses(proceeding: &Proceeding, today: Day) -> Pauses {
     Pauses { days, since }
 }
 
-/// Computes where a request stands on the day `today`.
+/// Computes a request's status on the day `today`: its state, its deadlines, the person's next
+/// step, and the questions that are still unanswered.
 pub fn compute(proceeding: &Proceeding, today: Day) -> LetterStanding {
     let clock = deadlines(proceeding);
     let (start, counted_from) = match proceeding.posted_letters().first() {
@@ -221,7 +227,9 @@ fn unanswered_letter(proceeding: &Proceeding) -> Option<PostedLetter<'_>> {
     (Some(last_letter.index) > last_answer).then_some(last_letter)
 }
 
-/// The state of a request whose last `letter` has no answer, and the step that follows.
+/// Decides what the person can do next, and from when, while their last `letter` has no answer:
+/// resume, remind, complain or inquire. Returns that step with the request's state, which a
+/// reminder or a complaint may change. `due` is the deadline for the answer.
 fn follow_up<'p>(
     proceeding: &'p Proceeding,
     letter: PostedLetter<'_>,
@@ -277,7 +285,8 @@ fn complaint_recipient(proceeding: &Proceeding) -> &str {
     }
 }
 
-/// What was asked and no answer covers. The person's last check replaces all findings before it.
+/// The questions and paths of a request that no answer has covered. If the person has checked the
+/// answers, only that last check and later steps are considered.
 fn unanswered_questions(proceeding: &Proceeding) -> Vec<String> {
     let last_check = proceeding
         .steps
@@ -294,8 +303,8 @@ fn unanswered_questions(proceeding: &Proceeding) -> Vec<String> {
     questions
 }
 
-/// Whether this is a valid way for the newest letter. A notice that must be on paper needs its way
-/// to be named.
+/// Whether the newest letter may be sent by this medium. `None` means that no medium was named,
+/// which is not enough for a cancellation that must be on paper.
 fn is_valid_medium(proceeding: &Proceeding, by: Option<Medium>) -> bool {
     if let Some(notice) = &proceeding.notice
         && proceeding.newest_letter_index() == 0

@@ -66,7 +66,8 @@ pub fn subject(view: &LetterJson, lang: Lang) -> String {
     })
 }
 
-/// When the contract ends, if this is a cancellation that still counts.
+/// A sentence about when the contract ends. Returns `None` unless the request is a cancellation
+/// that was neither refused nor withdrawn.
 pub fn contract_end_note(view: &LetterJson, lang: Lang) -> Option<String> {
     let proceeding = &view.proceeding;
     let state = &view.standing.state;
@@ -106,7 +107,9 @@ pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
     Some(sentence(view, lang, id, view.standing.next_on))
 }
 
-/// How the deadline is counted, while the clock runs.
+/// Sentences that explain the deadline: from which day it is counted, by when the company must
+/// confirm receipt, and how far it can be extended. They are given only while the next step is a
+/// reminder, except for one note about a pause under UK law.
 pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     let standing = &view.standing;
     if standing.state == RequestState::Paused && view.proceeding.law == Law::Uk {
@@ -142,8 +145,9 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     notes
 }
 
-/// Returns the steps in the order in which they were noted, each as a day, a sentence and the
-/// step's index.
+/// Returns the lines of a request's history in the order in which they were recorded. Each is a
+/// day, a sentence and the index of its step, which is `None` for a letter's arrival and for a
+/// reply that the person sent.
 pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
     let mut lines = Vec::new();
     let posted = view.proceeding.posted_letters();
@@ -289,7 +293,8 @@ fn consequence_id(proceeding: &Proceeding) -> Option<&'static str> {
     }
 }
 
-/// Why a letter that Allod tried to send still waits.
+/// A sentence about a failed attempt to mail the letter, if the mail bounced or its outcome is
+/// unknown.
 pub fn mishap_note(view: &LetterJson, lang: Lang) -> Option<String> {
     let mailing = view.proceeding.failed_mailing()?;
     let id = if mailing.outcome == MailingOutcome::Unknown {
@@ -391,6 +396,7 @@ pub fn calendar_event(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     let start = compact(day);
     let end = compact(day.add_days(1));
 
+    // The alarm rings two days and fifteen hours before the day begins: at 09:00, three days ahead.
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
          SEQUENCE:{sequence}\n\

@@ -20,12 +20,12 @@ impl Locale {
         CURRENT.scope(RefCell::new(self), work)
     }
 
-    /// The same for work that does not wait.
+    /// Like [`Self::scope`], for synchronous work.
     pub fn sync_scope<T>(self, work: impl FnOnce() -> T) -> T {
         CURRENT.sync_scope(RefCell::new(self), work)
     }
 
-    /// Uses these labels for the rest of the current scope.
+    /// Adds these field labels to the current locale, for the rest of its scope.
     pub fn add_labels(labels: Vec<LabelJson>) {
         let labels = labels
             .into_iter()

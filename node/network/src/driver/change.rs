@@ -19,7 +19,9 @@ impl SwarmLoop {
             .next_poll_at(!self.requests.is_empty() || self.dials.is_busy())
     }
 
-    /// Acts on a change, if there is one. Call [`Self::advance_dials`] afterwards.
+    /// Polls this machine's addresses and routes. If they changed, it tells the engine, restarts
+    /// the open dials, and marks all links as possibly dead. Call [`Self::advance_dials`]
+    /// afterwards.
     pub(super) fn check_for_change(&mut self, now: Instant) {
         if !self.watch.poll_for_change(now) {
             return;
@@ -49,8 +51,8 @@ impl SwarmLoop {
         }
     }
 
-    /// Ends the doubted links that did not answer in time. The engine is notified at once, since
-    /// closing a dead connection takes seconds.
+    /// Ends the links that did not answer in time after a network change. The engine is notified at
+    /// once, since closing a dead connection takes seconds.
     pub(super) fn close_silent_links(&mut self, now: Instant) {
         let silent: Vec<_> = self
             .answer_deadlines

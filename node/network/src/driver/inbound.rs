@@ -97,7 +97,8 @@ impl SwarmLoop {
         }
     }
 
-    /// Stops waiting, at shutdown, for an answer that was sent or has failed.
+    /// If the event says that an answer of ours was sent or has failed, removes it from the answers
+    /// that a shutdown waits for.
     pub(super) fn track_flushed_answer(&mut self, event: &Event) {
         let (channel, event) = match event {
             SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => (Channel::Pair, event),
@@ -111,6 +112,8 @@ impl SwarmLoop {
         }
     }
 
+    /// Sends the engine our listen addresses, the most widely reachable first by the current
+    /// routes.
     fn report_listen_addresses(&mut self) {
         self.routes = Routes::query();
         let own = self
@@ -121,7 +124,8 @@ impl SwarmLoop {
         self.outbox.send(NetworkEvent::Listening { addresses });
     }
 
-    /// Polls the default routes. We are notified only of new addresses, and the routes change after
+    /// Reads the routes again, and reports the listen addresses if the routes changed, since their
+    /// order depends on them. libp2p notifies us only of new addresses, and the routes change after
     /// those.
     pub(super) fn poll_routes(&mut self) {
         let former = std::mem::replace(&mut self.routes, Routes::query());
@@ -130,8 +134,9 @@ impl SwarmLoop {
         }
     }
 
-    /// Creates the link for a peer's first connection, and announces it to the engine. While that
-    /// is far behind, a peer that called us is disconnected instead.
+    /// Creates the link for a peer's first connection, and announces it to the engine. While the
+    /// engine is far behind, a peer that called us is disconnected instead. A dial that connects
+    /// after another of its attempt is closed.
     fn on_established(&mut self, peer: PeerId, connection: ConnectionId, origin: Option<Origin>) {
         let dialled = match self.dials.on_established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
@@ -177,6 +182,7 @@ impl SwarmLoop {
         }
     }
 
+    /// Handles a request, a response or a failure on the pairing or the session protocol.
     fn on_exchange(&mut self, channel: Channel, event: ExchangesEvent) {
         match event {
             rr::Event::Message { peer, message, .. } => {
@@ -207,6 +213,7 @@ impl SwarmLoop {
         }
     }
 
+    /// Passes the response to a request of ours to the engine, as an answer or as a failure.
     fn on_response(&mut self, channel: Channel, request: OutboundRequestId, response: Frame) {
         if matches!(response, Frame::Refused) {
             self.watch.record_failure(Instant::now());
@@ -251,7 +258,8 @@ impl SwarmLoop {
         });
     }
 
-    /// Removes a finished request of ours and frees its slot in the window.
+    /// Removes a finished request of ours and frees its slot in the link's window. Returns the
+    /// engine's id for it, or `None` if it is unknown.
     fn finish_request(
         &mut self,
         channel: Channel,
@@ -265,7 +273,8 @@ impl SwarmLoop {
         Some(outbound_id)
     }
 
-    /// Passes a request on, or refuses it by dropping `reply`.
+    /// Passes a peer's request to the engine, and keeps `reply` until the engine answers. Every
+    /// early return drops `reply`, which refuses the request.
     fn on_request(
         &mut self,
         peer: PeerId,
@@ -339,6 +348,8 @@ impl SwarmLoop {
         self.open_exchanges.insert(exchange, open);
     }
 
+    /// Validates a received hint, and tells gossipsub whether to forward it. Other gossip events
+    /// are ignored.
     fn on_gossip(&mut self, event: gossipsub::Event) {
         let gossipsub::Event::Message {
             propagation_source,
@@ -376,8 +387,9 @@ impl SwarmLoop {
         }
     }
 
-    /// Counts a hint against the rate limits, and returns whether it is within them. A neighbour
-    /// that floods us is muted or disconnected.
+    /// Counts a hint against the rate limits, and returns whether to process it. A neighbour that
+    /// keeps exceeding its own rate is muted if it is a paired peer, and disconnected if it is a
+    /// stranger. While the total rate is exceeded, strangers that send many hints are muted too.
     fn admit_hint(&mut self, peer: &PeerId) -> bool {
         let now = Instant::now();
         let is_total_exceeded = !self.hint_limit.try_take(now);

@@ -46,7 +46,7 @@ pub struct RegisterSources {
 struct CachedSources {
     /// The revision of the `company` records.
     revision: u64,
-    /// The records that the person typed.
+    /// The records that the person entered by hand.
     typed: Vec<StoredRecord>,
     /// The best evidence comes first.
     senders: Vec<Sender>,
@@ -68,6 +68,7 @@ impl CachedSources {
             }
         }
 
+        // The best evidence is a domain of its own, then a proven sender, then the most mail.
         senders.sort_by_key(|sender| {
             (
                 is_single_address(sender),

@@ -71,7 +71,8 @@ impl LazyBooks {
         Arc::clone(&cached.books)
     }
 
-    /// Whether they would be different if a record were replaced by another.
+    /// Whether these books would differ if the record `old` of this kind were replaced by `new`.
+    /// `None` stands for no record.
     pub(super) fn are_affected_by(
         &self,
         kind: &str,
@@ -82,8 +83,10 @@ impl LazyBooks {
             && self.relevant_fields(kind, old) != self.relevant_fields(kind, new)
     }
 
-    /// The name, text and source of each field that [`Books::build`] makes use of, in a record of
-    /// its kinds.
+    /// Returns the name, text and source of each field of a record that [`Books::build`] makes use
+    /// of. Of contacts that is only the person's own card, and of companies only her corrections.
+    /// Of requests it is the addressee, if payments were imported from its answer or the books are
+    /// not built yet.
     fn relevant_fields<'a>(
         &self,
         kind: &str,
@@ -116,7 +119,8 @@ impl LazyBooks {
     }
 }
 
-/// The folders from which these records were imported.
+/// The folders from which these records were imported. A company's answer to a letter is imported
+/// as `COMPANY/FILE`, so they include the names of such companies.
 fn import_folders(pages: &Pages) -> BTreeSet<String> {
     let folders: BTreeSet<&str> = pages
         .records()
@@ -127,7 +131,8 @@ fn import_folders(pages: &Pages) -> BTreeSet<String> {
 }
 
 impl Index {
-    /// The books as of now, which can be built without holding the index.
+    /// Returns a handle to the books as of now, which can be built without holding the index. The
+    /// cached handle is reused, unless a relevant record or the date has changed.
     pub fn lazy_books(&mut self) -> Arc<LazyBooks> {
         let today = jiff::ZonedDateTime::now().date();
         let cached = self

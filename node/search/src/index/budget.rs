@@ -55,7 +55,9 @@ pub(super) struct Budgets {
 }
 
 impl Budgets {
-    /// Charges a record if its party is within its budget, and returns whether it is.
+    /// Charges a record to the memory budget of whoever gave or mailed it, unless that budget is
+    /// used up. Returns whether the record may be indexed in full. If not, its party is remembered
+    /// as over budget.
     pub(super) fn try_charge(&mut self, record: EncodedRecord<'_>) -> bool {
         let Some((party, _)) = charge_of(record) else {
             return true;
@@ -116,7 +118,8 @@ impl Budgets {
     }
 }
 
-/// Whom a record is charged to, and how many bytes.
+/// Returns the party whose memory budget a record is charged to, and the bytes. Returns `None` if
+/// nothing in it is charged.
 fn charge_of(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     if record.id().starts_with(ID_PREFIX.as_bytes()) || record.giver().is_some() {
         gift_charge(record)
@@ -125,6 +128,8 @@ fn charge_of(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     }
 }
 
+/// Returns the party and the bytes to charge for a record that a peer gave. Only the values that
+/// await acceptance and the long ones count, and `None` means that it has neither.
 fn gift_charge(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     let bytes: usize = record
         .fields()
@@ -153,10 +158,12 @@ fn gift_charge(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     Some((Party { class, name }, bytes))
 }
 
+/// Returns the sender and the bytes to charge for the text of a document that came by mail, or
+/// `None` for any other record.
 fn mail_charge(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     let field = |name: &str| record.fields().find(|field| field.name == name.as_bytes());
     let content = field(DOCUMENT_TEXT)?;
-    // A document that did not come by mail is free.
+    // A document that did not come by mail is not charged.
     field(MAIL_RECEIVED_AT)?;
 
     let name = field("sender")

@@ -61,7 +61,8 @@ impl CustomerSearch {
         (1 << self.words.len()) - 1
     }
 
-    /// One bit for each word that matches the record.
+    /// Returns a mask in which bit `i` is set if search word `i` matches some field of the record.
+    /// A matching phone number sets all bits.
     fn match_mask(&self, record: EncodedRecord<'_>) -> u64 {
         let mut mask = 0;
         for field in record.fields() {
@@ -86,6 +87,8 @@ impl CustomerSearch {
     }
 }
 
+/// Whether a search word matches a field: anywhere in a name or a customer number, and at the
+/// beginning of a word in any other field.
 fn word_matches(word: &[u8], field: &Field<'_>) -> bool {
     if field.name.ends_with(b"name") || field.name == NUMBER_FIELD.as_bytes() {
         return field
@@ -120,8 +123,8 @@ impl Index {
     /// The most words in one search for customers. Each has a bit in a mask.
     pub const SEARCH_WORDS_MAX: usize = 32;
 
-    /// The customers whose contacts contain some of these words, each with one bit for each such
-    /// word.
+    /// Returns the customers whose linked contacts match at least one of these words. Each comes
+    /// with a mask in which bit `i` is set if word `i` matched.
     #[must_use]
     pub fn search_customers(&self, words: &[String]) -> HashMap<RelationshipId, u64> {
         let search = CustomerSearch::new(words);
@@ -135,8 +138,9 @@ impl Index {
         found
     }
 
-    /// The contact of each of these customers who has one. Of several, it is the first that carries
-    /// a number.
+    /// Returns the contact record of each of these customers who has one, as its path and the
+    /// fields that the table shows. Of several, one that carries a customer number is preferred,
+    /// and then the lowest id.
     #[must_use]
     pub fn contacts_of(
         &self,

@@ -90,7 +90,9 @@ pub(super) enum Detail {
     WithoutCharged,
 }
 
-/// Appends a record without its files.
+/// Appends a record to `out` in the index's format, without its values of the type bytes. The
+/// header gets the record's time for sorting, from its field `from` or else `date`, and the offset
+/// of the field that best names it.
 pub(super) fn encode(record: &ScannedRecord<'_>, detail: Detail, out: &mut Vec<u8>) {
     let start = out.len();
     put_header(record, out);
@@ -162,6 +164,8 @@ fn value_text<'a>(value: &'a Value, buffer: &'a mut String) -> &'a str {
     buffer
 }
 
+/// Whether a field is left out of the index when its record is over budget: a value that awaits
+/// acceptance, a long value of a gift, or a document's text.
 fn is_charged(record: &ScannedRecord<'_>, field: &ScannedField<'_>, text: &str) -> bool {
     if field.awaits_acceptance {
         true
@@ -172,6 +176,9 @@ fn is_charged(record: &ScannedRecord<'_>, field: &ScannedField<'_>, text: &str) 
     }
 }
 
+/// Appends one field, whose value as text is `full_text`. With `has_origin` its time and source are
+/// written too. A folded copy for searching is added for lists, maps and texts that are not ASCII.
+/// A long value that awaits acceptance is stored as text, cut to [`TEXT_MAX_BYTES`].
 fn put_field(field: &ScannedField<'_>, full_text: &str, has_origin: bool, out: &mut Vec<u8>) {
     let truncated = &full_text[..full_text.floor_char_boundary(TEXT_MAX_BYTES)];
     let (value_type, text) = match field.value.value_type() {
@@ -269,10 +276,12 @@ impl<'a> EncodedRecord<'a> {
             .map_or(0, |day| u64::from_le_bytes(*day))
     }
 
+    /// Whether the record is about one customer or about everybody.
     pub(super) fn is_linked(self) -> bool {
         self.0[FLAGS_OFFSET] & IS_LINKED != 0
     }
 
+    /// The peer that gave this record unasked, if one did.
     pub(super) fn giver(self) -> Option<RelationshipId> {
         if self.0[FLAGS_OFFSET] & HAS_GIVER == 0 {
             return None;
@@ -313,7 +322,8 @@ impl<'a> EncodedRecord<'a> {
         self.fields().filter(|field| !field.awaits_acceptance)
     }
 
-    /// The field that names it. Its time and source may be missing.
+    /// The field by which a person would name this record, which is the best of its
+    /// [`NAMING_FIELDS`]. The returned field's time and source may be missing.
     pub(super) fn naming_field(self) -> Option<Field<'a>> {
         let offset = u32::from_le_bytes(*self.0[NAME_OFFSET..].first_chunk()?) as usize;
         if offset == 0 {

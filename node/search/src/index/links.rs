@@ -52,6 +52,8 @@ impl Index {
         found.unwrap_or_default()
     }
 
+    /// Returns the paths of the unlinked records that have each word of `text` in some field, with
+    /// a match at least as good as `worst_fit`. Returns `None` if `text` has no words.
     fn unlinked_by_words(&self, text: &str, worst_fit: MatchQuality) -> Option<Vec<String>> {
         let words = SearchWords::parse(text, WORDS_MAX)?;
         let has_word = |record: EncodedRecord<'_>, word: &[u8]| {

@@ -145,7 +145,9 @@ impl Index {
         outcome
     }
 
-    /// The fields of a kind that may become columns, each with whether all its values are texts.
+    /// Returns the fields of a kind that may become columns of its SQL table, each with whether it
+    /// is declared as `TEXT`, which it is if none of its accepted values has another type. A field
+    /// without accepted values is included only if the query's `identifiers` name it.
     fn candidate_columns(&self, kind: &str, identifiers: &[String]) -> BTreeMap<String, bool> {
         let mut summaries: BTreeMap<&[u8], FieldSummary> = BTreeMap::new();
         for field in self.records_of_kind(kind).flat_map(EncodedRecord::fields) {
@@ -338,7 +340,8 @@ fn tokenize(mut sql: &str) -> Vec<&str> {
     tokens
 }
 
-/// Two built-in kinds are keywords of SQL. Quoting them here lets `FROM transaction` work as typed.
+/// Joins the tokens of a query, and quotes `transaction` and `order`, which are built-in kinds but
+/// also keywords of SQL. So `FROM transaction` works as typed. `ORDER BY` is left alone.
 fn quote_kinds(tokens: &[&str]) -> String {
     let mut sql = String::new();
     for (index, token) in tokens.iter().enumerate() {

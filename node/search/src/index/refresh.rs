@@ -67,6 +67,8 @@ impl Index {
         Ok(index)
     }
 
+    /// Builds a new index from all records in the store, in short steps. `owner` is the node's
+    /// name.
     async fn build(system: &dyn System, owner: &str) -> Result<Self, Failure> {
         let mut fill = FillTask {
             index: Self::new(owner),

@@ -72,7 +72,8 @@ struct BestHits<'a> {
 }
 
 impl<'a> BestHits<'a> {
-    /// Adds the fields of a record that match well enough.
+    /// Adds each field of a record that matches all `words`, and retains only the `limit` best
+    /// hits.
     fn consider(&mut self, kind: &'a str, record: EncodedRecord<'a>, words: &SearchWords) {
         // Comparing words is the slow part, so it is skipped where even a perfect match would lose.
         if self
@@ -106,7 +107,8 @@ impl<'a> BestHits<'a> {
         }
     }
 
-    /// The rank of the next hit, if it matches whole words in a text of this length.
+    /// Returns the best rank that the next hit in this record could have, which is that of a
+    /// whole-word match in a text of `bytes` bytes.
     fn best_possible(&self, record: EncodedRecord<'_>, bytes: usize) -> Rank {
         let day = record.sortable_time();
         Rank {
@@ -124,8 +126,9 @@ impl<'a> BestHits<'a> {
 }
 
 impl Index {
-    /// The fields in which each word begins a word. Whole words come first. Among those that fit
-    /// equally well, short texts come before long ones, and dated records newest first.
+    /// Returns the `limit` best fields, of one kind or of any, in which each word of `text` begins
+    /// a word. Matches of whole words come first. Among equally good matches, short texts come
+    /// before long ones, and dated records newest first.
     #[must_use]
     pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<SearchHit> {
         let Some(words) = SearchWords::parse(text, usize::MAX) else {

@@ -63,7 +63,9 @@ impl Pages {
             .flat_map(|page| page.records().map(|(_, record)| record))
     }
 
-    /// Visits at least those records whose searched texts contain these folded bytes.
+    /// Visits the records whose encoded bytes contain `needle`, ignoring ASCII case. `needle` must
+    /// be in lowercase and without accents. This is a fast filter: it may also match outside a
+    /// value, so `visit` must check each record itself.
     pub(super) fn scan<'a>(&'a self, needle: &[u8], mut visit: impl FnMut(EncodedRecord<'a>)) {
         let finder = Finder::new(needle);
         let longest = self
@@ -257,7 +259,8 @@ impl Table {
         pages_bytes + locations_bytes
     }
 
-    /// A record with its page and its offset there.
+    /// Finds the record with this id. Returns the number of its page, its offset in that page, and
+    /// the record.
     fn find(&self, id: &str) -> Option<(usize, usize, EncodedRecord<'_>)> {
         let hash = self.hash(id.as_bytes());
         self.locations

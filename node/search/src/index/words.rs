@@ -87,7 +87,8 @@ impl SearchWords {
     }
 }
 
-/// The best fit of a folded word in a searched text.
+/// Looks for a folded `word` at the beginning of each word of a searched `text`. Returns `Whole` if
+/// it equals one of them, `Beginning` if it only begins one, and else `None`.
 pub(super) fn match_word(word: &[u8], text: &[u8]) -> Option<MatchQuality> {
     let first = *word.first()?;
     let last_start = text.len().checked_sub(word.len())?;

@@ -43,7 +43,8 @@ impl Cache {
             .or_else(|| self.promote(start, end, limit))
     }
 
-    /// Reads from the old generation, and copies the result to the young one.
+    /// Reads up to `limit` rows from the old generation, and copies them to the young one. `None`
+    /// if the old one can't answer completely.
     fn promote(&mut self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
         let rows = self.old.read(start, end, limit)?;
 
@@ -88,6 +89,7 @@ impl Cache {
         self.young.add_range(key, &successor(key));
     }
 
+    /// Drops the old generation and makes the young one old, if the cache has reached its size.
     fn rotate_if_full(&mut self) {
         // Writes make the old generation grow too.
         let old_bytes = self.old.size_bytes.max(self.generation_max_bytes);
@@ -98,6 +100,8 @@ impl Cache {
 }
 
 impl Generation {
+    /// Up to `limit` rows from `start` to before `end`, or `None` if this generation may lack one
+    /// of them.
     fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
         let (_, known_end) = self.range_containing(start)?;
         let rows: Vec<Row> = self
@@ -120,7 +124,7 @@ impl Generation {
         rows.map(|(key, value)| (&**key, &**value))
     }
 
-    /// The last range that starts at this key or before it.
+    /// The start and the end of the last fully cached range that starts at this key or before it.
     fn range_before(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
         let mut before = self
             .ranges
@@ -128,10 +132,12 @@ impl Generation {
         before.next_back().map(|(start, end)| (&**start, &**end))
     }
 
+    /// The start and the end of the fully cached range that contains this key, if any.
     fn range_containing(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
         self.range_before(key).filter(|(_, end)| key < *end)
     }
 
+    /// Inserts a row, or removes it for `None`, and updates the size.
     fn set(&mut self, key: &[u8], value: Option<&[u8]>) {
         let size_bytes = |value: &[u8]| key.len() + value.len() + ENTRY_BYTES;
         let former = match value {
@@ -142,7 +148,8 @@ impl Generation {
         self.size_bytes -= former.as_deref().map_or(0, size_bytes);
     }
 
-    /// Adds a range, and joins it with those that it touches.
+    /// Records that all rows from `start` to before `end` are cached, and merges that range with
+    /// those that it touches.
     fn add_range(&mut self, start: &[u8], end: &[u8]) {
         let mut start: Box<[u8]> = start.into();
         let mut end: Box<[u8]> = end.into();

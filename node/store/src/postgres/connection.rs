@@ -1,4 +1,4 @@
-//! One connection to a database, which notes the warnings that a commit can end with.
+//! One connection to a database, which records the warnings that a commit can end with.
 
 use std::{
     future::poll_fn,
@@ -44,8 +44,8 @@ struct Probe {
     connect_timeout: Duration,
 }
 
-/// Whether the server has warned. A commit that is cancelled while it waits for its replica
-/// succeeds, with only that.
+/// Whether the server has warned about replication. A commit that is cancelled while it waits for
+/// its replica succeeds, with only this warning.
 #[derive(Clone, Default)]
 pub struct Warnings(Arc<AtomicBool>);
 
@@ -171,7 +171,8 @@ where
     }
 }
 
-/// Other warnings, such as those of a wraparound, come with every commit and say nothing about it.
+/// Whether the server warns that it stopped waiting for its synchronous replica. Other warnings,
+/// such as those of a wraparound, come with every commit and say nothing about it.
 fn is_replication_warning(message: &AsyncMessage) -> bool {
     matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN"))
 }

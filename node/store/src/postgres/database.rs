@@ -110,6 +110,7 @@ pub struct ShardRow {
     pub state: ShardState,
     /// The id of the last takeover, unless that writer has stopped in order.
     pub writer: Option<String>,
+    /// A number that grows with each commit, by which a database that went back in time is noticed.
     pub position: i64,
     /// Empty until its writer has announced something, or if that does not open.
     pub notice: ShardNotice,
@@ -182,6 +183,8 @@ impl Database {
         }
     }
 
+    /// Creates the schema and its tables, unless they exist. It stores the schema's version, and an
+    /// empty value sealed under the secret, by which a wrong secret is recognised later.
     fn create_tables_if_missing(&self) -> Result<(), DatabaseError> {
         let parts = self.query_one(schema::EXISTING_PARTS, &[])?;
         let has_tables: bool = parts.try_get(1)?;
@@ -240,8 +243,8 @@ impl Database {
         let vault = self.secret.seal("vault", &row, vault);
         let settings = self.secret.seal("settings", &row, settings);
 
-        // A number may have been in use before the database went back. Shard 0 may be moved in from
-        // an old copy.
+        // A new shard starts beyond any earlier position, since its number may have been in use
+        // before the database went back. Shard 0 starts at 0: it may be moved in from an old copy.
         let position = if shard == 0 { 0 } else { unreached_position() };
         let parameters: Parameters<'_> = &[&i32::from(shard), &position, &vault, &settings];
         let inserted = self.session().query(schema::ADD_SHARD, parameters)?;
@@ -256,7 +259,8 @@ impl Database {
         Ok(())
     }
 
-    /// Makes a shard [`ShardState::WentBack`], unless somebody has committed since `row` was read.
+    /// Sets a shard's state to [`ShardState::WentBack`], so that nobody serves it until it is
+    /// restored. It does nothing if somebody has committed since `row` was read.
     pub fn mark_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
         let parameters: Parameters<'_> = &[&i32::from(row.shard), &(row.position + 1)];
         self.session().query(schema::MARK_WENT_BACK, parameters)?;
@@ -289,7 +293,8 @@ impl Database {
         self.open_column("vault", shard, &row)
     }
 
-    /// Up to 500 of the shared rows that are not `known` with their present version.
+    /// Loads up to [`COMPANY_PAGE_ROWS`] shared rows whose present version is not the one that
+    /// `known` has for their name.
     pub fn load_company_rows(
         &self,
         known: &BTreeMap<String, i64>,
@@ -341,8 +346,9 @@ impl Database {
         Ok(self.put_company_rows(&[(name, former_version, value)])? == [true])
     }
 
-    /// Like [`Database::put_company_row`] for each of these rows, whose names differ, in one
-    /// statement.
+    /// Writes the next version of each shared row in one statement, as
+    /// [`Database::put_company_row`] does. Each tuple is a distinct name, the former version and
+    /// the value. Returns for each row whether it was written.
     pub fn put_company_rows(
         &self,
         rows: &[(&str, i64, &[u8])],
@@ -429,9 +435,11 @@ impl Database {
         Ok(!replaced.is_empty())
     }
 
-    /// How the leader replicates.
+    /// Queries how the database's leader makes commits durable: its replicas, and whether `fsync`
+    /// is on.
     pub fn load_replicas(&self) -> Result<Replicas, DatabaseError> {
         let row = self.query_one(schema::REPLICAS, &[])?;
+        // These are the replicas whose state the role may not see.
         let hidden: i64 = row.try_get(2)?;
         let synchronous = row.try_get(1)?;
         Ok(Replicas {
@@ -457,6 +465,8 @@ impl Database {
         rows.iter().map(|row| self.parse_shard_row(row)).collect()
     }
 
+    /// Decodes a row of `schema::SHARDS`. A notice that is missing or does not decrypt becomes the
+    /// empty one.
     fn parse_shard_row(&self, row: &Row) -> Result<ShardRow, DatabaseError> {
         let shard =
             u8::try_from(row.try_get::<_, i32>(0)?).map_err(|_| DatabaseError::Damaged("shard"))?;
@@ -470,7 +480,8 @@ impl Database {
         let position = row.try_get(3)?;
         let company_version = row.try_get(5)?;
 
-        // No shard gets this far. Stored as a mark, such a number would stop its home for good.
+        // No shard gets this far. A home that saved such a position as seen would never serve
+        // again.
         if !(0..i64::MAX / 2).contains(&position) {
             return Err(DatabaseError::Damaged("position"));
         }

@@ -51,13 +51,17 @@ impl Fault {
             Self::Unreplicated => "unreplicated",
             Self::Locks => "locks",
             Self::Refused(sqlstate) => match sqlstate.as_str() {
+                // The authorization or the password is invalid.
                 "28000" | "28P01" => "login",
+                // The database does not exist.
                 "3D000" => "unknown",
+                // The schema or the table does not exist.
                 "3F000" | "42P01" => "fenced",
                 "42501" => "rights",
                 "25006" => "readonly",
                 "55P03" => "locks",
                 "57014" => "silent",
+                // The server is shutting down, has crashed, or is still starting.
                 "57P01" | "57P02" | "57P03" => "lost",
                 _ => "refused",
             },
@@ -78,6 +82,7 @@ impl Fault {
     /// later.
     #[must_use]
     pub fn is_contention(&self) -> bool {
+        // These are `lock_not_available`, `deadlock_detected` and `serialization_failure`.
         matches!(self.sqlstate(), "55P03" | "40P01" | "40001")
     }
 
@@ -85,6 +90,8 @@ impl Fault {
     /// trigger.
     #[must_use]
     pub fn is_about_rows(&self) -> bool {
+        // These SQLSTATE classes are: triggered action, cardinality, data, integrity constraint,
+        // triggered data change, three of routines, program limit, and PL/pgSQL.
         ["09", "21", "22", "23", "27", "2F", "38", "39", "54", "P0"]
             .iter()
             .any(|class| self.sqlstate().starts_with(class))

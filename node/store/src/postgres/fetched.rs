@@ -34,8 +34,8 @@ pub(super) struct Ranges {
 }
 
 impl Ranges {
-    /// The ranges that cover these prefixes. Neighbours share one in the tables for which
-    /// `may_join` returns true.
+    /// The key ranges that cover these prefixes. Many close prefixes of one table share one range,
+    /// if `may_join` returns true for that table, which is a key's first byte.
     pub(super) fn covering(
         mut prefixes: Vec<Vec<u8>>,
         mut may_join: impl FnMut(u8) -> bool,
@@ -70,6 +70,7 @@ fn are_neighbours(first: &[u8], last: &[u8], count: usize) -> bool {
     let (Some(first), Some(last)) = (leading_id_bits(first), leading_id_bits(last)) else {
         return false;
     };
+    // This compares the density `count / (last - first)` with `CROWD_MIN / 2^16`.
     count >= NEIGHBOURS_MIN && (last - first) * CROWD_MIN <= (count as u64) << u16::BITS
 }
 
@@ -155,7 +156,7 @@ impl Fetch {
         Ok(fetch)
     }
 
-    /// Each range of which it has all rows, with those.
+    /// The start, the end and the rows of each key range that this fetch has completely.
     pub(super) fn complete_ranges(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
         self.spans
             .iter()
@@ -186,7 +187,7 @@ impl Fetch {
             .collect()
     }
 
-    /// The index of the span that has this key.
+    /// The index of the completely fetched range that contains this key, if any.
     fn span_of(&self, key: &[u8]) -> Option<usize> {
         let index = self
             .spans
@@ -201,6 +202,8 @@ impl Fetch {
 pub(super) struct RecentFetches(VecDeque<Fetch>);
 
 impl RecentFetches {
+    /// Adds the newest fetch, after dropping the oldest ones that exceed the limits on number and
+    /// size.
     pub(super) fn add(&mut self, fetch: Fetch) {
         while self.0.len() >= FETCHES_MAX || self.size_bytes() > OLDER_MAX_BYTES {
             self.0.pop_back();
@@ -212,7 +215,7 @@ impl RecentFetches {
         self.0.iter().map(|fetch| fetch.bytes.len()).sum()
     }
 
-    /// Drops the span around a key that was written.
+    /// Forgets each fetched range that contains a key that was written, by making the range empty.
     pub(super) fn invalidate(&mut self, key: &[u8]) {
         for fetch in &mut self.0 {
             if let Some(index) = fetch.span_of(key) {
@@ -221,13 +224,14 @@ impl RecentFetches {
         }
     }
 
-    /// Up to `limit` rows from `start` to before `end`, if it knows them.
+    /// Up to `limit` rows from `start` to before `end`, or `None` if no recent fetch has them all.
     pub(super) fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
         self.find(start, end, limit)
             .map(|(fetch, rows)| fetch.copy_rows(&rows))
     }
 
-    /// Those of these prefixes whose first few rows it does not know.
+    /// The prefixes that must still be fetched, because no recent fetch has all their rows or the
+    /// first `Fetch::ROWS_MAX` of them.
     pub(super) fn missing_prefixes<'a>(
         &self,
         prefixes: &'a [Vec<u8>],
@@ -251,13 +255,15 @@ impl RecentFetches {
         })
     }
 
+    /// The newest fetch with a complete range that contains this key, and that range.
     fn span_of(&self, key: &[u8]) -> Option<(&Fetch, &Span)> {
         self.0
             .iter()
             .find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(key)?])))
     }
 
-    /// The fetch that can answer a read, and the indexes of the rows in it.
+    /// The fetch that has up to `limit` rows from `start` to before `end`, and their indexes in it.
+    /// `None` if some of them may be missing.
     fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
         let (fetch, span) = self.span_of(start)?;
         let rows = &fetch.rows[span.rows.clone()];

@@ -1,5 +1,8 @@
 //! The highest position that a home has seen of each shard, and the id under which it last wrote.
 //!
+//! A shard's position grows with each commit, and a mark is the highest one seen. A database that
+//! shows less has gone back in time.
+//!
 //! The file is a row of little-endian numbers of eight bytes, one for each shard, and then the id's
 //! 36 letters. A mark is written after each commit, so it outlives the process. It is synced about
 //! once a second.
@@ -20,7 +23,8 @@ pub const MARKS_FILE: &str = "positions";
 const WRITER_OFFSET: usize = 256 * 8;
 const FILE_BYTES: usize = WRITER_OFFSET + 36;
 
-/// The marks of a home, by the shard's number. It changes nothing, and needs no lock.
+/// Reads the highest position that a home has seen of each shard, indexed by the shard's number. It
+/// changes nothing, and needs no lock.
 ///
 /// # Errors
 /// If the file of marks exists and can't be read. Without a file, all marks are 0.
@@ -57,6 +61,7 @@ impl Marks {
         Ok(Self { file, bytes })
     }
 
+    /// The highest position that this home has seen of a shard, or 0 if it has seen none.
     pub(super) fn position(&self, shard: u8) -> i64 {
         self.bytes[usize::from(shard) * 8..]
             .first_chunk()
@@ -84,9 +89,10 @@ impl Marks {
         self.file.try_clone()
     }
 
+    /// Writes bytes to the copy in memory and to the file, without a sync.
     fn write(&mut self, offset: usize, bytes: &[u8]) {
         self.bytes[offset..offset + bytes.len()].copy_from_slice(bytes);
-        // The commit is durable all the same, and this process still knows the mark.
+        // A failure is ignored. The commit is durable all the same, and the copy has the position.
         let _ = self.file.write_all_at(bytes, offset as u64);
     }
 }

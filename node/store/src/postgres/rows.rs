@@ -24,8 +24,8 @@ const PAGE_ROWS: usize = 512;
 const READ_AHEAD_TIMEOUT: Duration = Duration::from_millis(250);
 /// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
 const CACHED_PREFIXES_MAX: usize = 32;
-/// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for
-/// this many rounds.
+/// After a read-ahead has missed rows of a table, this many further read-aheads fetch that table's
+/// prefixes one by one, instead of joining neighbours into one range.
 const UNJOINED_ROUNDS: u8 = 16;
 
 /// The rows of a shard. It must not be used before its [`Shard`] has taken over.
@@ -86,6 +86,7 @@ impl PostgresStore {
             .get(limit - 1)
             .map(|(last, _)| successor(last))
             .filter(|page_end| **page_end < *end);
+        // No row lies between the range and its neighbouring keys, so those gaps are cached too.
         let known_start = before.as_deref().map(successor).unwrap_or_default();
         let known_end = page_end
             .or(after)
@@ -94,7 +95,8 @@ impl PostgresStore {
         Ok(rows)
     }
 
-    /// Receives what is being fetched ahead, or gives it up.
+    /// Waits briefly for the pending read-ahead, if any, and adds its rows to the recent fetches. A
+    /// slow or failed one is dropped.
     fn finish_read_ahead(&self) {
         if let Some(receiver) = self.read_ahead.take()
             && let Ok(fetch) = receiver.recv_timeout(READ_AHEAD_TIMEOUT)
@@ -103,7 +105,8 @@ impl PostgresStore {
         }
     }
 
-    /// Whether neighbouring prefixes of this table may be read as one range in this round.
+    /// Whether this read-ahead may join neighbouring prefixes of `table` into one range. If joining
+    /// is suspended for the table, it counts down one round and returns `false`.
     fn take_join_turn(&self, table: u8) -> bool {
         let remaining = &mut self.unjoined_rounds.borrow_mut()[usize::from(table)];
         let may_join = *remaining == 0;
@@ -166,6 +169,8 @@ impl View for PostgresStore {
         true
     }
 
+    /// Loads the first rows under each prefix in one statement, unless they are in memory. The rows
+    /// of a few prefixes go into the cache, and those of many are kept only as a recent fetch.
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         self.finish_read_ahead();
         let mut cache = self.cache.borrow_mut();
@@ -199,6 +204,8 @@ impl View for PostgresStore {
         Ok(())
     }
 
+    /// Starts to read the rows under these prefixes in the background. The next `prefetch` or
+    /// commit collects them.
     fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         if !prefixes.is_empty() {
             let ranges = Ranges::covering(prefixes, |table| self.take_join_turn(table));

@@ -43,7 +43,7 @@ impl Secret {
             .derive_parts(&[b"allod/store/for/", purpose.as_bytes()])
     }
 
-    /// Hides the name of a shared row.
+    /// Hides the name of a shared row from the database: returns its keyed hash in hexadecimal.
     pub(super) fn blind(&self, name: &str) -> String {
         let tag = hmac16(&self.derive("names"), &[name.as_bytes()]);
         format!("{:032x}", u128::from_be_bytes(tag))
@@ -78,6 +78,7 @@ impl Secret {
     }
 }
 
+/// The associated data that binds a sealed value to its column and row.
 fn aad(column: &str, row: &str) -> Vec<u8> {
     Aad::new(b"column")
         .bytes(column.as_bytes())

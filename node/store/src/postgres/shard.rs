@@ -33,8 +33,9 @@ use super::{
     session::Session,
 };
 
-/// A commit in doubt and a takeover in doubt can be read by others, and still be lost without harm.
-const IN_DOUBT_MAX: i64 = 2;
+/// How far the highest position that is saved for a shard stays behind a polled one. Others can
+/// read an unconfirmed commit and an unconfirmed takeover, and both may still be lost without harm.
+const UNCONFIRMED_COMMITS_MAX: i64 = 2;
 
 /// The times of the lease. All nodes of a company must have the same.
 #[derive(Clone, Copy, Debug)]
@@ -121,6 +122,7 @@ struct Status {
 }
 
 impl Status {
+    /// A shard's row at the last poll, and since when its position has not changed.
     fn member(&self, shard: u8) -> Option<(ShardRow, Instant)> {
         self.members
             .iter()
@@ -200,7 +202,7 @@ impl Shard {
             .status()
             .member(self.number)
             .map(|(row, _)| row.position);
-        let (row, unchanged_since) = match self.poll_own_shard() {
+        let (row, unchanged_since) = match self.poll_and_record() {
             Ok(Some(own)) => own,
             Ok(None) => {
                 let has_existed = self.status().marks.position(self.number) > 0;
@@ -244,17 +246,19 @@ impl Shard {
         !is_own
     }
 
-    /// Reads all shards, and stops each one that is behind what this home has seen of it.
+    /// Polls the rows of all shards. A shard that is behind the highest position that this home has
+    /// seen is set to [`ShardState::WentBack`], so that nobody serves it.
     ///
     /// # Errors
     /// If the database fails, or a shard's row is damaged.
     pub fn poll_shards(&self) -> Result<(), DatabaseError> {
-        self.poll_own_shard().map(drop)
+        self.poll_and_record().map(drop)
     }
 
-    /// Like [`Self::poll_shards`], and returns our own shard from this very poll. Another thread's
-    /// poll may fail next, and leave no members.
-    fn poll_own_shard(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
+    /// Polls all shards like [`Self::poll_shards`], and records their rows and positions. Returns
+    /// our own shard's row from this very poll, and since when its position has not changed. The
+    /// recorded rows would not do, since another thread's failed poll may clear them.
+    fn poll_and_record(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
         let mut session = lock(&self.poll_session);
         // The marks are taken first, since a commit may raise one while the rows are on their way.
         let marks: Vec<i64> = {
@@ -268,15 +272,17 @@ impl Shard {
 
         let mut known = self.status();
         let now = Instant::now();
-        // After a fault no members remain. The writers could not commit either, and get their time
-        // again once the database is back.
+        // The members are cleared before `rows?`, so that a failed poll restarts every takeover
+        // timer. While the database was away, the writers could not commit either.
         let previous = std::mem::take(&mut known.members);
         for row in rows? {
             known.last_poll = Some(CompanyPoll {
                 version: row.company_version,
                 began,
             });
-            known.marks.raise(row.shard, row.position - IN_DOUBT_MAX);
+            known
+                .marks
+                .raise(row.shard, row.position - UNCONFIRMED_COMMITS_MAX);
 
             let unchanged_since = previous
                 .iter()
@@ -287,7 +293,8 @@ impl Shard {
         Ok(known.member(self.number))
     }
 
-    /// Loads all shards, after making each one that is behind its mark [`ShardState::WentBack`].
+    /// Loads all shards. Each one whose position is below its entry in `marks`, the highest that
+    /// this home has seen, is first set to [`ShardState::WentBack`].
     fn load_and_stop_rewound(
         &self,
         session: &mut Session,
@@ -355,7 +362,8 @@ impl Shard {
         Some(known.renewed_at?.elapsed())
     }
 
-    /// Whether this node has taken over, and has not learned of its end. It does not wait.
+    /// Whether this node has taken the shard over, and has not learned that it lost it. It does not
+    /// wait.
     #[must_use]
     pub fn is_writer(&self) -> bool {
         self.unconfirmed_for().is_some()

@@ -175,7 +175,7 @@ impl DatabaseTarget {
         })
     }
 
-    /// Hosts, ports and the database's name.
+    /// The hosts, ports and name of the database as `host:port,…/name`, without a password.
     #[must_use]
     pub fn location(&self) -> String {
         let config = &self.config;
@@ -215,8 +215,9 @@ impl DatabaseTarget {
             .unwrap_or(&CONNECT_TIMEOUT)
     }
 
-    /// The settings for each host, in the URL's order. The client's own timeout ends with TCP's
-    /// handshake, so a server that accepts and then hangs would keep it from all later hosts.
+    /// Splits the settings into one for each host, in the URL's order, so that each host gets a
+    /// timeout of its own. The client's timeout ends with TCP's handshake, so a server that accepts
+    /// and then hangs would keep it from all later hosts.
     pub(super) fn host_configs(&self) -> Vec<Config> {
         match count_hosts(&self.config) {
             0 | 1 => vec![self.config.clone()],
@@ -273,6 +274,8 @@ impl DatabaseTarget {
     }
 }
 
+/// Sets the connect timeout and the application name if the URL has none. With several hosts, only
+/// one that accepts writes is used.
 fn apply_defaults(config: &mut Config) {
     let has_several_hosts = count_hosts(config) > 1;
     if config.get_connect_timeout().is_none() {
@@ -290,6 +293,7 @@ fn apply_defaults(config: &mut Config) {
     }
 }
 
+/// Whether every host is a Unix socket.
 fn uses_only_sockets(config: &Config) -> bool {
     config.get_hostaddrs().is_empty()
         && config

@@ -40,7 +40,8 @@ impl DealContext for EngineState {
 }
 
 impl EngineState {
-    /// Chooses an offer for a wish. The reply waits for the seller, if it is a peer already.
+    /// Chooses an offer for a wish. The reply says whether all that the offer needs is lent
+    /// already. If the seller is a peer, the reply waits for the delivery to it.
     pub(super) fn choose_offer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -58,7 +59,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Handles a person's choice of one of our offers, and dials them to pair.
+    /// Handles a post in which a person chooses one of our offers, and dials that person to pair.
+    /// Returns the status of the choice. On `Waiting`, the caller should pass the same post again
+    /// later.
     pub(super) fn receive_choice(
         &mut self,
         tx: &mut Tx<'_>,
@@ -79,8 +82,9 @@ impl EngineState {
         Ok(ChoiceStatus::Waiting)
     }
 
-    /// Opens a session with a person who chose our offer, in which they confirm the pairing. Nobody
-    /// on our side compares words.
+    /// Opens a session with a person who chose our offer, once the handshake of pairing `id` is
+    /// finished. The person confirms the pairing in that session, and nobody on our side compares
+    /// words. It does nothing for any other pairing.
     pub(in crate::engine) fn send_hello_to_chooser(
         &mut self,
         tx: &mut Tx<'_>,
@@ -92,7 +96,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Cancels the invitation of a choice, and a pairing that it began and that is not finished.
+    /// Cancels the invitation that we made for the seller of a chosen offer. An unfinished pairing
+    /// by that invitation ends too, and the seller is notified if it is still connected.
     pub(in crate::engine) fn cancel_choice_invitation(
         &mut self,
         tx: &mut Tx<'_>,

@@ -95,6 +95,8 @@ impl EngineState {
         let marked = mark_changes_due(tx, &peer, &given, record, &written)?;
         let mut deliveries = self.deliver_marked(tx, marked)?;
 
+        // No gift can be made before the customer has reconnected since our restore. A gift by
+        // column is remembered for later, and a gift by full paths is refused.
         if peer.state == PeerState::Restored {
             if scope == GiftScope::Column {
                 mark_gift_owed(tx, &peer, items, &purpose)?;
@@ -117,6 +119,8 @@ impl EngineState {
 
         if !selectors.is_empty() {
             self.make_gift(tx, &peer, selectors, purpose, scope)?;
+            // The gift's entry comes last, so its acknowledgement covers the changes above too,
+            // unless some of those could not be sent yet.
             if deliveries.iter().all(|earlier| earlier.sequence.is_some()) {
                 deliveries = vec![self.newest_entry_delivery(tx, &peer)?];
             }
@@ -140,8 +144,8 @@ impl EngineState {
         }
     }
 
-    /// Finds the customer of this name. She must be paired, or not have reconnected since a restore
-    /// that the company has reviewed.
+    /// Finds the customer who is to get a gift. She must be paired. After a restore that the
+    /// company has reviewed, she may also be one who has not reconnected yet.
     fn find_gift_recipient(&mut self, tx: &mut Tx<'_>, name: &str) -> StepResult<Relationship> {
         match Relationship::resolve_paired(tx, name) {
             Err(StepError::Refused(Refusal::PeerRestored { .. })) => {}
@@ -159,7 +163,8 @@ impl EngineState {
         Relationship::resolve_paired(tx, name)
     }
 
-    /// Grants these selectors for good, and starts to deliver them.
+    /// Makes a grant in mode `give` of these selectors, whose values the peer keeps, and starts to
+    /// deliver them.
     fn make_gift(
         &mut self,
         tx: &mut Tx<'_>,
@@ -188,7 +193,7 @@ impl EngineState {
     }
 
     /// Resumes the gifts to one page of customers, after the company has reviewed its restore.
-    /// Returns the cursor of the next page.
+    /// Returns the cursor of the next page, or `None` after the last.
     pub(in crate::engine) fn resume_gifts_page(
         &mut self,
         tx: &mut Tx<'_>,
@@ -219,7 +224,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Makes the gifts that are owed to a customer, unless she has them or has refused them.
+    /// Makes the gifts that were put off because the customer had not reconnected since our
+    /// restore. It skips what an active gift covers and what she has given back, and does nothing
+    /// while she may not receive values.
     pub(in crate::engine) fn make_owed_gifts(
         &mut self,
         tx: &mut Tx<'_>,
@@ -254,7 +261,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Gives those of these columns that no active gift covers yet.
+    /// Makes one gift of those `KIND/*/FIELD` selectors that no active gift to this peer has yet.
+    /// It makes none if all are covered.
     fn give_columns(
         &mut self,
         tx: &mut Tx<'_>,
@@ -299,13 +307,15 @@ fn givable_record(items: &[SetItem]) -> Result<&RecordPath, Refusal> {
     Ok(record)
 }
 
+/// All grants that we have made to a peer, including gifts and ended grants.
 fn grants_given_to(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Grant>> {
     let mut grants = Grant::load_all_with(tx, peer.id)?;
     grants.retain(|grant| grant.direction == Direction::Given);
     Ok(grants)
 }
 
-/// Marks the changed fields of a customer's record as due, and returns the grants that follow them.
+/// Queues the changed fields of a customer's record for delivery under her open grants in `given`,
+/// and notifies watchers. Returns the grants that now have something to send, each with its peer.
 fn mark_changes_due(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -334,8 +344,9 @@ fn mark_changes_due(
     Ok(marked)
 }
 
-/// Notes that these fields are owed. That includes those which a gift covers, since it may never
-/// have arrived.
+/// Remembers that a gift of these fields has to be made once the customer reconnects after our
+/// restore. That includes fields which a gift already covers, since that gift may never have
+/// arrived. It is refused if too many fields are owed.
 fn mark_gift_owed(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -368,7 +379,8 @@ fn mark_gift_owed(
     Ok(())
 }
 
-/// Our active gifts of a kind. It is refused if the customer has given that kind back.
+/// The active gifts among `given` that name this kind of record. It is refused if the customer has
+/// given back a gift of that kind, and no newer one is active.
 fn active_gifts<'g>(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -404,8 +416,9 @@ fn active_gifts<'g>(
     Ok(gifts)
 }
 
-/// Writes the record, and notes whose it is. A field that a `*` covers from now on counts as
-/// changed.
+/// Writes the fields of a record, and stores that it is about this peer. Returns the written
+/// fields. A field that a gift by column covers for the first time is reported as changed, even
+/// with the same value, so that it is delivered.
 fn write_customer_record(
     tx: &mut Tx<'_>,
     record: &RecordPath,
@@ -443,8 +456,8 @@ fn require_record_about(
     Ok(())
 }
 
-/// The selectors that a new gift needs beside the active ones, which may be none, and how they name
-/// the record.
+/// The selectors that a new gift needs for those items that no active gift covers, which may be
+/// none. Also returns whether the record is given by its full paths or as `KIND/*/FIELD`.
 fn missing_selectors(
     tx: &Tx<'_>,
     peer: &Relationship,

@@ -25,7 +25,7 @@ use crate::{
 };
 
 impl EngineState {
-    /// Runs the command of a login that has this role.
+    /// Runs the command of an employee's login that has this role, and audits what it changed.
     ///
     /// # Errors
     /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or
@@ -68,7 +68,9 @@ impl EngineState {
     }
 }
 
-/// Whether the command names a label that a customer gets later, in a step that no login runs.
+/// Whether the command carries a name, an account or a customer number for a future peer. That
+/// label is written when the pairing happens, in a later step that no login runs, so it has to be
+/// checked now.
 fn assigns_label_later(command: &AnyCommand) -> bool {
     match command {
         AnyCommand::Invite {
@@ -79,12 +81,14 @@ fn assigns_label_later(command: &AnyCommand) -> bool {
     }
 }
 
+/// Whether this step has written any peer's name, account or customer number.
 fn has_changed_labels(tx: &Tx<'_>) -> bool {
     tx.written_keys()
         .any(|(key, _)| Table::from_key(key.as_bytes()) == Some(Table::ChosenNames))
 }
 
-/// What the audit calls the changes of this command, unless the command notes a deed of its own.
+/// The action under which the audit records this command's changes, if the command adds no audit
+/// line of its own. `None` for a command that is not audited.
 fn audited_deed(command: &AnyCommand) -> Option<AuditAction> {
     match command {
         // It only stores the audit's lines that were still in memory.
@@ -112,8 +116,9 @@ fn audited_subject(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
     }
 }
 
-/// Audits a change once for each customer whose rows or records the step wrote, or else as one that
-/// concerns nobody.
+/// Adds an audit line with the action `deed` for each customer whose rows or records the step
+/// wrote. If there is no such customer, it adds one line that concerns nobody. `subject` is the
+/// record or operation that the line names.
 fn audit_change(tx: &mut Tx<'_>, deed: AuditAction, subject: Option<&String>) -> StoreResult<()> {
     // The keys of a customer's rows begin with the id of the relationship.
     let key_prefixes: BTreeSet<_> = tx
@@ -142,8 +147,8 @@ fn audit_change(tx: &mut Tx<'_>, deed: AuditAction, subject: Option<&String>) ->
     Ok(())
 }
 
-/// Audits that the company's own records at these paths are viewed. Its own details concern no
-/// customer.
+/// Adds an audit line for each of these records that an employee views, under the customer whom the
+/// record is about. Records with the id `me` are the company's own details, and are not audited.
 fn audit_own_records_viewed(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
     for path in paths {
         let record = match path {

@@ -83,6 +83,7 @@ impl EngineState {
             .collect()
     }
 
+    /// Describes a counter code, including which of its addresses and markets are still ours.
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.parse_code()?;
         let our_addresses: Vec<_> = self
@@ -114,8 +115,8 @@ impl EngineState {
         })
     }
 
-    /// Accepts an invitation or a counter code, and dials its maker. The reply waits until the
-    /// pairing has moved on.
+    /// Accepts an invitation or a counter code, and dials its maker. The reply waits until there
+    /// are words to compare, or the pairing has ended.
     pub(super) fn accept_invitation(
         &mut self,
         tx: &mut Tx<'_>,
@@ -181,7 +182,8 @@ impl EngineState {
     }
 }
 
-/// Checks the ask, if any, that is sent to whoever pairs by an invitation or a counter code.
+/// Validates the ask, if any, that is sent to whoever pairs by an invitation or a counter code. Its
+/// terms must still be valid if it is sent as late as `latest`.
 fn plan_ask(
     tx: &Tx<'_>,
     asking: Option<Box<PairingAsk>>,

@@ -34,8 +34,9 @@ use crate::{
 const PEOPLE_MAX: usize = 250;
 
 impl EngineState {
-    /// Reads what each of these customers lends. It returns fewer views than `people` if the answer
-    /// would grow too large.
+    /// Reads what each of these customers lends, in order. `usage` says what the values are read
+    /// for, which decides what is audited and reported. It stops early if the answer would grow too
+    /// large, so there may be fewer views than `people`.
     pub(super) fn read_people(
         &mut self,
         tx: &mut Tx<'_>,
@@ -71,8 +72,9 @@ impl EngineState {
         Ok(views)
     }
 
-    /// Counts one use of each of these lent fields, and reports it at once if the lender's session
-    /// allows. Returns the delivery to wait for.
+    /// Counts one use of each of these fields that a peer lends to us. The report goes out at once
+    /// if the lender is connected and has not had too many lately. Returns the delivery to wait
+    /// for.
     pub(super) fn report_use(
         &mut self,
         tx: &mut Tx<'_>,
@@ -124,7 +126,8 @@ impl EngineState {
         Ok(delivery)
     }
 
-    /// Reads what one customer lends, and audits and counts the read as `usage` demands.
+    /// Reads what one customer lends, and audits, counts and reports the read as `usage` demands.
+    /// An unknown id yields an empty view in the state `Closed`.
     fn read_person(
         &mut self,
         tx: &mut Tx<'_>,
@@ -212,7 +215,9 @@ impl EngineState {
         })
     }
 
-    /// Audits and counts that the values under these selectors of a grant were read.
+    /// Audits that values of a grant were read, and counts or reports that use as `usage` demands.
+    /// `selectors` are indexes into the grant's selectors. What the caller still has to report to
+    /// the lender is added to `unreported`.
     fn record_use(
         &mut self,
         tx: &mut Tx<'_>,
@@ -284,8 +289,9 @@ fn selectors_size_bytes(view: &PersonView) -> usize {
         .sum()
 }
 
-/// What the audit calls the reading of a grant's values. The node's own search and mirror disclose
-/// nothing to anybody, and a download has one line for all grants.
+/// The action under which the audit records a read of a grant's values, or `None` if it gets no
+/// line. The node's own search and mirror disclose nothing to anybody, and a download has one line
+/// for all grants.
 fn audited_deed(tx: &Tx<'_>, usage: &Usage) -> Option<AuditAction> {
     match usage {
         Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,

@@ -30,7 +30,10 @@ use crate::{
 };
 
 impl EngineState {
-    /// Reads what a peer lends, after giving the peer a chance to deliver a revocation.
+    /// Runs a `Get` of fields that a peer lends to us. The reply is delayed while the lender is
+    /// dialled in three cases: for the first read of a run, since a revocation may be waiting; if
+    /// the lease on our copy has expired; and for a live read from a lender that may be online
+    /// without a session.
     pub(super) fn get_lent_fields(
         &mut self,
         tx: &mut Tx<'_>,
@@ -69,6 +72,7 @@ impl EngineState {
             return Err(Refusal::LenderPaused { peer, until }.into());
         }
 
+        // A lease that has expired although the lender is connected may be due to a wrong clock.
         match outcome {
             Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. }))
                 if self.sessions.is_connected(id) =>
@@ -109,7 +113,8 @@ impl EngineState {
         }
     }
 
-    /// Reads fields through the cache. `None` if any of them needs the slow path.
+    /// Reads lent fields through the in-memory cache, and counts and audits the read. `None` if any
+    /// of them needs the slow path, and then nothing is counted.
     fn read_from_cache(
         &mut self,
         tx: &mut Tx<'_>,
@@ -117,7 +122,8 @@ impl EngineState {
         peer: &str,
         why: &ReadContext,
     ) -> StepResult<Option<Vec<FieldView>>> {
-        // The cache knows petnames, but not who chose them.
+        // The cache finds a peer by its petname, but can't tell whether the company chose a name
+        // that looks like a customer number. The slow path checks that.
         if petname::looks_like_customer_number(peer) {
             return Ok(None);
         }
@@ -148,6 +154,7 @@ impl EngineState {
             readings.push(reading);
         }
 
+        // The slow path checks an address whose parts come from different grants.
         if !overlap::mixed_address_parts(&sources).is_empty() {
             return Ok(None);
         }
@@ -189,8 +196,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Reads what a peer lends: from our copy where there is one, live where the grant allows no
-    /// copy.
+    /// Reads fields that a peer lends, and replies to the command. Each comes from our stored copy,
+    /// or is requested from the lender if its grant allows no copy. In that case the reply waits
+    /// for the lender's answers.
     fn read_from_lender(
         &mut self,
         tx: &mut Tx<'_>,
@@ -422,7 +430,7 @@ fn require_reads_left(fields: &[LiveField], hour: u64, peer: &str) -> Result<(),
     Ok(())
 }
 
-/// The whole hours since the Unix epoch.
+/// The whole hours since the Unix epoch, which name the window of the hourly limit on live reads.
 fn current_hour(tx: &Tx<'_>) -> u64 {
     tx.wall().as_millis() / 3_600_000
 }

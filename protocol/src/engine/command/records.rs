@@ -120,8 +120,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Marks changed fields and reassigned records as due, and cuts cells at once for connected
-    /// followers.
+    /// Queues changed fields for delivery to the holders that follow them, and appends the values
+    /// at once for holders within reach. `about` names records that get a new subject, which
+    /// changes who may have them. Returns one pending delivery for each holder.
     pub(in crate::engine) fn deliver_changes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -151,8 +152,9 @@ impl EngineState {
         self.deliver_marked(tx, marked)
     }
 
-    /// Keeps dialling the holders of these grants and replaces their posts, since their updates may
-    /// remove a value.
+    /// Makes sure that the holders of these grants soon get their updates, which may remove a
+    /// value. Each holder's post at the markets is replaced at once, and a company keeps dialling
+    /// the holder.
     pub(super) fn expedite_marked(
         &mut self,
         tx: &mut Tx<'_>,
@@ -165,8 +167,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Sends the due changes of these grants to the holders that are within reach. Returns one
-    /// pending delivery for each holder.
+    /// Appends the queued changes of the `marked` grants to the logs of the holders that are within
+    /// reach, and schedules a post for each holder with market boxes. Returns one pending delivery
+    /// for each holder.
     pub(super) fn deliver_marked(
         &mut self,
         tx: &mut Tx<'_>,
@@ -179,7 +182,7 @@ impl EngineState {
             if self.is_within_reach(id)
                 && let Some(mut grant) = Grant::find(tx, id, grant)?
             {
-                sequence = delivery::cut_next_entry(tx, &relationship, &mut grant)?;
+                sequence = delivery::append_next_entry(tx, &relationship, &mut grant)?;
                 if delivery::is_due(tx, &grant)? {
                     // The changes exceed one entry. The rest follows once this one is acknowledged.
                     sequence = None;
@@ -209,7 +212,8 @@ impl EngineState {
         Ok(deliveries.into_values().collect())
     }
 
-    /// Why a value that changed does not reach a peer.
+    /// The reason to report if a changed value has not reached this peer. A freeze, a restore or a
+    /// pause takes precedence over the state of the connection.
     fn value_hindrance(&self, relationship: &Relationship) -> DeliveryObstacle {
         match (relationship.state, relationship.frozen) {
             (_, Some(Freeze::WeAreOlder)) => DeliveryObstacle::OlderCopy,
@@ -255,8 +259,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Stops delivering removed fields, notifies their holders, and makes the store's old bytes of
-    /// them unreadable.
+    /// Stops delivering removed fields, notifies their holders, and schedules the key rotations
+    /// that make the store's old bytes of them unreadable. Returns one pending delivery for each
+    /// holder.
     pub(super) fn withdraw_removed_fields(
         &mut self,
         tx: &mut Tx<'_>,
@@ -278,6 +283,7 @@ impl EngineState {
         } in removed
         {
             let was_recipient = |peer, selector: &Selector| whose.may_go_to(peer, selector);
+            // A record whose last field is gone loses its id too, which may have been lent.
             let id = record.field(FieldName::id());
             if record::current_value(tx, &id)?.is_none() {
                 fields.push(RemovedField {
@@ -304,7 +310,8 @@ impl EngineState {
                 columns.insert((record.kind.clone(), field.path.field.clone()));
                 paths.insert(field.path);
             }
-            // The deleted rows become permanently unreadable once their bucket has a new key.
+            // The deleted rows become permanently unreadable once their bucket has a new key. The
+            // first byte of a tag or an id is the number of its bucket.
             Job::schedule_reseal(tx, tx.record_tag(&record)[0])?;
         }
 
@@ -330,7 +337,7 @@ impl EngineState {
                     .any(|lent| is_removed(&lent.selector))
             {
                 Job::schedule_reseal(tx, grant.relationship.as_bytes()[0])?;
-                // The grant's due marks named the record.
+                // The rows that queued the grant's changes named the record.
                 Job::schedule_reseal(tx, grant.id.as_bytes()[0])?;
             }
         }

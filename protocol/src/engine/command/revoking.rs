@@ -1,4 +1,7 @@
 //! Commands that end grants, or a whole relationship.
+//!
+//! A restored or copied home may not know all its grants. Revoking everything therefore also sends
+//! a sweep, which ends whatever the peer holds.
 
 use std::collections::BTreeSet;
 
@@ -72,7 +75,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Revokes all that is left of one grant, which may be suspended.
+    /// Revokes all selectors of one grant that are still lent. If the grant is suspended, it can no
+    /// longer be resumed.
     pub(super) fn revoke_grant(
         &mut self,
         tx: &mut Tx<'_>,
@@ -114,7 +118,8 @@ impl EngineState {
             .into());
         }
         let relationship = Relationship::resolve(tx, peer)?;
-        let is_swept = selectors.is_empty() && queue_sweep(tx, &relationship)?;
+        // Revoking everything also sends a sweep, which ends grants that this home does not know.
+        let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
         let is_selected = |lent: &Selector| selectors.is_empty() || selectors.contains(lent);
         let mut revoked = Vec::new();
@@ -158,10 +163,10 @@ impl EngineState {
             .into());
         }
 
-        // A copy of a home learns that it is old only from the peer. Without a session, the sweep
-        // has to go out.
+        // A copy of a home learns that it is old only from the peer. So without a session our list
+        // of grants may be stale, and the sweep goes out even if nothing was revoked here.
         let knows_all_grants = !may_lack_grants && self.sessions.is_connected(relationship.id);
-        if revoked.is_empty() && (knows_all_grants || !is_swept) {
+        if revoked.is_empty() && (knows_all_grants || !is_sweep_queued) {
             return Err(Refusal::NothingLent {
                 peer: peer.to_owned(),
                 selector: String::new(),
@@ -171,8 +176,8 @@ impl EngineState {
         self.finish_revocation(tx, ticket, &relationship, revoked)
     }
 
-    /// Follows up on revocations that are already in the log: records them in the history, presses
-    /// for their delivery, and replies with what the peer can still read.
+    /// Follows up on revocations that are already in the log: notifies watchers, speeds up their
+    /// delivery, and replies with what the peer can still read.
     fn finish_revocation(
         &mut self,
         tx: &mut Tx<'_>,
@@ -218,7 +223,7 @@ impl EngineState {
         if self.sessions.is_connected(relationship.id) {
             for (grant, _) in &mut revoked {
                 if grant.ended.is_none() && delivery::is_due(tx, grant)? {
-                    delivery::cut_next_entry(tx, relationship, grant)?;
+                    delivery::append_next_entry(tx, relationship, grant)?;
                 }
             }
         }
@@ -247,8 +252,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Until when a holder that never learns of these revocations can read its copies. `None` if it
-    /// can read none, or has no such bound.
+    /// The latest time until which a holder that never learns of these revocations can read its
+    /// copies. Copies without a time limit make the result `None`, and so does a holder that can
+    /// read none.
     fn last_lease_end(
         &self,
         tx: &Tx<'_>,
@@ -268,7 +274,8 @@ impl EngineState {
         Ok(last_end.filter(|end| *end != Timestamp::NEVER))
     }
 
-    /// The delivery that the reply to a revocation waits for, by the log or by a recall.
+    /// Describes the delivery that the reply to a revocation waits for. That is the acknowledgement
+    /// of our newest entry and, while a recall is unconfirmed, also the recall's post or receipt.
     fn revocation_delivery(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<PendingDelivery> {
         let mut delivery = self.newest_entry_delivery(tx, peer)?;
         if !recalls::has_unconfirmed(tx, peer)? {
@@ -286,15 +293,16 @@ impl EngineState {
             delivery.hindrance,
             DeliveryObstacle::Offline | DeliveryObstacle::Unrecognised | DeliveryObstacle::Market
         );
-        let has_market = delivery.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
+        // Without an entry to wait for, the recall is the only carrier of the revocation.
+        let relies_on_recall = delivery.sequence.is_none();
+        let should_post_recall = relies_on_recall && !peer.recall_boxes(tx)?.is_empty();
         delivery.recall = Some(RecallProgress {
-            post_stage: if has_market {
+            post_stage: if should_post_recall {
                 PostStage::Scheduled
             } else {
                 PostStage::Skipped
             },
-            awaits_receipt: delivery.sequence.is_none()
-                && (!is_away || peer.doubts.objection.is_some()),
+            awaits_receipt: relies_on_recall && (!is_away || peer.doubts.objection.is_some()),
         });
         Ok(delivery)
     }
@@ -385,8 +393,9 @@ fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String
     Ok(revoked)
 }
 
-/// Queues a sweep, which also ends the grants that this copy of a person's home does not know.
-/// Returns whether it did: a company and a pending relationship send none.
+/// Queues a sweep, the signed revocation of all grants to a peer, including those that this copy of
+/// a person's home does not know. Returns whether it did: a company sends none, and neither does a
+/// pending relationship.
 fn queue_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
     if peer.state == PeerState::Pending || subject::is_company(tx)? {
         return Ok(false);

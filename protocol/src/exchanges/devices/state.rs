@@ -185,8 +185,8 @@ pub(super) fn load_details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
     Ok(details)
 }
 
-/// Our active grants with their holders, newest first. Those to assistants belong to this computer
-/// alone.
+/// Our active grants with their holders, newest first. Grants to assistants are left out, since
+/// other devices neither see nor revoke them.
 pub(super) fn active_grants(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
     let mut grants = Vec::new();
     for grant in Grant::load_all_open(tx)? {

@@ -106,7 +106,8 @@ impl Task for SyncDevices {
     }
 }
 
-/// Sends our mark if it has not been sent, and our state to a linked device if it has changed.
+/// Tells the peer once that our user has marked it as a device. If it is linked, also sends it our
+/// contact details and list of grants, unless they are unchanged since we last sent them.
 fn send_updates(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -180,7 +181,8 @@ pub struct DeviceGrant {
 }
 
 impl DeviceRow {
-    /// Adds what we know about its revocation and delivery to a grant that the device lists.
+    /// Builds the view of one of the other device's grants, with whether we asked for its
+    /// revocation and how far the device has delivered it.
     fn grant_view(&self, listed: ListedGrant) -> DeviceGrant {
         let undelivered = self
             .undelivered
@@ -239,8 +241,8 @@ impl Task for ListDevices {
     }
 }
 
-/// Those of a device's details that we lack, or that differ and were written later there, each with
-/// our value.
+/// Filters another device's contact details down to those that we lack, or that differ from ours
+/// and were written later. Each comes with our own value, if we have one.
 fn newer_details(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
     let mut newer = Vec::new();
     for detail in details {

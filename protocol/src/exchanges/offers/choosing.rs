@@ -33,7 +33,9 @@ use crate::{
     },
 };
 
-/// The invitation in a post, if that is a choice of an offer of ours that can be chosen.
+/// Decrypts a market post in which a stranger chooses one of our offers, and returns their
+/// invitation to pair. Returns `None` if the post is invalid, the offer is unknown or has ended, or
+/// it is a quote that was already chosen.
 ///
 /// An invitation with an address is refused, since anybody could make us dial into our own network
 /// with it.
@@ -67,7 +69,8 @@ fn find_chosen_offer(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>
     }
 }
 
-/// Asks for the fields that our recipients would get. An offer names no recipients, so the grant
+/// Asks a customer who chose `offer` to let us pass some of its fields on to our recipients, the
+/// third parties that we have declared for its purpose. An offer names no recipients, so the grant
 /// that follows a choice allows none.
 fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> StepResult<()> {
     const ASK_INTERVAL: Duration = Duration::from_secs(86_400);
@@ -130,8 +133,11 @@ impl EntryHandler for Chosen {
             .map(drop))
     }
 
-    /// A choice that crossed the offer's end is noted too, since the customer's grant may follow.
-    /// But no terms are signed for it.
+    /// Records that the customer chose the offer, and promises to sign its terms. If `stands` is
+    /// false, the customer has cancelled, and the choice and the promise are deleted.
+    ///
+    /// A choice that arrives after the offer has ended is recorded too, since the customer's grant
+    /// may follow. But no terms are signed for it.
     fn apply(
         entry: &Authorized<Self>,
         (): (),

@@ -85,7 +85,7 @@ pub struct Withdrawn {
 pub struct Chosen {
     /// Its id in an [`Offered`], or that of its post.
     pub offer: OfferId,
-    /// `false` if an earlier choice came to nothing.
+    /// `true` for a choice, and `false` if an earlier choice was cancelled or failed.
     pub stands: bool,
 }
 

@@ -47,23 +47,27 @@ use crate::{
 
 /// A relationship has one following at most, and this is its id.
 const FOLLOWING_ID: OfferId = OfferId::from_bytes([0; 16]);
-/// The followers of one step. Each costs a few signatures.
+/// The most followers that one step updates. Each costs a few signatures.
 const FOLLOWERS_PER_STEP: usize = 50;
-/// How many changes of mind a day are answered at once. Each small entry can cost the company all
-/// its offers.
+/// How many changes of a customer's subscription are answered in one day. Further ones wait until
+/// that day is over, since each small entry can make the company send all its offers.
 const CHANGES_MAX: u8 = 8;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// A person's subscription to a company's standing offers, as either side stores it.
+/// A person's subscription to a company's standing offers, as either side stores it. It is created
+/// when the person first follows a category, and deleted when they stop or the relationship is
+/// closed.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Following {
     pub(crate) relationship: RelationshipId,
+    /// Whether we are the person who follows.
     is_ours: bool,
     /// Empty only at a company, which retains the row for a day after the customer stopped.
     pub(crate) categories: Vec<Category>,
     /// At the company: the offers that the customer was sent.
     sent_offers: Vec<(OfferId, Category)>,
-    /// At the company: how often the customer changed their mind, and when that is forgotten.
+    /// At the company: how often the customer changed the subscription, and when that count is
+    /// reset.
     changes: Option<(u8, Timestamp)>,
 }
 
@@ -75,7 +79,7 @@ fn received_offers_key(peer: RelationshipId) -> Key {
 }
 
 impl Following {
-    /// The empty row of a person who follows this company.
+    /// An empty subscription, as the person who follows stores it.
     fn outgoing(relationship: RelationshipId) -> Self {
         Self {
             is_ours: true,
@@ -83,7 +87,7 @@ impl Following {
         }
     }
 
-    /// The empty row of a company that this customer follows.
+    /// An empty subscription, as the company stores it.
     fn incoming(relationship: RelationshipId) -> Self {
         Self {
             relationship,
@@ -157,7 +161,9 @@ impl Following {
         tx.delete_all(&received_offers_key(self.relationship))
     }
 
-    /// Sends a follower what they lack of these offers, and withdraws the others.
+    /// Brings a subscriber up to date: sends the `standing` offers in their categories that they
+    /// lack, and withdraws those that they were sent and should no longer have. Does nothing if the
+    /// subscription is our own, or changed too often today.
     fn sync_follower(
         mut self,
         tx: &mut Tx<'_>,
@@ -211,7 +217,8 @@ impl Following {
     }
 }
 
-/// Brings one peer up to date, if it follows us.
+/// Sends and withdraws standing offers until this peer has the current ones, if it subscribes to
+/// them.
 pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let Some(row) = Following::find(tx, peer.id, FOLLOWING_ID)?.filter(|row| !row.is_ours) else {
         return Ok(());
@@ -229,7 +236,8 @@ pub(super) fn schedule_follower_sync(tx: &mut Tx<'_>) {
     tx.note_job();
 }
 
-/// Brings some followers up to date. Returns the last of them, or `None` if there were no more.
+/// Runs one step of the job that sends changes of the standing offers to all followers. Returns the
+/// last follower that it handled, as the next step's `after`, or `None` if none was left.
 pub(crate) fn sync_followers_step(
     tx: &mut Tx<'_>,
     after: Option<RelationshipId>,
@@ -269,7 +277,8 @@ pub struct FollowerCounts {
     pub received: BTreeSet<OfferId>,
     /// The standing offers that were sent to some follower, and whose withdrawal was not.
     pub sent: BTreeSet<OfferId>,
-    /// The categories in which some follower may lack an entry.
+    /// The categories in which some follower may not have acknowledged all our offers and
+    /// withdrawals.
     pub behind: BTreeSet<Category>,
 }
 
@@ -339,6 +348,8 @@ impl Case for Following {
         self.changes.map(|(_, until)| until)
     }
 
+    /// Resets the daily count of changes, and sends the offers that the limit held back. The row of
+    /// a customer who has unsubscribed is deleted instead.
     fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.categories.is_empty() {
             return Ok(self.remove(tx)?);
@@ -351,6 +362,7 @@ impl Case for Following {
         catch_up(tx, peer)
     }
 
+    /// The followed categories, for the statement after a restore. The second number is unused.
     fn stated_state(&self) -> Vec<(u16, u32)> {
         self.categories
             .iter()
@@ -358,8 +370,9 @@ impl Case for Following {
             .collect()
     }
 
-    /// Both sides start again from the user's list. A restored user retains only what the company
-    /// still lists, since they may have stopped following since the backup.
+    /// After a restore, both sides delete the subscription, and the user's side subscribes again. A
+    /// restored user retains only the categories that the company still lists, since they may have
+    /// unsubscribed since the backup.
     fn reconcile(
         self,
         theirs: Option<&OpenCase>,
@@ -397,6 +410,8 @@ impl EntryHandler for Followed {
         Ok(subject::is_company(tx)?.then_some(row))
     }
 
+    /// Stores a customer's new list of categories, counts the change towards the daily limit, and
+    /// sends the offers that they lack.
     fn apply(
         entry: &Authorized<Self>,
         mut row: Following,
@@ -404,7 +419,7 @@ impl EntryHandler for Followed {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         row.categories.clone_from(&entry.body().categories);
-        // The customer's node has dropped the others itself.
+        // The customer's node has itself dropped the offers of the other categories.
         row.sent_offers
             .retain(|(_, category)| row.categories.contains(category));
         let (count, until) = row.changes.unwrap_or((0, tx.wall().after(DAY)));
@@ -428,7 +443,9 @@ impl EntryHandler for Offered {
     const LINES: LogMessages = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    /// Only what the user asked for is accepted.
+    /// Accepts only what the user asked for, within the limits: a quote for an open wish of ours,
+    /// or a standing offer in a category that we follow. Returns `Some(Some(wish))` for a quote,
+    /// and `Some(None)` for a standing offer.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let category = self.offer.category;
         if let Some(id) = self.wish {
@@ -487,6 +504,8 @@ impl EntryHandler for Withdrawn {
     const LINES: LogMessages = &[("log-offer-withdrawn", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Accepts the withdrawal of an offer that we have from this peer. Returns `Some(Some(wish))`
+    /// for a quote, and `Some(None)` for a standing offer.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         if tx.has(&received_offers_key(peer.id).join(self.offer.as_bytes()))? {
             return Ok(Some(None));

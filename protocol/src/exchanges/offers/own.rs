@@ -58,7 +58,8 @@ pub enum Target {
     Box(BoxName),
 }
 
-/// The stored row of an offer or quote that we made.
+/// The stored row of an offer or quote that we made. It is deleted a week after the offer and its
+/// wish have expired, or a year later if somebody chose it.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct OwnOffer {
     pub(super) id: OfferId,
@@ -81,13 +82,15 @@ impl Coded for OwnOffer {}
 /// Who may choose an offer.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum Audience {
+    /// A standing offer.
     Everybody,
-    Stranger {
-        wish: WishId,
-    },
+    /// A quote for a wish on a market's board.
+    Stranger { wish: WishId },
+    /// A quote for a connected customer's wish.
     Peer {
         relationship: RelationshipId,
         wish: WishId,
+        /// The id of that wish that users see.
         shown: WishId,
         /// The wish's terms, if the quote takes them.
         terms: Option<Vec<Clause>>,
@@ -120,7 +123,7 @@ pub(super) struct Destination {
     pub(super) is_posted: bool,
 }
 
-/// The row of a company that has made an offer.
+/// The state that all offers of a company share. It is first stored with the first offer.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct SellerRow {
     pub(super) standing: Vec<OfferId>,
@@ -147,8 +150,9 @@ impl SellerRow {
         Ok(output)
     }
 
-    /// The present time, but later than any that was issued before, since the later of two offers
-    /// counts.
+    /// Reserves the issue time for a new offer or post: now, or just after the last issue time if
+    /// that is later. Times must increase, since a later offer replaces an earlier one of the same
+    /// name.
     pub(super) fn next_issue_time(tx: &mut Tx<'_>) -> StoreResult<Timestamp> {
         let now = tx.wall();
         Self::update(tx, |shop| {
@@ -188,6 +192,8 @@ impl OfferIndex {
 impl Coded for OfferId {}
 impl Coded for Timestamp {}
 
+/// The key of an issue time in the index of all offers. The time is inverted, so that the newest
+/// comes first.
 fn issued_key(at: Timestamp) -> Key {
     OfferIndex::Issued
         .key()
@@ -195,8 +201,10 @@ fn issued_key(at: Timestamp) -> Key {
 }
 
 impl OwnOffer {
-    /// Validates an offer and enters it in the indexes. It is retained at least as long as its
-    /// wish, which it counts for.
+    /// Validates a new offer and enters it in the indexes. The caller saves it.
+    ///
+    /// For a quote, `wish_until` is the end of its wish. The quote is retained at least that long,
+    /// since it counts towards the limit of quotes for that wish.
     pub(super) fn create(
         tx: &mut Tx<'_>,
         mut offer: Offer,
@@ -235,7 +243,8 @@ impl OwnOffer {
         Ok(Self::register(tx, id, offer, audience, wish_until)?)
     }
 
-    /// Our row of a standing offer that another shard has checked and issued.
+    /// Returns our own row for a standing offer that another shard has validated and issued, and
+    /// creates the row if we have none. The caller saves it.
     pub(super) fn adopt(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
         if let Some(known) = Self::find(tx, id)? {
             return Ok(Self {
@@ -244,6 +253,7 @@ impl OwnOffer {
             });
         }
 
+        // The index needs a different issue time for each offer.
         while tx.has(&issued_key(offer.issued))? {
             offer.issued = offer.issued.after(Duration::from_millis(1));
         }
@@ -376,7 +386,8 @@ impl OwnOffer {
         Deadline::without_relationship(OFFER).schedule(tx, at, self.id);
     }
 
-    /// Notes a signed form, by whose id it can be chosen from now on.
+    /// Records the id of a signed post of this offer, by which strangers can choose it from now on.
+    /// The caller saves the offer.
     pub(super) fn note_post(&mut self, tx: &mut Tx<'_>, id: OfferId) {
         tx.put(&OfferIndex::Posts.key().join(id.as_bytes()), &self.id);
         self.post_ids.push(id);
@@ -388,11 +399,13 @@ impl OwnOffer {
             .or((self.offer.until <= now).then_some(Ending::Expired))
     }
 
+    /// The key prefix of the index rows that record who chose this offer.
     pub(super) fn choosers_key(&self) -> Key {
         OfferIndex::Choosers.key().join(self.id.as_bytes())
     }
 
-    /// Loads up to `limit` of those who chose it, each with the time.
+    /// Loads up to `limit` of the customers who chose this offer, each with the time of their
+    /// choice.
     pub(super) fn chosen_by(
         &self,
         tx: &Tx<'_>,
@@ -405,8 +418,9 @@ impl OwnOffer {
             .collect())
     }
 
-    /// Deletes it if its time has come, or else schedules that. Its choosers are deleted a few at a
-    /// time.
+    /// Deletes the offer if its retention time is over, and otherwise sets a deadline for that
+    /// time. The rows of the customers who chose it are deleted first, a few in each call, to keep
+    /// the step short.
     pub(super) fn remove_when_due(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
         let at = if is_chosen {
@@ -450,12 +464,14 @@ impl OwnOffer {
         }
     }
 
-    /// Removes it for good, whether it has ended or not.
+    /// Deletes the offer, whether it has ended or not, and schedules the key rotation that makes
+    /// the deleted row unrecoverable.
     pub(super) fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.remove(tx)?;
         Job::schedule_reseal(tx, Self::key(self.id).bucket())
     }
 
+    /// Deletes the offer and its index rows, except those of the customers who chose it.
     fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for id in &self.post_ids {
             tx.delete(&OfferIndex::Posts.key().join(id.as_bytes()));

@@ -77,7 +77,8 @@ impl PeerWish {
         }
     }
 
-    /// Sends a wish under a fresh id, and returns that.
+    /// Sends a wish to a connected company under a fresh id, stores it, and returns the id. Refuses
+    /// if too many wishes are open at that company.
     pub(crate) fn send(
         tx: &mut Tx<'_>,
         peer: &Relationship,
@@ -157,6 +158,7 @@ impl PeerWish {
             .join(self.id.as_bytes());
         tx.delete(&key);
         tx.delete(&Self::key_prefix(CaseTable::Ids).join(self.shown_id.as_bytes()));
+        // `tells` and `says` are the personal data: computed answers, and the description.
         let has_no_payload = self.need.tells.is_empty() && self.need.says.is_empty();
         if self.is_ours() || has_no_payload {
             Ok(())
@@ -165,6 +167,7 @@ impl PeerWish {
         }
     }
 
+    /// Drops the payload of our entry that carried this wish, so that it is not sent again.
     fn drop_payload(&self, tx: &mut Tx<'_>) {
         if let Some((log, sequence)) = self.entry {
             log::drop_payload(tx, self.relationship.scope(log), sequence);
@@ -201,6 +204,8 @@ impl Case for PeerWish {
         }
     }
 
+    /// When the wish is deleted. A company caps the end that the customer gave, and adds a day in
+    /// case its own clock is ahead.
     fn deadline(&self) -> Option<Timestamp> {
         let until = self.need.until();
         Some(if self.is_ours() {
@@ -222,9 +227,9 @@ impl Case for PeerWish {
         Vec::new()
     }
 
-    /// The company's quotes replace those that the user has. A wish that only one side knows ends:
-    /// the user may have closed it since the backup, and a restored company gets nothing of theirs
-    /// for some days.
+    /// Reconciles the wish after a restore. If both sides know it, the user's side drops its quotes
+    /// and the company resends them. If only one side knows it, it is deleted: the user may have
+    /// closed it since the backup, and a restored company gets none of their data for some days.
     fn reconcile(
         mut self,
         theirs: Option<&OpenCase>,
@@ -281,7 +286,7 @@ impl EntryHandler for Wished {
             terms,
         } = entry.body().clone();
 
-        // It has no payload if it ended before it left.
+        // The entry has no payload if the wish ended before it was sent.
         let WishPayload { tells, says } = match entry.payload() {
             Some(payload) => WishPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?,
             None => WishPayload::default(),

@@ -80,7 +80,8 @@ impl PersonalItem {
         Ok(items)
     }
 
-    /// Its kind and id as a record of an answer.
+    /// The record kind and record id under which this item appears in the answer to a rights
+    /// request.
     pub(crate) fn kind_and_id(&self) -> (&'static str, String) {
         match self {
             Self::Wish(wish) => ("quote_request", wish.shown_id.to_full_string()),
@@ -91,7 +92,7 @@ impl PersonalItem {
         }
     }
 
-    /// Its fields as a record of an answer.
+    /// The fields with which this item appears in the answer to a rights request.
     pub(crate) fn fields(&self) -> Vec<(FieldName, Value)> {
         let fields = match self {
             Self::Message(stored) => stored.fields(),

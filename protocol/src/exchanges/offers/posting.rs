@@ -44,7 +44,8 @@ fn selling_markets(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     Ok(own_markets)
 }
 
-/// Signs with our domain's key, if we have one.
+/// Signs `parts` of a market post with our domain's key. `signed_as` is the label that separates
+/// the signatures of different kinds of post. Returns `None` if we have no domain.
 pub(super) fn sign_as_seller(
     tx: &Tx<'_>,
     signed_as: &'static str,
@@ -62,7 +63,11 @@ pub(super) fn sign_as_seller(
     )
 }
 
-/// Signs an offer with our inbox. `None` without a domain, or without a market at which we sell.
+/// Signs an offer together with our inbox: the public key and the market boxes to which buyers send
+/// their choice. The inbox's secrets are created on first use. For a quote, `wish` is the hash of
+/// the wish.
+///
+/// Returns `None` without a domain, or without a market at which we sell.
 pub(super) fn sign_offer(
     tx: &mut Tx<'_>,
     offer: Offer,
@@ -176,8 +181,10 @@ pub(super) fn sign_with_issue_time(
     Ok(())
 }
 
-/// Turns a standing offer's post into its withdrawal. Its successor replaces it on their common
-/// boards by itself, unless that ends earlier. The caller saves the offer.
+/// Replaces a standing offer's pending post with a signed withdrawal. The caller saves the offer.
+///
+/// `next` is the offer that replaces it. Boards that get `next` need no withdrawal, unless `next`
+/// expires earlier.
 pub(super) fn withdraw(
     tx: &Tx<'_>,
     own: &mut OwnOffer,

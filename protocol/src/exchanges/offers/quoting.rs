@@ -61,6 +61,8 @@ pub struct PeerWishView {
     pub quotes_left: usize,
 }
 
+/// Builds the company's view of a customer's wish, with whether we accept its terms and how many
+/// quotes we may still make.
 fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
     let terms_code = sets::code_of(&wish.terms);
     let is_accepted = sets::load_accepted(tx)?
@@ -80,6 +82,7 @@ fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
     })
 }
 
+/// Whether this is a customer's wish that has not expired.
 fn is_open_incoming(tx: &Tx<'_>, wish: &PeerWish) -> bool {
     !wish.is_ours() && tx.wall() < wish.need.until()
 }
@@ -203,7 +206,7 @@ impl Task for QuotePeer {
     }
 }
 
-/// Answers a board's wish with a sealed quote, which [`super::Postings`] then lists. The offer
+/// Answers a board's wish with a sealed quote, which [`super::ListPostings`] then lists. The offer
 /// gets the wish's category.
 #[derive(Debug)]
 pub struct QuoteBoard {

@@ -45,6 +45,7 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     adopt,
 };
 
+/// The id under which shards share a standing offer: its name, in hexadecimal.
 fn shared_id(own: &OwnOffer) -> String {
     hex(own.offer.name.as_bytes())
 }
@@ -105,6 +106,8 @@ pub(super) fn retire(
     Ok(own)
 }
 
+/// Saves a standing offer that was published or ended, and schedules sending that change to our
+/// followers and to the other shards.
 fn save_and_announce(tx: &mut Tx<'_>, own: &OwnOffer) {
     own.save(tx);
     following::schedule_follower_sync(tx);

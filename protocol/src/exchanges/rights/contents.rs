@@ -17,9 +17,9 @@ const ITEMS_MAX: usize = 200;
 
 /// The kind of an answer's records that show the company's copies of what the person lent.
 pub const LENT_COPY: &str = "lent_copy";
-/// The kind of those that show superseded values.
+/// The kind of an answer's records that show superseded values.
 pub const FORMER_VALUE: &str = "former_value";
-/// The kind of those that show the company's log.
+/// The kind of an answer's records that show the company's log.
 pub const COMPANY_LOG: &str = "company_log";
 
 /// One value, under the company's path for it.
@@ -120,6 +120,8 @@ impl Contents {
 }
 
 impl PartBinding<'_> {
+    /// Derives the key that seals one part from the X-Wing shared secret, bound to the
+    /// relationship, the request and the X-Wing ciphertext.
     fn key(self, shared: &SecretKey, ciphertext: &[u8]) -> SecretKey {
         let mut key = Zeroizing::new([0; 32]);
         let info: [&[u8]; 3] = [

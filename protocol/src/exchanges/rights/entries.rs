@@ -141,6 +141,7 @@ pub struct Explanation {
 }
 
 impl Requested {
+    /// Whether the request comes with corrected values, which the company fetches as a parcel.
     pub(super) fn has_corrections(&self) -> bool {
         self.right == Right::Rectify && !self.paths.is_empty()
     }
@@ -182,6 +183,8 @@ impl WithinLimits for Requested {
             && self.text.len() <= TEXT_MAX_BYTES
     }
 
+    /// The version of the entry that the peer must be able to read. Version 1 has only access and
+    /// erasure.
     fn version(&self) -> u16 {
         if matches!(self.right, Right::Access | Right::Erase) {
             1
@@ -220,6 +223,9 @@ impl EntryHandler for Requested {
         Ok(is_allowed.then_some(()))
     }
 
+    /// Stores a customer's new request, and sends the signed receipt that starts the company's
+    /// month. It also starts to fetch the values of a rectification. A request beyond the peer's
+    /// storage budget is dropped.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -235,6 +241,7 @@ impl EntryHandler for Requested {
             return Ok(());
         }
 
+        // Only after a restore may the customer state when we first received the request.
         let earlier_receipt = if incarnation::is_peer_log_resumed(tx, peer)? {
             body.received
         } else {
@@ -306,6 +313,8 @@ impl EntryHandler for Answered {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Accepts a step only for an open request, and only from the side that may take it. A receipt
+    /// counts once, and an extension only if it came in time.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Request>> {
         let Some(request) =
             Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over())
@@ -327,6 +336,8 @@ impl EntryHandler for Answered {
         Ok(is_allowed.then_some(request))
     }
 
+    /// Records the peer's step of a rights request, with its claimed time limited to what is
+    /// plausible. If the company carried the request out, acts on the outcome.
     fn apply(
         entry: &Authorized<Self>,
         mut request: Request,

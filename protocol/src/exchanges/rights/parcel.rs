@@ -83,7 +83,8 @@ impl Transfer {
     }
 }
 
-/// One parcel's row, on either side.
+/// The state of one parcel's transfer, on either side. The sender creates it when it stores the
+/// parts, and the receiver when it begins to fetch them. It is deleted with its request.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Parcel {
     relationship: RelationshipId,
@@ -96,15 +97,18 @@ pub struct Parcel {
     requested_part: Option<u32>,
     /// The entry that carried the last part.
     sent: Option<(LogId, u64)>,
+    /// `Some(Timestamp::NEVER)` while `requested_part` is withheld from the peer.
     held_until: Option<Timestamp>,
+    /// When the parcel is closed, whether it is complete or not.
     until: Timestamp,
     is_over: bool,
 }
 
 impl Coded for Parcel {}
 
-/// Whether values are withheld from the peer. A closed relationship still gets the answers to its
-/// requests.
+/// Whether the values of a parcel must be held back from this peer for now, for example because the
+/// relationship is frozen or the peer's identity is in doubt. Being closed is no reason: a closed
+/// relationship still gets the answers to its requests.
 pub(crate) fn is_withheld(peer: &Relationship) -> bool {
     if peer.state == PeerState::Closed {
         peer.frozen.is_some() || peer.is_doubted()
@@ -230,13 +234,15 @@ impl Parcel {
         Ok(())
     }
 
+    /// Drops the payload of the entry that carried the last part, so that it is not sent again. The
+    /// caller saves the parcel.
     fn drop_payload(&mut self, tx: &mut Tx<'_>) {
         if let Some((log, sequence)) = self.sent.take() {
             log::drop_payload(tx, self.relationship.scope(log), sequence);
         }
     }
 
-    /// Ends it, and shreds its parts or the key that opened them.
+    /// Ends the transfer, and shreds the stored parts or the secret key that opened them.
     pub(super) fn close(mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
         self.is_over = true;
@@ -255,7 +261,9 @@ impl Parcel {
         }
     }
 
-    /// Stores the next part. Returns whether it could be read.
+    /// Stores the next part that arrived: a company keeps a customer's corrections for later, and a
+    /// person writes the values of an answer into their records. Returns `false` if the part cannot
+    /// be decrypted or decoded.
     fn store_part(
         &self,
         tx: &mut Tx<'_>,
@@ -314,6 +322,8 @@ impl Case for Parcel {
         self.is_over
     }
 
+    /// Whether we need no further contact for this parcel. A sender needs none unless it owes the
+    /// peer a part.
     fn is_settled(&self) -> bool {
         self.is_over || (!self.is_incoming && self.requested_part.is_none())
     }
@@ -329,6 +339,8 @@ impl Case for Parcel {
         )
     }
 
+    /// Closes the parcel if its time is over. At an earlier deadline, retries the part that was
+    /// withheld.
     fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if tx.wall() < self.until {
             return self.send_requested_part(tx, peer);
@@ -344,6 +356,7 @@ impl Case for Parcel {
         Vec::new()
     }
 
+    /// After a restore, the receiver asks again for the part that it lacks.
     fn reconcile(
         self,
         _: Option<&OpenCase>,
@@ -377,6 +390,7 @@ impl EntryHandler for Fetch {
         Ok(Some(()))
     }
 
+    /// Sends the part of a parcel that the peer asks for, or answers that we don't have it.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -430,6 +444,8 @@ impl EntryHandler for Part {
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
+    /// Stores the part that arrived, and asks for the next. The parcel is closed after the last
+    /// part, or as soon as one is missing or unreadable.
     fn apply(
         entry: &Authorized<Self>,
         row: Self::Row,

@@ -59,10 +59,12 @@ impl AuxiliaryRows {
             tx.delete(key);
         }
         let (peer, _) = request;
+        // The bucket of these rows is the first byte of the relationship's id.
         Job::schedule_reseal(tx, peer.as_bytes()[0])
     }
 }
 
+/// The secret X-Wing key that opens the answer to a request.
 #[derive(Serialize, Deserialize)]
 pub(super) struct SecretRow(pub(super) StoredKey);
 
@@ -70,6 +72,7 @@ pub(super) struct SecretRow(pub(super) StoredKey);
 #[derive(Serialize, Deserialize)]
 pub(super) struct PartRow(#[serde(with = "serde_bytes")] pub(super) Vec<u8>);
 
+/// The paths of our fields that one part of an answer wrote.
 #[derive(Serialize, Deserialize)]
 pub(super) struct ArrivedRow(pub(super) Vec<FieldPath>);
 

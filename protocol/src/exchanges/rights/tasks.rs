@@ -53,8 +53,10 @@ pub struct RequestView {
     pub copies_remain: bool,
 }
 
-/// Whether a peer is frozen or was restored recently.
+/// Whether a peer's identity is in doubt: the relationship is frozen, or the peer was recently
+/// restored from a backup, which a thief could have done.
 pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    // A peer's former keys are stored for thirty days after its restore.
     let is_restored = peer.state == PeerState::Closed && tx.has(&Key::former_keys(peer.id))?;
     Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
 }
@@ -106,7 +108,8 @@ pub(crate) fn to_view(tx: &Tx<'_>, request: Request) -> StepResult<RequestView> 
     })
 }
 
-/// Whether the peer is a company whose program cannot read any request.
+/// Whether the peer is a company whose program cannot read rights requests, so that the user has to
+/// write it a letter instead.
 pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.their_profile.kind == NodeKind::Company
         && !capabilities::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
@@ -192,8 +195,8 @@ impl Task for SendRequest {
     }
 }
 
-/// The company's own name for a record that one of its answers brought. Any other record keeps its
-/// name.
+/// Translates the path of a record that we got in an answer from this company into the company's
+/// own path for it, which the field `their_id` gives. Any other path is returned unchanged.
 fn their_record_path(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -227,7 +230,8 @@ fn their_path(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String
     })
 }
 
-/// Our present values of these records and fields, as the one part of a parcel.
+/// Encodes our current values of these records and fields as the single parcel part of a
+/// rectification. Refuses if they don't fit in one part.
 fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
     let mut items = Vec::new();
     for text in paths {

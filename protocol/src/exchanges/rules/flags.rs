@@ -92,9 +92,11 @@ fn is_beyond_purpose(purpose: &str, selector: &Selector) -> bool {
     }
 }
 
-/// The selectors that a peer asks for the first time, except in its very first ask. Asks that the
-/// person never saw do not count, or a company could ask and withdraw to make a field look
-/// familiar.
+/// The selectors of this ask that are new to the user: not lent to this peer, and in none of its
+/// asks that the user answered. Nothing in a peer's very first ask is new.
+///
+/// Asks that were withdrawn or answered by a rule do not count, or a company could ask and withdraw
+/// to make a field look familiar.
 pub(super) fn newly_asked(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
     let mut familiar = Vec::new();
     let mut waiting = Vec::new();

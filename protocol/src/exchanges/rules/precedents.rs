@@ -34,8 +34,9 @@ use crate::{
 const GRANTS_A_DAY: usize = 10;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// The time from which grants made by hand count, or `None` if none does. A restore of either side,
-/// a breach, a change of domain or a request to stop requires new consent.
+/// The time after which a grant made by hand lets a rule lend the same fields again, or `None` if
+/// no rule may lend to this peer now. A restore of either side, a breach, a change of domain or a
+/// rights request to stop requires new consent, so this is the latest of those events.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     let domain = domain::status(tx, peer)?;
     let is_denied = domain
@@ -47,6 +48,7 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
 
     let mut restored_at = None;
     if incarnation::is_peer_log_resumed(tx, peer)? {
+        // Our current log began at that restore, so its first entry gives the time.
         restored_at =
             log::load_body(tx, peer, log::load_own(tx, peer)?.log, 1)?.map(|first| first.at);
     }
@@ -74,7 +76,8 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
     Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
 }
 
-/// The grants made by hand, newest first, each reduced to the fields that a rule may lend again.
+/// Loads the precedents for this peer, newest first: the grants that the user made by hand and
+/// whose consent is still valid, each reduced to the fields that a rule may lend again.
 pub(super) fn load_precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
     let Some(since) = trusted_since(tx, peer)? else {
         return Ok(Vec::new());
@@ -148,7 +151,12 @@ fn may_lend_again(
     Ok(!is_revoked_since && record::current_value(tx, path)?.is_some())
 }
 
-/// The terms that a rule lends for this ask. `None` if the person has to decide.
+/// Works out the grant with which a lending rule answers this ask. Each field needs a precedent: a
+/// grant that the user made by hand to this peer, with the same purpose and mode, that allowed the
+/// same recipients. Optional fields without one are left out.
+///
+/// Returns `None` if the user has to decide: for example if a required field has no precedent, the
+/// ask wants new fields or brings its own terms, or the daily limit is reached.
 pub(super) fn terms_to_lend(
     tx: &Tx<'_>,
     peer: &Relationship,

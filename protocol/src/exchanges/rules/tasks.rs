@@ -48,9 +48,12 @@ fn lendable_selectors(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreRes
     Ok(selectors)
 }
 
+/// Builds the view of a rule: what a lending rule would lend now, or which open asks a refusing
+/// rule matches.
 fn to_view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<RuleView> {
     let peer = match &rule.peer {
         Some(long_id) => match Relationship::resolve(tx, long_id) {
+            // `resolve` also accepts petnames, but a rule names its peer only by the full id.
             Ok(peer) => (peer.id.to_full_string() == *long_id).then_some(peer),
             Err(StepError::Refused(_)) => None,
             Err(error) => return Err(error),

@@ -133,7 +133,8 @@ fn record_path(id: &str) -> RecordPath {
         .expect("an id is a plain name")
 }
 
-/// A page of an export in which the messages follow the pages of `records`.
+/// Returns one page of an export that lists all records first, and then the messages. `records`
+/// loads the page of records, and is not called once the cursor has reached the messages.
 pub(crate) fn export(
     tx: &Tx<'_>,
     kind: Option<&Kind>,

@@ -199,7 +199,8 @@ impl Task for ShowThread {
 }
 
 impl Thread {
-    /// How far a message of ours has really come whose stored state is `Waiting`.
+    /// The real delivery state of our message `number`, whose stored state is `Waiting`. An
+    /// acknowledgement does not update the row, so the state is derived from the log.
     fn state_of_waiting(
         &self,
         number: u64,
@@ -215,6 +216,7 @@ impl Thread {
             };
         }
 
+        // A message that is neither recent nor queued was acknowledged long ago.
         if !self.unsent.contains(&number) {
             MessageState::Delivered
         } else if peer.state == PeerState::Closed {

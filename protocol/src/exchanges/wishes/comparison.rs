@@ -1,5 +1,5 @@
-//! The offers that stand side by side for a wish: typed in, quoted at a market, or sent by a
-//! connected company.
+//! The offers that are compared for a wish: typed in, quoted at a market, or sent by a connected
+//! company.
 
 use allod_crypto::sha256;
 use serde::{Deserialize, Serialize};
@@ -184,7 +184,8 @@ impl HeldOffer {
         }
     }
 
-    /// Whether its seller's domain is on this list. A connected company's claim counts unproven.
+    /// Whether the seller's domain is on this list of blocked domains. For a connected company, the
+    /// domain that it claims counts even if it is unproven.
     pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> StoreResult<bool> {
         let OfferSource::Peer { relationship, .. } = self.source else {
             return Ok(self
@@ -195,7 +196,8 @@ impl HeldOffer {
         Ok(claimed.is_some_and(|proof| BlockedDomains::covers(list, &proof.domain)))
     }
 
-    /// Whether this peer made it, or shows the domain key that signed it.
+    /// Whether this peer is the offer's seller: it sent us the offer, or it is a company that
+    /// presents the domain key that signed the offer.
     pub(super) fn is_made_by(&self, peer: &Relationship) -> bool {
         match (&self.source, &peer.their_domain) {
             (OfferSource::Peer { relationship, .. }, _) => *relationship == peer.id,
@@ -262,7 +264,9 @@ impl HeldOffer {
         })
     }
 
-    /// Whether its seller is bound to these terms, or says that it will be.
+    /// Whether the offer's seller accepts the user's `terms`: the offer lists them, it is a quote
+    /// that promises to sign the terms sent with `wish`, or the seller has signed them before.
+    /// Always false for an offer that was typed in.
     pub(super) fn takes_terms(
         &self,
         tx: &Tx<'_>,
@@ -322,7 +326,9 @@ impl Task for TermsFor {
     }
 }
 
-/// All offers for a wish that the engine has, without those of blocked domains and postdated ones.
+/// Collects the stored offers for a wish: those typed in, the quotes from markets and connected
+/// companies, and matching standing offers of the companies that we follow. Offers from blocked
+/// domains, and those dated in the future, are left out.
 pub(super) fn gather_offers(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<HeldOffer>> {
     let mut received = Following::received_offers(tx, None)?;
     received.retain(|(_, offered)| wish.is_open(tx.wall()) && wish.is_met_by(&offered.offer));
@@ -349,7 +355,8 @@ pub(super) fn gather_offers(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held
     Ok(offers)
 }
 
-/// The views of some offers. None takes terms that the user has removed.
+/// Builds the views of these offers, each with whether its seller accepts the user's terms. That is
+/// false if the user has deleted those terms.
 pub(super) fn offer_views(
     tx: &Tx<'_>,
     wish: Option<&WishRow>,
@@ -416,6 +423,7 @@ impl Task for AddOffer {
         }
 
         let mut typed = wish.load_offers(tx)?;
+        // A stored offer without a signing domain was typed in.
         typed.retain(|held| held.signing_domain().is_none());
         if typed.len() >= TYPED_MAX {
             return Err(Refusal::TooManyTyped {
@@ -458,6 +466,7 @@ impl Task for RemoveOffer {
         for key in tx.scan_keys(&Key::table(Table::WishOffers))? {
             let has_prefix = OfferId::parse_prefix(&self.0).is_some()
                 && id(&key).to_full_string().starts_with(&self.0);
+            // A stored offer without a signing domain was typed in.
             if has_prefix
                 && tx
                     .get::<HeldOffer>(&key)?
@@ -539,7 +548,7 @@ impl Task for BlockedDomains {
         }
 
         tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
-        // A choice that waits for this seller ends.
+        // Waiting choices are checked again, so that one with a blocked seller is cancelled.
         for wish in WishRow::load_all(tx)?
             .iter()
             .filter(|wish| wish.has_waiting_choice())

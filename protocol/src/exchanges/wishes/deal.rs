@@ -108,8 +108,9 @@ impl WaitingChoices {
     }
 }
 
-/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was notified, and
-/// whether all is lent.
+/// Records the user's choice of an offer for a wish, and takes it as far as is possible now:
+/// inviting the seller, proposing terms, lending. Returns the seller's relationship if it was
+/// notified of the choice, and whether the choice is complete, with all its fields lent.
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
     context: &mut impl DealContext,
@@ -120,6 +121,7 @@ pub(crate) fn choose(
 
     for path in &plan.lends {
         let selector = Selector::Field(path.clone());
+        // A sensitive field is lent only if the user named it.
         if !has_named_fields && selector.is_sensitive() {
             return Err(Refusal::OfferAsksDelicate {
                 id: offer.id.to_string(),
@@ -170,6 +172,8 @@ impl Deal {
         self.at.after(Duration::from_secs(self.offer.offer.keeps_s))
     }
 
+    /// When the choice fails if nothing was lent by then: at the end of the offer, after
+    /// [`WAIT_MAX`], or when the grant would end, whichever is first.
     fn waits_until(&self) -> Timestamp {
         self.offer
             .offer
@@ -199,6 +203,8 @@ impl Deal {
                 .is_some_and(|invitee| invitee.id == peer.id))
     }
 
+    /// The relationship with the seller of the chosen offer, or `None` if we are not connected with
+    /// it.
     fn find_seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         match self.peer {
             Some(id) => Relationship::find(tx, id),
@@ -206,7 +212,7 @@ impl Deal {
         }
     }
 
-    /// Why it may wait no longer. `None` if it may.
+    /// The reason why this waiting choice must now fail, or `None` if it can go on waiting.
     fn find_failure(&self, tx: &Tx<'_>) -> StoreResult<Option<DealFailure>> {
         if self.waits_until() <= tx.wall() {
             return Ok(Some(if self.offer.offer.until <= tx.wall() {
@@ -222,8 +228,8 @@ impl Deal {
             return Ok(Some(DealFailure::Cancelled));
         }
 
-        // One consent makes one relationship at most, and none if the user was shown that it exists
-        // already.
+        // One consent leads to at most one new relationship, and to none if the user was shown that
+        // the seller is connected already. In that case the route is empty.
         let invitee = self
             .invitee(tx)?
             .filter(|peer| peer.state != PeerState::Pending);
@@ -246,7 +252,9 @@ impl Deal {
         }
     }
 
-    /// Makes sure that an invitation is on its way. Returns when to look again.
+    /// Makes sure that the seller, with whom we are not connected yet, has a valid invitation to
+    /// pair. If there is none or it is due for renewal, seals a new one into a post for the
+    /// seller's markets. Returns when to check again.
     fn ensure_invited(
         &mut self,
         tx: &mut Tx<'_>,
@@ -268,8 +276,8 @@ impl Deal {
 
         if let Some(invited) = &self.invited {
             let (is_open, invitee) = by_offer::invitation_progress(tx, invited.id)?;
-            // Whoever uses up one invitation after another must not spend our allowance at the
-            // market.
+            // An invitation that was used without leading to a relationship is replaced after 1, 2,
+            // 4, … minutes, so that nobody can use up our allowance at the market that way.
             let pause = INVITATION_LIFETIME_MAX
                 .min(Duration::from_secs(60 << self.wasted_invitations.min(6)));
             let renewal = match invitee {
@@ -306,7 +314,9 @@ impl Deal {
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
-    /// The agreement to lend under. If there is none yet, the user's terms are proposed.
+    /// Returns the hash of the agreement to lend under, or `None` while the seller has not signed
+    /// it. The user's terms are proposed if they have not been yet. Refuses if the seller declined
+    /// them.
     fn negotiate_agreement(
         &mut self,
         tx: &mut Tx<'_>,
@@ -330,8 +340,9 @@ impl Deal {
         Ok(proposal.agreement)
     }
 
-    /// The proposal of the terms that the user saw, which is made now if none stands. `None` if
-    /// they are the built-in ones, which need no signature.
+    /// Returns the proposal to the seller of the terms that the user saw, and makes one unless one
+    /// exists that was not declined. Returns `None` for the built-in terms, which need no
+    /// signature. Refuses if the user has changed the terms since choosing.
     fn find_or_propose_terms(
         &self,
         tx: &mut Tx<'_>,
@@ -371,7 +382,8 @@ impl Deal {
         }
     }
 
-    /// Lends once the terms are signed. Returns the grants.
+    /// Lends the chosen offer's fields to the seller, and returns the ids of the grants. Returns
+    /// `None` while the seller has not signed the terms.
     fn lend(
         &mut self,
         tx: &mut Tx<'_>,
@@ -418,7 +430,9 @@ impl Deal {
     }
 }
 
-/// Takes a waiting choice as far as it can go. The caller saves the wish.
+/// Takes the wish's chosen offer to its next stages, as far as is possible now: invites the seller
+/// if we are not connected, notifies it of the choice, proposes the terms, and once they are signed
+/// lends the fields and ends the wish. The caller saves the wish.
 fn advance(tx: &mut Tx<'_>, context: &mut impl DealContext, wish: &mut WishRow) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut() else {
         return Ok(());
@@ -474,8 +488,9 @@ pub(super) fn fail_choice(
     Ok(WaitingChoices::update(tx, wish)?)
 }
 
-/// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a
-/// peer's log or a timer, so it ends the choice instead.
+/// Does what is due for a wish: advances or fails its waiting choice, ends the wish if it has
+/// expired, and deletes it after its retention time. A refusal here would block a peer's log or a
+/// timer, so it makes the choice fail or retry later instead.
 pub(crate) fn handle_due(
     tx: &mut Tx<'_>,
     context: &mut impl DealContext,
@@ -502,6 +517,7 @@ pub(crate) fn handle_due(
                 wish.save(tx);
             }
             Err(StepError::Refused(refusal)) => {
+                // `advance` may have changed `wish` before its writes were undone.
                 let Some(stored) = WishRow::find(tx, id)? else {
                     return Ok(());
                 };
@@ -532,7 +548,8 @@ pub(crate) fn handle_due(
     }
 }
 
-/// What a refusal means for a choice. `None` if it may pass.
+/// The failure that a refusal causes for a waiting choice. `None` if the refusal is temporary, so
+/// that the choice is retried.
 fn failure_for(refusal: &Refusal) -> Option<DealFailure> {
     match refusal {
         Refusal::NoAddress {} | Refusal::TooManyOpen { .. } => None,
@@ -542,6 +559,7 @@ fn failure_for(refusal: &Refusal) -> Option<DealFailure> {
     }
 }
 
+/// The wishes whose waiting choice has this peer as its seller, or invited it.
 fn choices_waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<WishId>> {
     let mut found = Vec::new();
     for id in WaitingChoices::load(tx)? {
@@ -593,7 +611,7 @@ pub(crate) fn resend_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult
         .into_iter()
         .filter_map(|wish| wish.deal)
     {
-        // A restored home does not know what it sent later.
+        // If our own side was restored, we don't know what we sent after the backup.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {
             ignore_peer_too_old(log::append(tx, peer, &deal.to_entry(), None))?;
         }

@@ -21,8 +21,8 @@ use crate::{
 
 const KIND: &str = "intent";
 
-/// Adds them to the last page of an export. They replace the records that importing an earlier
-/// export made of them.
+/// Adds the user's wishes to the last page of an export. On every page, it removes the records that
+/// importing an earlier export made of the same wishes.
 pub(crate) fn add_to_export(
     tx: &Tx<'_>,
     kind: Option<&Kind>,
@@ -47,6 +47,7 @@ pub(crate) fn add_to_export(
     Ok(())
 }
 
+/// Converts a wish into a record of the export, with what was revealed about it and to whom.
 fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     let record: RecordPath = format!("{KIND}/{}", wish.id.to_full_string())
         .parse()

@@ -141,6 +141,7 @@ fn find_picked_offer(tx: &Tx<'_>, wish: &WishRow, offer: ChosenOffer) -> StepRes
                     &comparison::load_blocked_domains(tx)?,
                     &signed.seller.domain,
                 )
+                // Decoding a post verifies its signature.
                 && Post::decode(&Post::Offer(signed.clone()).encode()).is_ok();
             (
                 signed.id(),

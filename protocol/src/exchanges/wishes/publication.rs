@@ -173,7 +173,8 @@ impl Task for ListMarketWork {
     }
 }
 
-/// The boxes that a wish has at markets, each with what it needs now.
+/// Lists the boxes in which a published wish receives quotes, one for each market, each with
+/// whether the node must now post the wish, read the box or close it.
 fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishBox> {
     let (Some(publication), Some(need)) = (&wish.publication, &wish.published) else {
         return Vec::new();
@@ -209,7 +210,8 @@ fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishB
     boxes
 }
 
-/// A wish's choice, once for each of the seller's markets that does not have it yet.
+/// The posts that still have to carry the user's choice to the seller: one for each of the seller's
+/// markets that does not have it yet.
 fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
     let Some(deal) = &wish.deal else {
         return Vec::new();

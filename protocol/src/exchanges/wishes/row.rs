@@ -49,7 +49,8 @@ pub struct Amount {
     pub currency: String,
 }
 
-/// The stored row of a person's wish.
+/// The stored row of a person's wish. It is created when the user adds the wish, and deleted
+/// [`RETENTION`] after the wish has ended.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct WishRow {
     pub(super) id: WishId,
@@ -62,7 +63,8 @@ pub(super) struct WishRow {
     pub(super) terms: Option<String>,
     pub(super) ended: Option<Timestamp>,
     pub(super) published: Option<Need>,
-    /// Gone once all its boxes are closed.
+    /// The wish's secrets and boxes at markets. `None` before it is published, and once all its
+    /// boxes are closed.
     pub(super) publication: Option<Publication>,
     /// The companies that it was sent to, each with the id under which that company knows it.
     pub(super) copies: Vec<(RelationshipId, WishId)>,
@@ -74,6 +76,7 @@ impl Coded for WishRow {}
 /// A wish at markets, with the secrets that serve it alone.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Publication {
+    /// The secret X-Wing key that opens the quotes.
     pub(super) receiver: StoredKey,
     pub(super) box_seed: StoredKey,
     #[serde(with = "serde_bytes")]
@@ -92,7 +95,7 @@ pub(super) struct BoxRow {
     pub(super) cursor: Option<String>,
 }
 
-/// An offer, and where it came from.
+/// An offer that the user can compare for a wish, and where it came from.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct HeldOffer {
     pub(super) id: OfferId,
@@ -267,7 +270,8 @@ impl WishRow {
         Deadline::without_relationship(WISH).schedule(tx, at, self.id);
     }
 
-    /// Ends it at every company and saves it. Its boxes are left for the node to close.
+    /// Ends the wish, notifies every company that it was sent to, and saves it. Its boxes at
+    /// markets are left for the node to close.
     pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for copy in PeerWish::load_open(tx, &std::mem::take(&mut self.copies))? {
             let peer = Relationship::load(tx, copy.relationship)?;
@@ -319,7 +323,8 @@ impl WishRow {
         tx.put(&self.offers_key().join(held.id.as_bytes()), held);
     }
 
-    /// Refuses to send it out again with other answers or another description.
+    /// Refuses if the wish is about to be sent again with other computed answers or another
+    /// description than the first time.
     pub(super) fn require_same_need(&self, earlier: &Need, new: &Need) -> Result<(), Refusal> {
         if earlier.tells != new.tells || earlier.says != new.says {
             return Err(Refusal::WishIsOut {
@@ -329,7 +334,9 @@ impl WishRow {
         Ok(())
     }
 
-    /// The part of it that leaves this home, checked against the limits.
+    /// Builds the part of the wish that markets or companies get: its category, area and last day,
+    /// with these computed answers and this description on one line. Refuses a wish without an
+    /// area, and anything beyond the limits.
     pub(super) fn to_need(
         &self,
         now: Timestamp,

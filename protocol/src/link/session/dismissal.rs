@@ -1,5 +1,5 @@
 //! Chooses the sessions that a full company ends, and seals their dismissals (`docs/PROTOCOL.md`
-//! §11.1).
+//! §11.1). A dismissal is a message that asks a peer to disconnect, and says when to dial again.
 
 use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
@@ -39,8 +39,8 @@ pub(crate) enum GuestKind {
 pub(super) struct DismissalState {
     /// Our pending request is a dismissal.
     pub(super) is_sent: bool,
-    /// The kind of its peer as of our message at this time. Whatever changes it causes another
-    /// message.
+    /// The cached kind of its peer, and the session's `renewed_at` when it was cached. Whatever
+    /// changes the kind causes another message, which invalidates the cache.
     guest: Option<(Duration, GuestKind)>,
 }
 
@@ -56,15 +56,19 @@ struct Candidate {
 }
 
 impl Session {
+    /// Whether the session is authenticated, and we have not asked its peer to disconnect.
     fn is_staying(&self) -> bool {
         self.is_authenticated && !self.dismissal.is_sent
     }
 }
 
 impl Sessions {
-    /// How many more sessions have to end: those beyond [`IDLE_SESSIONS_MAX`], or one for each of
-    /// the protected `links` beyond [`SESSIONS_MAX`]. People who compare the words of a pairing
-    /// have a link and no session.
+    /// How many more sessions a company has to end to be within its limits. It is the larger of two
+    /// excesses: authenticated sessions beyond [`IDLE_SESSIONS_MAX`], and `links` beyond
+    /// [`SESSIONS_MAX`]. Sessions that were dismissed already are left out.
+    ///
+    /// `links` is the number of connections that the network keeps open for us. It includes people
+    /// who are comparing the words of a pairing, who have no session yet.
     #[must_use]
     pub(crate) fn surplus(&self, links: usize) -> usize {
         if self.live.len() <= IDLE_SESSIONS_MAX && links <= SESSIONS_MAX {
@@ -87,8 +91,9 @@ impl Sessions {
         surplus_sessions.max(surplus_links)
     }
 
-    /// Leaves each peer two authenticated sessions, as nodes have that dialled each other. A full
-    /// company does this before it dismisses anybody.
+    /// Drops each peer's authenticated sessions except the one in use and one spare, since two
+    /// nodes that dial each other at once have two. A full company does this before it dismisses
+    /// anybody.
     pub(crate) fn drop_spares(&mut self) {
         let mut peers_with_spare = BTreeSet::new();
         let mut excess = Vec::new();
@@ -106,10 +111,13 @@ impl Sessions {
         }
     }
 
-    /// The surplus sessions that can end now. The others have to become idle first.
+    /// Ranks the sessions in use, and returns those among the first `surplus` that can end now,
+    /// each with its peer and that peer's kind. A session that is busy or still pairing is left
+    /// out. `classify` looks up a peer's kind.
     ///
-    /// Of visitors, the longest idle go. Of older peers the newest go, since each other one would
-    /// be back at once.
+    /// Sessions rank by [`GuestKind`], and then the longest idle comes first. Among peers whose
+    /// program does not read dismissals the newest session comes first, since any other such peer
+    /// would dial again at once.
     pub(crate) fn choose_sessions_to_end(
         &mut self,
         surplus: usize,
@@ -153,7 +161,8 @@ impl Sessions {
             .collect())
     }
 
-    /// Seals a dismissal as the session's next request.
+    /// Seals a dismissal, which asks the peer to disconnect and return later, as the session's next
+    /// request. Returns the bytes to send, or `None` if the session is gone.
     pub(crate) fn seal_dismissal(
         &mut self,
         tx: &mut Tx<'_>,
@@ -180,8 +189,8 @@ impl Sessions {
         Some(request.encode())
     }
 
-    /// Called after an answer. Returns the peer if that answered a dismissal, and neither side has
-    /// more to send.
+    /// Clears a session's pending dismissal once the peer has answered. Returns the peer if it can
+    /// be disconnected: our request was a dismissal, and no further sync is needed.
     pub(crate) fn take_dismissed(&mut self, id: SessionRef) -> Option<RelationshipId> {
         let session = self.live.get_mut(&id)?;
         let was_dismissed = std::mem::take(&mut session.dismissal.is_sent);

@@ -177,8 +177,11 @@ impl Sessions {
         Ok(session)
     }
 
-    /// Answers a hello if it proves these keys of the relationship, and opens a session that is not
-    /// authenticated yet. `None` also if the session exists, or if a person's node is full.
+    /// Answers a peer's hello, the first handshake message, and opens a session that is not
+    /// authenticated yet. Returns the encoded answer.
+    ///
+    /// `None` if `noise` was not made with `key_set`, if the session exists already, or if a
+    /// person's node is full. A full company evicts another session instead.
     pub fn answer_hello(
         &mut self,
         tx: &mut Tx<'_>,
@@ -233,7 +236,8 @@ impl Sessions {
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
-    /// Whether another peer fits, if necessary by eviction.
+    /// Whether another session fits: there is a free place, or a session that is spare or not
+    /// protected from eviction.
     fn has_capacity(&self, running: Duration) -> bool {
         let is_evictable = |(id, session): (&SessionRef, &Session)| {
             self.is_spare(*id) || !session.is_safe_from_eviction(running)
@@ -241,14 +245,15 @@ impl Sessions {
         self.live.len() < SESSIONS_MAX || self.live.iter().any(is_evictable)
     }
 
-    /// Whether this session's peer uses another one.
+    /// Whether this session is a spare one, because we use another session with its peer.
     pub(super) fn is_spare(&self, id: SessionRef) -> bool {
         self.peer_of(id)
             .and_then(|peer| self.newest(peer))
             .is_some_and(|used| used != id)
     }
 
-    /// Ends the least used of the sessions that `counts` selects, if there are `limit` of them.
+    /// Makes room among the sessions that `counts` accepts. If there are `limit` or more, the one
+    /// with the lowest [`Self::eviction_rank`] is dropped.
     fn evict_if_at_limit(
         &mut self,
         limit: usize,
@@ -267,8 +272,9 @@ impl Sessions {
         }
     }
 
-    /// The session with the lowest rank is evicted first. Spare ones go first, and among equals the
-    /// one that was renewed longest ago, since it is the least used.
+    /// The sort key for eviction, in which the lowest session goes first. Spare sessions go before
+    /// all others. A handshake that has just begun is kept longest, then a session in its grace
+    /// period, then any authenticated one. Among equals, the one that has been idle longest goes.
     fn eviction_rank(
         &self,
         id: SessionRef,
@@ -356,6 +362,7 @@ impl Sessions {
 }
 
 impl Session {
+    /// Whether the session is authenticated, not dismissed, and younger than [`EVICTION_GRACE`].
     fn is_safe_from_eviction(&self, running: Duration) -> bool {
         self.is_authenticated && !self.dismissal.is_sent && running < self.since + EVICTION_GRACE
     }

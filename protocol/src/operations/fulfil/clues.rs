@@ -110,8 +110,9 @@ pub(super) fn covers_all_records(right: Right) -> bool {
     right.brings_records() || right == Right::Erase
 }
 
-/// Collects the clues from all sources, sorted and without repeats. Those of the company come
-/// first.
+/// Collects the names, numbers and addresses that could identify the customer who made a request,
+/// from their profile, our labels, the request's text and contact records. The result is sorted and
+/// has no duplicates, and the company's own clues come before the customer's claims.
 fn gather_clues(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -122,8 +123,8 @@ fn gather_clues(
     clues.extend(clues_in_labels(labels));
     clues.extend(clues_in_text(&request.body.text));
 
-    // What the customer had corrected stands in the company's record, and is still only their
-    // claim.
+    // A value that was corrected at the customer's request is in the company's record, but is still
+    // only their claim.
     let corrected = corrected_fields(tx, peer)?;
     for holding in holdings::load_own(tx, peer)? {
         if holding.record.kind.as_str() == "contact" {
@@ -148,6 +149,8 @@ fn gather_clues(
         .collect())
 }
 
+/// The clues in the labels that the company gave a customer: their customer number, account and
+/// name.
 fn clues_in_labels(labels: &ChosenLabels) -> Vec<Clue> {
     let mut clues = Vec::new();
     for number in labels.customer.iter().chain(&labels.account) {

@@ -82,8 +82,8 @@ impl HeldRecord {
         });
     }
 
-    /// Blanks criteria from when the record was about another peer. Their field stays, since it
-    /// marks a conclusion.
+    /// Replaces with `?` the criteria of the company's conclusions that were written while the
+    /// record was about another customer. The field itself stays, since it marks a conclusion.
     pub(super) fn blank_foreign_criteria(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (name, value) in &mut self.fields {
             if !name.as_str().ends_with(CONCLUDED) {
@@ -311,6 +311,8 @@ pub(super) fn load_log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<HeldR
     Ok(records)
 }
 
+/// Formats a log entry as one line of text for the answer to an access request, cut to
+/// [`LINE_MAX_CHARS`].
 fn log_line(entry: &EntryView) -> Scalar {
     let at = Value::from(entry.at);
     let selectors = entry.selectors.join(" ");

@@ -57,7 +57,8 @@ struct PageReport {
     kept: Vec<SystemKeeps>,
 }
 
-/// Page 0 of a part.
+/// The summary of one system's part of an answer. It is stored as page 0, before the pages with the
+/// records.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct PartRow {
     pages: Vec<PageReport>,
@@ -122,6 +123,7 @@ pub(super) fn add_to_count(list: &mut Vec<(Kind, u32)>, kind: &Kind, records: u3
     }
 }
 
+/// The key of one page of a system's part of the answer to a request. Page 0 is the summary.
 fn page_key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
     Key::system_part(
         request.relationship,
@@ -141,6 +143,8 @@ pub(super) struct Parts {
 }
 
 impl Parts {
+    /// Loads the parts that the company's systems have submitted for the answer to this request,
+    /// and lists the systems that still owe theirs.
     pub(super) fn load(tx: &Tx<'_>, request: &Request) -> StoreResult<Self> {
         let mut parts = Self::default();
         for System { name, .. } in System::load_all(tx)?
@@ -171,6 +175,7 @@ impl Parts {
     }
 }
 
+/// Loads the summary of a system's part of the answer. `None` until its last page has arrived.
 fn find_complete_part(
     tx: &Tx<'_>,
     request: &Request,
@@ -414,6 +419,7 @@ impl Task for PutPart {
             return Err(Refusal::PartTooLarge {}.into());
         }
 
+        // This page replaces the stored one of its number, and all later ones.
         let this_page = page_key(tx, &request, &system, page);
         let last_page = page_key(tx, &request, &system, PAGES_MAX);
         let prefix = Key::system_parts_of(request.relationship, request.body.request.into());

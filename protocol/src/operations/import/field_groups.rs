@@ -85,6 +85,8 @@ pub(super) fn has_lists(kind: &Kind) -> bool {
 }
 
 impl GroupId {
+    /// The group that a field belongs to. In a contact, `city_2` is in the second `address`. In
+    /// other kinds each field is its own group.
     pub(super) fn of_field(kind: &Kind, name: &FieldName) -> Self {
         if !has_lists(kind) {
             return Self {
@@ -199,8 +201,10 @@ fn group_by_name(
     by_name
 }
 
-/// Assigns a number to each of these groups, which all have one name. `used` are the numbers that
-/// the existing record has for that name.
+/// Gives each of these groups of one name, such as a card's addresses, the number under which it is
+/// stored, and returns the numbers in the same order. A group keeps the number at which the
+/// existing record has its values, and the others get free numbers. `used` are the numbers that the
+/// record has for that name.
 fn assign_numbers(
     groups: &[FieldGroup],
     used: &BTreeSet<usize>,
@@ -243,8 +247,9 @@ fn assign_numbers(
     Ok(assigned)
 }
 
-/// Picks a free number for a group, preferably its own. The first value may replace any earlier
-/// one, but a further value never replaces a typed one.
+/// Picks one of the `free` numbers for a group that matches no stored one, preferably the number
+/// that it has in the file. It avoids overwriting a value that the user typed, except that the
+/// file's first group may always take number 1.
 fn pick_free_number(
     group: &FieldGroup,
     free: &BTreeSet<usize>,

@@ -40,8 +40,8 @@ impl Holders {
         })
     }
 
-    /// Whether a peer would be notified of this item's record if it were new. Only a field that has
-    /// had a value can be lent by name, so that takes a column.
+    /// Whether importing this item as a new record would send values to a peer. Only a grant of a
+    /// whole column can cause that, since a field can be lent by name only once it has had a value.
     pub(super) fn would_follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
         let names = item.fields.iter().map(|(name, _)| name);
         for name in names.chain([&FieldName::id()]) {

@@ -50,6 +50,7 @@ pub(super) struct MatchedRecord {
     pub(super) tag: [u8; 16],
     /// The stored record. `None` if it is new.
     pub(super) row: Option<RecordRow>,
+    /// Whether the record was found by the source's own identifier for the item.
     pub(super) is_known_by_identifier: bool,
     /// The person removed it, and the file has no value that it did not have before.
     pub(super) stays_removed: bool,
@@ -57,13 +58,14 @@ pub(super) struct MatchedRecord {
     marks: Vec<[u8; 16]>,
 }
 
-/// The blinded forms of an item's identities.
+/// The *marks* of an item: the keyed hashes of its identifier and natural keys, under which the
+/// identity index finds its record.
 pub(super) struct Marks {
     /// The source's own identifier for the item, if it has one.
     pub(super) identifier: Option<BlindedSourceId>,
-    /// Those that are stored with its record. That of its identifier comes first.
+    /// The marks that are stored with its record. The identifier's mark comes first.
     pub(super) stored: Vec<[u8; 16]>,
-    /// Those of the item's former keys, which are only looked up.
+    /// The marks of the item's former keys, which are only looked up.
     former: Vec<[u8; 16]>,
 }
 
@@ -107,7 +109,8 @@ impl Marks {
         }
     }
 
-    /// All other marks by which [`MatchedRecord::find`] may find the item's record.
+    /// The hashed identities by which [`MatchedRecord::find`] may find the item's record, but which
+    /// are not stored with it: those of former keys, and those without the customer's scope.
     pub(super) fn lookup_only(
         &self,
         tx: &Tx<'_>,
@@ -175,8 +178,9 @@ impl MatchContext<'_> {
 }
 
 impl MatchedRecord {
-    /// What [`Self::new`] would find for a settled item, without reading an identity. `None` if its
-    /// record turns out to be another item's.
+    /// Builds the match for an item whose record an import plan has already determined. It gives
+    /// what [`Self::find`] would, without reading the identity index. Returns `None` if the record
+    /// turns out to belong to another item or payment, so that the item needs normal matching.
     pub(super) fn find_settled(
         tx: &Tx<'_>,
         item: &ImportItem,
@@ -292,6 +296,8 @@ impl Matcher<'_, '_> {
         }
     }
 
+    /// Matches the item to the user's own contact card, and checks whether the item's identifier
+    /// already leads to that card.
     fn match_own_card(&self) -> StoreResult<MatchedRecord> {
         let tag = self.context.own_card_tag;
         let mut is_known_by_identifier = false;
@@ -305,7 +311,7 @@ impl Matcher<'_, '_> {
         })
     }
 
-    /// The records that have the source's identifier for this item.
+    /// The tags of the records that were imported with the same source identifier as this item.
     fn find_by_identifier(&self) -> StoreResult<Vec<[u8; 16]>> {
         let Some(identifier) = self.marks.identifier else {
             return Ok(Vec::new());
@@ -335,14 +341,15 @@ impl Matcher<'_, '_> {
         Ok(candidates)
     }
 
-    /// The free records that have the item's exact key, if it has one.
+    /// The tags of the records that have the item's exact key, if it has one. Records that another
+    /// item of this import has taken are left out.
     fn find_by_exact_key(&self) -> StoreResult<Vec<[u8; 16]>> {
         let mut keys = self.identity.natural_keys.iter();
         let Some(exact) = keys.find(|text| text.starts_with(RecordIdentity::EXACT_PREFIX)) else {
             return Ok(Vec::new());
         };
 
-        // A corrected reading may change day, amount and text at once, so no field is compared
+        // A corrected row may change its day, amount and text at once, so no field is compared
         // here.
         let scope = identity_scope(self.context.subject);
         let mark = self.tx.identity_tag(&self.item.record.kind, &scope, exact);
@@ -353,8 +360,9 @@ impl Matcher<'_, '_> {
             .collect())
     }
 
-    /// The free records that share natural keys with the item, those with the most first. It notes
-    /// the namesakes among them, and leaves them out.
+    /// The tags of the records that share natural keys with the item, those with the most keys
+    /// first. Records that another item of this import has taken are left out. So are those with a
+    /// conflicting identifier, which are added to `namesakes`.
     fn find_by_shared_keys(&mut self) -> StoreResult<Vec<[u8; 16]>> {
         // The identifier's mark comes first, and is no natural key.
         let first_key = usize::from(self.marks.identifier.is_some());
@@ -385,8 +393,8 @@ impl Matcher<'_, '_> {
         Ok(key_counts.into_iter().map(|(tag, _)| tag).collect())
     }
 
-    /// The rows of a customer list that were imported without a scope, because their customer had
-    /// not paired yet.
+    /// For an item about a customer, finds the tags of matching records that were imported from a
+    /// customer list before that customer paired. Their identities have no customer's scope.
     fn find_in_customer_list(&self) -> StoreResult<Vec<[u8; 16]>> {
         let mut candidates = Vec::new();
         if self.context.subject.is_none() || customer_number(self.item).is_none() {
@@ -412,8 +420,9 @@ impl Matcher<'_, '_> {
         Ok(candidates)
     }
 
-    /// The first candidate that exists, or else the first that was removed and gets nothing new
-    /// from the item.
+    /// Picks the item's record among these tags: the first that exists. Otherwise it picks the
+    /// first that the user removed and to which the item adds no new value, so that it stays
+    /// removed. Returns `None` if there is neither.
     fn choose_candidate(&self, candidates: &[[u8; 16]]) -> StoreResult<Option<MatchedRecord>> {
         for &tag in candidates {
             let matched = self.load_match(tag)?;
@@ -469,7 +478,8 @@ impl Matcher<'_, '_> {
         unreachable!("some number is free")
     }
 
-    /// The records that a mark leads to, without other payments that reuse the item's identifier.
+    /// The records that the identity index lists under this hashed identity. Different payments
+    /// that only reuse the item's identifier are left out.
     fn look_up(&self, mark: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
         let mut targets = Vec::new();
         for target in identities::lookup(self.tx, mark)? {
@@ -547,8 +557,9 @@ pub(super) fn may_be_assigned(
     Ok(has_same_number || reveals_nothing(tx, row, item)?)
 }
 
-/// Whether the item repeats all of a record's values, and the record has no history. Any other
-/// record about nobody could belong to another customer who has not paired.
+/// Whether assigning this record to the item's customer would show them nothing beyond the item:
+/// the item repeats all the record's values, and the record has no history. Any other record about
+/// nobody could belong to another customer who has not paired.
 fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let path = row.path();
     for field in &row.fields {
@@ -582,8 +593,9 @@ fn was_all_imported(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreRe
     Ok(!digests.is_empty() && compared.all(|(_, value)| digests.contains_value(tx, value)))
 }
 
-/// Whether the item matches a record without stored identities: one that was typed, or imported by
-/// an older program.
+/// Whether a stored record at the item's proposed path describes the same thing, judged by its
+/// values. They must share a distinguishing value, such as an email address, and must not have
+/// different identifiers. It serves records without stored identities, such as typed ones.
 fn could_be_same(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let Some(schema) = Schema::for_kind(&row.kind).filter(|schema| !schema.key.is_empty()) else {
         // Ids of this kind come from the record's content, so an equal id is a match.

@@ -38,7 +38,9 @@ pub(super) fn is_other_payment(
     }
 }
 
-/// Like [`is_other_payment`], for a row that was read already.
+/// Whether the imported item is a different payment from the stored `row`, and not an update of it.
+/// It is if the dates are more than [`BOOKED_WITHIN_DAYS`] apart, if both amount and payee differ,
+/// or if its identifier is a small counter that a later download seems to have reused.
 pub(super) fn is_other_payment_than(
     tx: &Tx<'_>,
     row: &RecordRow,
@@ -110,6 +112,7 @@ fn load_payees(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<(
     Ok((String::new(), String::new()))
 }
 
+/// The number of days between two dates. `None` if they differ and either is not a date.
 fn days_apart(one: &Value, other: &Value) -> Option<u64> {
     if one == other {
         return Some(0);
@@ -128,6 +131,7 @@ fn is_counter(identifier: &str) -> bool {
         .is_some_and(|number| number < COUNTER_MAX)
 }
 
+/// Whether a payment's text, in lower case, says that it is not booked yet.
 fn is_pending(text: &str) -> bool {
     text.split(|letter: char| !letter.is_alphabetic())
         .any(|word| matches!(word, "pending" | "hold" | "authorization"))

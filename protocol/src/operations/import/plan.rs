@@ -5,8 +5,8 @@
 //! through them in the store's order:
 //!
 //! 1. It checks which of the proposed records exist.
-//! 2. It looks up all marks. An item is [`PlannedRecord`] if matching could only give it the record
-//!    that it proposes.
+//! 2. It looks up all marks, which are the items' hashed identities. An item is *settled*, and gets
+//!    a [`PlannedRecord`], if matching could only give it the record that it proposes.
 //! 3. It stores the marks that settled items lack. A mark without its record counts as unknown, so
 //!    an import that is interrupted from here on is simply repeated.
 //!
@@ -36,7 +36,7 @@ use crate::{
     },
 };
 
-/// The plan of one file. It is filled by [`TagItems`], [sorted](Self::sorted), and run until it [is
+/// The plan of one file. It is filled by [`TagItems`], [sorted](Self::sort), and run until it [is
 /// ready](Self::is_ready).
 #[derive(Debug, Default)]
 pub struct Plan {
@@ -72,6 +72,7 @@ struct Item {
     needs_matching: bool,
 }
 
+/// One hashed identity of an item, as the identity index stores it.
 #[derive(Debug)]
 struct Mark {
     tag: [u8; 16],
@@ -161,8 +162,9 @@ impl Plan {
         self.stage == Stage::Ready
     }
 
-    /// The indexes of the items in the order in which they are to be imported, each with what is
-    /// settled about it.
+    /// The indexes of the file's items in the order in which to import them. Items whose record the
+    /// plan has determined come first, each with that record. The others have `None`, and need
+    /// normal matching.
     #[must_use]
     pub fn into_order(self) -> Vec<(u32, Option<PlannedRecord>)> {
         let Self {
@@ -189,7 +191,9 @@ impl Plan {
         ordered
     }
 
-    /// Adds an item with its tags and marks.
+    /// Adds the file's next item to the plan, with the tag of its proposed record and its hashed
+    /// identities (marks). It flags the item for normal matching if the plan cannot determine its
+    /// record.
     fn add_item(
         &mut self,
         tx: &Tx<'_>,
@@ -250,8 +254,8 @@ impl Plan {
         Ok(())
     }
 
-    /// Looks up one mark. If it could lead its item to any record but the proposed one, the item
-    /// needs matching.
+    /// Looks up the hashed identity at this position of `marks` in the identity index. If it could
+    /// lead its item to any record but the proposed one, flags the item for normal matching.
     fn look_up_mark(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
         let proposed = self.proposed_target(position);
         let mark = &mut self.marks[position];
@@ -271,7 +275,8 @@ impl Plan {
         Ok(())
     }
 
-    /// Stores one mark of a settled item, unless the store has it already.
+    /// Adds the hashed identity at this position of `marks` to the identity index. It is skipped if
+    /// it is only for lookups, is stored already, or belongs to an item that needs normal matching.
     fn store_mark(&self, tx: &mut Tx<'_>, position: usize) -> StoreResult<()> {
         let mark = &self.marks[position];
         if !mark.is_to_be_stored || mark.is_stored || self.items[mark.item as usize].needs_matching
@@ -281,7 +286,8 @@ impl Plan {
         identities::insert(tx, mark.tag, self.proposed_target(position))
     }
 
-    /// What a mark leads to once its item is imported as it proposes.
+    /// The entry of the identity index for the mark at this position, if its item is imported into
+    /// the record that it proposes.
     fn proposed_target(&self, position: usize) -> IndexedRecord {
         let item = &self.items[self.marks[position].item as usize];
         IndexedRecord {

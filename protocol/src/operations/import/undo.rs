@@ -302,7 +302,8 @@ struct Revert<'a> {
     former: Option<FieldRow>,
 }
 
-/// The changes to a record that nothing has superseded since the import.
+/// The import's field changes to this record that can still be undone, because nothing has changed
+/// the field since and its former version is still stored.
 fn find_reverts<'a>(
     tx: &Tx<'_>,
     page: &UndoPage,
@@ -489,7 +490,8 @@ impl Undoing {
         Ok(true)
     }
 
-    /// Removes one field, or the whole record, and notes it for its holders.
+    /// Removes one field, or the whole record if `field` is `None`, and adds the removal to those
+    /// that the holders of grants are told about.
     fn remove(
         &mut self,
         tx: &mut Tx<'_>,

@@ -50,7 +50,8 @@ use crate::{
     },
 };
 
-/// An offer that is accepted, with what has to be recorded of it once the keys are replaced.
+/// A restored peer's offer of a new log that we accept, with what has to be recorded of it once the
+/// keys are replaced.
 pub(crate) struct Admitted {
     former: FormerKeys,
     /// The home whose keys the offer replaces.
@@ -59,9 +60,12 @@ pub(crate) struct Admitted {
     restore_key: Option<[u8; 32]>,
 }
 
-/// Decides on the offer of a new log, given its first entry. An offer that needs approval is
-/// recorded for our user. `is_connected` says whether the peer has a session under the present
-/// keys.
+/// Decides whether to accept the new log that a node offers when it claims to be our peer, restored
+/// from a backup. `first` is that log's first entry, and `is_connected` is whether the peer has a
+/// session under the current keys.
+///
+/// Returns the objection to send if the peer is still connected, or if our user has to approve the
+/// restore first. In that case the offer is stored for the user.
 pub(crate) fn judge_offer(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -139,10 +143,11 @@ pub(crate) fn judge_offer(
     }))
 }
 
-/// Decides on an offer while we are restored ourselves. It is always accepted, and `None` means
-/// that no pause follows.
+/// Decides on the peer's offer of a new log while we are restored ourselves. The offer is always
+/// accepted. Returns `None` if we trust its sender, and otherwise the value that starts a pause
+/// when it is applied.
 ///
-/// `first` is `None` if our backup already had this log.
+/// `first` is the log's first entry, or `None` if our backup already had this log.
 pub(crate) fn judge_offer_while_restored(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -168,8 +173,9 @@ pub(crate) fn judge_offer_while_restored(
     }))
 }
 
-/// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an
-/// entry that is newer than its backup.
+/// Dates a restored peer's backup by the last entry of ours that it acknowledges, and returns when
+/// we wrote that entry. Returns `None` if we have no such entry with that hash. The claimant cannot
+/// know the hash of an entry that is newer than its backup.
 fn verified_backup_time(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -203,8 +209,11 @@ fn queue_for_approval(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: W
 }
 
 impl Admitted {
-    /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry
-    /// of the new log is applied.
+    /// Records an accepted restore of the peer. It stores the replaced keys and starts the pause in
+    /// which the peer gets no values, unless our user approved the restore. If two nodes claimed to
+    /// be the peer, it unfreezes the relationship instead.
+    ///
+    /// Call it after the keys are replaced, and before any entry of the new log is applied.
     pub(crate) fn apply(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
         let follows_another = !self.former.homes.is_empty();
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
@@ -235,7 +244,8 @@ impl Admitted {
     }
 }
 
-/// Approves the waiting offer. It takes effect when the peer next repeats it.
+/// Records our user's approval of the peer's restore that waits for it. It takes effect when the
+/// peer next offers its new log.
 pub(crate) fn approve_waiting_offer(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -251,7 +261,8 @@ pub(crate) fn approve_waiting_offer(
     Ok(())
 }
 
-/// Ends the pause, if there is one. Returns whether there was.
+/// Ends the pause that followed the peer's restore, tells the peer, and sends the parcels and
+/// messages that were held back. Returns whether a pause was ended.
 pub(crate) fn lift_pause(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
     if !relationship.may_notify() || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
@@ -317,7 +328,9 @@ pub(crate) fn freeze_as_contested(
     Ok(())
 }
 
-/// Handles the peer's reason for not serving our session.
+/// Handles the peer's reason for not serving our session. If a restored copy has replaced us,
+/// freezes the relationship. If we are that copy and are not accepted yet, stores the reason to
+/// show to the user.
 pub(crate) fn on_objection(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -374,6 +387,8 @@ impl EntryHandler for Doubt {
         Ok(Some(()))
     }
 
+    /// Stores what the peer reports about its doubt of our identity, and reacts: while it doubts
+    /// us, revocations have to go as recalls.
     fn apply(
         entry: &Authorized<Self>,
         (): (),

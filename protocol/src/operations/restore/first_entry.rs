@@ -23,7 +23,8 @@ use crate::{
     },
 };
 
-/// Begins the log of a restored home. A company signs it with the key of this restore.
+/// Writes the first entry of a restored home's new log: the statement of what is open. A company
+/// adds a proof that is signed with `signer`, the key of this restore.
 pub(super) fn write_restored(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -44,8 +45,9 @@ pub(super) fn write_restored(
     write_statement(tx, peer, statement, Extras::from_option(proof.as_ref()))
 }
 
-/// Begins the log that answers a peer's restore. Its signature shows that we are not restored
-/// ourselves.
+/// Writes the first entry of the log that we begin in answer to a peer's restore: our statement of
+/// what is open. It adds a proof signed with our live key, which is in no backup, to show that we
+/// were not restored ourselves.
 pub(super) fn write_answer(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -108,7 +110,9 @@ impl FirstEntry {
     }
 }
 
-/// Adopts the live key that the peer's present log begins with, once we believe its writer.
+/// Takes over the peer's new live key from the first entry of its current log. The live key is in
+/// no backup, and signs for the running home. Call this only once the restored peer is trusted. The
+/// caller saves the relationship.
 pub(super) fn adopt_live_key(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
     if let Some(extras) = load_first_extras(tx, peer)? {
         peer.their_live = extras.get();
@@ -116,8 +120,8 @@ pub(super) fn adopt_live_key(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResul
     Ok(())
 }
 
-/// Whether the peer's present log begins with another live key than that of the last home that we
-/// believed.
+/// Whether the first entry of the peer's current log announces a live key other than the one that
+/// we trust. That shows a restored home that we have not accepted as genuine yet.
 pub(crate) fn names_another_live_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let extras = load_first_extras(tx, peer)?;
     Ok(extras.is_some_and(|extras| extras.get() != peer.their_live))

@@ -17,7 +17,8 @@ use crate::{
     wire::body::Acknowledged,
 };
 
-/// The homes that a peer's recent restores replaced, oldest first.
+/// The keys of the homes that a peer's recent restores replaced, oldest first. The row is created
+/// when we accept a restore of the peer, and deleted when its last keys expire.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct FormerKeys {
     pub(crate) homes: Vec<FormerHome>,
@@ -47,6 +48,7 @@ impl FormerHome {
             .iter()
             .map(KeySet::duplicate)
             .collect();
+        // `false` sorts first, so the set that our hellos used leads.
         sets.sort_by_key(|set| set.generation != relationship.hello_generation);
         Self {
             sets,

@@ -29,6 +29,8 @@ pub(crate) enum ResumeStatus {
 }
 
 impl ResumeStatus {
+    /// Works out whether our gifts and grants to this customer resume by themselves after our
+    /// restore.
     pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         if peer.state != PeerState::Restored {
             return Ok(Self::Manual);
@@ -45,9 +47,10 @@ impl ResumeStatus {
     }
 }
 
-/// Whether a restored company leaves this customer to its owner, even if it gives her nothing yet.
-/// A thief's statement ends the gifts that his backup does not know, and the next invoice would
-/// make them again.
+/// Whether a restored company must resume sharing with this customer by hand, even if it gives them
+/// nothing yet. That is so if the customer may be a thief with a backup: they were in doubt when
+/// our backup was made, or were restored themselves. A thief's statement ends the gifts that the
+/// stolen backup does not know, and the next invoice would make them again.
 pub(super) fn needs_manual_resume(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     if Unreviewed::load_or_default(tx)?.sharing == SharingReview::ByHand {
         return Ok(false);
@@ -57,8 +60,9 @@ pub(super) fn needs_manual_resume(tx: &Tx<'_>, peer: &Relationship) -> StoreResu
     Ok(was_doubted || !answers_our_restore(tx, peer)?)
 }
 
-/// Whether the peer began its log because of ours. One that comes from a backup itself began it
-/// without knowing ours.
+/// Whether the peer began its current log in answer to our restore, which its first entry shows by
+/// acknowledging our current log. A peer that was itself restored began its log without knowing
+/// ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let own_log = log::load_own(tx, peer)?.log;
     let first = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)?;

@@ -33,7 +33,8 @@ use crate::{
     },
 };
 
-/// Whether both new logs have their first entries, and the peer's is a statement.
+/// Whether, after a restore, our new log has its first entry and the peer's has its statement of
+/// open cases.
 pub(crate) fn have_both_logs_begun(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(load_peer_statement(tx, relationship)?.is_some()
         && log::load_own(tx, relationship)?.next_sequence > 1)
@@ -85,7 +86,9 @@ fn is_lending_to(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> 
     Ok(grants.iter().any(|grant| grant.is_lending(tx.wall())))
 }
 
-/// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
+/// Ends the suspension of a relationship after our restore. Its active grants get fresh keys and
+/// all their values are resent, and so are the parcels and messages that were held back. Returns
+/// those grants.
 pub(crate) fn resume_grants(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -107,8 +110,8 @@ pub(crate) fn resume_grants(
     Ok(resumed_grants)
 }
 
-/// Adopts the peer's new live key and mailboxes. Of a doubted peer, only mailboxes at the markets
-/// that we already use count.
+/// Stores the live key and the market boxes that the peer announced in the first entry of its new
+/// log. While its identity is in doubt, only boxes at markets that we already use are taken.
 fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
     if let Some(BoxList(mut mailboxes)) = extras.get() {
         if peer.is_doubted() {
@@ -136,6 +139,9 @@ impl EntryHandler for Resumed {
         Ok(Some(()))
     }
 
+    /// Applies the first entry of the peer's new log after a restore: takes over its capabilities,
+    /// used sweeps, live key and boxes, and reconciles the open cases. A restored company then
+    /// resumes its grants to this customer, if its review allows that.
     fn apply(
         entry: &Authorized<Self>,
         (): (),

@@ -49,13 +49,16 @@ impl Coded for RecordHeader {}
 /// A field's name, value and source.
 type Field = (FieldName, Value, String);
 
+/// Whether all shards share this record: it is about everybody, or it is about nobody and is the
+/// company's terms or its own contact.
 fn is_shared(record: &RecordPath, subject: RecordSubject) -> bool {
     let is_own =
         record.kind.as_str() == TERMS || (record.kind.as_str(), record.id.as_str()) == OWN_CONTACT;
     subject == RecordSubject::Everybody || (subject == RecordSubject::Nobody && is_own)
 }
 
-/// Notes the records of this step that are shared, or were before it.
+/// Adds to the step's changed shared items each record that it changed and that is shared, or was
+/// before the step.
 pub(super) fn note_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     for change in &tx.changed_records {
         if let RecordChange::Record(record) = change

@@ -30,8 +30,8 @@ const ROUTINE: [&str; 6] = [
     "log-rekey",
 ];
 
-/// The size of the end of what one side has written. An entry counts [`ENTRY_BYTES`] and its body,
-/// so the end has about 300 usual entries, or two of the largest reports of use.
+/// How much of the end of a side's log is read. Each entry counts as [`ENTRY_BYTES`] plus its body,
+/// so this is about 300 usual entries, or two of the largest reports of use.
 const TAIL_BYTES: usize = 64 * 1_024;
 const ENTRY_BYTES: usize = 128;
 
@@ -223,7 +223,8 @@ struct Unread {
 }
 
 impl Unread {
-    /// Loads an entry of a log, if it is stored.
+    /// Adds the entry at `sequence` of this log to the unread ones, if it is stored. `index`
+    /// identifies the log.
     fn push(
         &mut self,
         tx: &Tx<'_>,
@@ -238,7 +239,8 @@ impl Unread {
         Ok(())
     }
 
-    /// Takes the newest entry of all, with its log and its sequence.
+    /// Removes and returns the newest unread entry of all logs, as the log's index, the sequence
+    /// and the body.
     fn pop_newest(&mut self) -> Option<(usize, u64, WireBody)> {
         let (_, index, sequence) = self.heap.pop()?;
         Some((index, sequence, self.bodies.remove(&index)?))

@@ -124,8 +124,8 @@ impl<L: Stepwise> Task for ReadPart<L> {
     }
 }
 
-/// The next customers who have a row in one of these tables, and the last of them if more may
-/// follow.
+/// The next customers after `after` who have a row in one of these tables. The second value is the
+/// cursor for the next call, or `None` if no customers are left.
 fn next_customers(
     tx: &Tx<'_>,
     tables: &[Table],
@@ -239,7 +239,7 @@ impl Stepwise for Access {
     }
 }
 
-/// The asks, as [`super::Asks`] chooses them.
+/// The asks, as [`super::ListAsks`] chooses them.
 #[derive(Clone, Debug)]
 pub struct Asks {
     /// Only the asks to us, or only ours. `None` lists both.
@@ -311,7 +311,7 @@ impl Stepwise for Log {
     }
 }
 
-/// So many of each customer's newest entries, as [`super::Latest`] chooses them.
+/// Up to this many of each customer's newest entries, as [`super::ListLatestEntries`] chooses them.
 #[derive(Clone, Debug)]
 pub struct Latest(pub usize);
 

@@ -196,7 +196,7 @@ impl Task for ListUses {
     }
 }
 
-/// Lists the grants under which a field is or was lent, as [`super::access`] does.
+/// Lists the grants under which a field is or was lent, as [`super::field_access`] does.
 #[derive(Debug)]
 pub struct AccessField {
     /// The field.

@@ -12,7 +12,9 @@ use crate::{
     },
 };
 
-/// The notice about a peer, if there is one. `given` are its open grants from us.
+/// Builds the warning that a company has repeatedly denied knowing us, for example because it was
+/// restored from a backup older than our pairing. `None` if it has not. `given` are our open grants
+/// to it.
 pub(super) fn build_notice(
     tx: &Tx<'_>,
     peer: &Relationship,

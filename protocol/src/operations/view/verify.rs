@@ -161,6 +161,7 @@ pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
     Ok(())
 }
 
+/// The arguments that name one log entry in the message about a problem.
 fn entry_location(peer: &Relationship, log: LogId, sequence: u64) -> Vec<(&'static str, String)> {
     message_arguments(&peer.petname, log.to_string(), sequence.to_string())
 }
@@ -180,6 +181,7 @@ fn check_entry(
     key: &VerifyKey,
 ) -> Option<&'static str> {
     let part_key = |part| Key::entry(relationship.id.scope(log), sequence, part);
+    // The row holds the header and its signature of 64 bytes.
     let stored = match tx.get_raw(&part_key(EntryPart::Header)) {
         Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
         _ => return Some("verify-missing"),

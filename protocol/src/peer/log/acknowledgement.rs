@@ -29,7 +29,9 @@ pub enum AckVerdict {
     Invalid,
 }
 
-/// The signed header of the peer's newest entry that we have. It goes with our `have`.
+/// The signed header of the peer's newest entry that we have, or no bytes if there is none. We send
+/// it with our acknowledgement (`have`), so that an older copy of the peer's home can see that it
+/// really signed that entry.
 pub fn load_proof(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -43,7 +45,9 @@ pub fn load_proof(
     Ok(tx.get_raw(&newest)?.unwrap_or_default())
 }
 
-/// Checks a `have`. The proof is read only if our own log does not confirm it.
+/// Checks a peer's claim (`have`) that it holds our log up to some entry. If our log lacks that
+/// entry, `proof`, the entry's signed header, decides whether we are an older copy or the claim is
+/// false.
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it names a log that is not ours.
@@ -68,7 +72,8 @@ pub fn check_have(
     })
 }
 
-/// The entry that a proof shows, if we signed it.
+/// Verifies a signed header that the peer presents as ours, and returns the position of its entry.
+/// `None` if we did not sign it.
 fn verify_proof(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
     let (bytes, signature) = proof.split_first_chunk::<{ Header::BYTES }>()?;
     relationship
@@ -105,7 +110,8 @@ fn is_in_own_log(
     Ok(hash == acknowledged.hash)
 }
 
-/// Records a true `have`, and drops the payloads that it covers. Returns whether it advanced.
+/// Records that the peer has our log up to the sequence `through`, and deletes the payloads of
+/// those entries. The caller has verified the claim. Returns whether that is further than before.
 pub(crate) fn acknowledge(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -128,8 +134,12 @@ pub(crate) fn acknowledge(
     Ok(true)
 }
 
-/// Checks the acknowledgement in the peer's next entry. Returns the position that later entries
-/// must not fall below.
+/// Checks the acknowledgement of our log that the peer's next entry contains. Returns the log and
+/// sequence that later entries must not fall below, or `None` if the peer has acknowledged nothing
+/// yet.
+///
+/// # Errors
+/// `StepError::Misbehaved` if it names an entry that is not in our log, or goes back.
 pub(super) fn check_signed(
     tx: &Tx<'_>,
     relationship: &Relationship,

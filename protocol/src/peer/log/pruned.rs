@@ -30,6 +30,7 @@ pub(crate) struct LogStart {
 impl Coded for LogStart {}
 
 impl LogStart {
+    /// Reads where a log's complete part begins. A log that was never pruned begins at sequence 1.
     pub(crate) fn load_or_default(tx: &Tx<'_>, log: Scoped<LogId>) -> StoreResult<Self> {
         Ok(tx.get(&Key::log_start(log))?.unwrap_or(Self {
             sequence: 1,
@@ -92,6 +93,7 @@ pub(crate) fn prune(
     Ok(())
 }
 
+/// The keys of all rows of one entry: its header, its body, its payload and the key of its body.
 fn entry_row_keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
     [
         Key::entry(log, sequence, EntryPart::Header),

@@ -51,7 +51,8 @@ const RETRIES_RATE: Rate = Rate {
 /// How long after its invitation was used a choice is checked, in case the pairing broke.
 const CHECK_AFTER_USE: Duration = Duration::from_secs(60);
 
-/// Schedules a check of the wish soon after its invitation was used.
+/// If this invitation was made for the seller of a chosen offer, schedules a check of that wish
+/// soon after the invitation's use, in case the pairing breaks off.
 pub(super) fn schedule_wish_check(tx: &mut Tx<'_>, row: &InvitationRow) {
     if let Some(awaited) = &row.awaited_seller {
         Deadline::without_relationship(WISH).schedule(
@@ -72,8 +73,9 @@ pub(super) struct Choices {
     retries: TokenBucket,
 }
 
-/// Whether a scanner with this profile may learn ours. An invitation that no choice made admits
-/// anybody.
+/// Whether a scanner with this profile may pair by our invitation, and so learn our profile. An
+/// invitation for the seller of a chosen offer admits only a company that proves the seller's
+/// domain and key. Any other admits anybody.
 pub(super) fn admits_scanner(
     tx: &Tx<'_>,
     id: InvitationId,
@@ -97,8 +99,9 @@ pub(super) fn admits_scanner(
         && proof.is_signed_for(transcript, Role::Scanner))
 }
 
-/// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses
-/// its beginning, since its end says whose it is.
+/// The petname for the seller that this invitation awaits, which is its domain. `None` for an
+/// ordinary invitation. The seller must not pick its own name, since no person watches this
+/// pairing. A long domain loses its beginning, since its end says whose it is.
 pub(super) fn seller_petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
     let Some(awaited) = row.as_ref().and_then(|row| row.awaited_seller.as_ref()) else {
@@ -124,8 +127,8 @@ pub(crate) fn invitation_progress(
 }
 
 impl Pairings {
-    /// Opens an invitation for a seller, with boxes at these markets of the seller. Returns its raw
-    /// bytes too.
+    /// Opens an invitation that only the seller of a chosen offer can use, with boxes at these
+    /// markets of the seller. Returns its id and its encoded bytes.
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
@@ -153,7 +156,9 @@ impl Pairings {
         Ok((id, row.raw.clone()))
     }
 
-    /// Accepts the invitation of a choice, and returns it for dialling. Otherwise says why not.
+    /// Begins a seller's pairing by the invitation in a person's choice of an offer. Returns the
+    /// pairing's id and the invitation to dial. The inner `Err` is the status to report if nothing
+    /// is to be dialled now: the pairing is under way or rate-limited, is complete, or has failed.
     pub(crate) fn accept_choice(
         &mut self,
         tx: &mut Tx<'_>,
@@ -200,8 +205,8 @@ impl Pairings {
         }
     }
 
-    /// The new relationship of a seller's pairing and its link, once the person has answered with a
-    /// profile.
+    /// The new relationship and the link of a pairing that the choice of an offer began, once its
+    /// handshake is finished. `None` for any other pairing or stage.
     pub(crate) fn choosing_customer(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
         let pairing = self.pairings.get(id)?;
         if !pairing.by_offer || pairing.stage != PairingStage::Comparing {

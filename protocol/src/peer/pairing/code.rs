@@ -43,7 +43,9 @@ pub(crate) struct CodeRow {
     pub(crate) created_at: Timestamp,
     pub(super) is_withdrawn: bool,
     pub(crate) ask: Option<Box<PlannedAsk>>,
+    /// Whether its addresses are the company's front, which no node gives out as its own.
     pub(crate) is_front: bool,
+    /// The URL to which its QR code links.
     pub(crate) app: Option<String>,
 }
 
@@ -107,7 +109,8 @@ impl CodeRow {
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
-    /// Exactly these addresses, and the counter's boxes.
+    /// The ways to reach us that a code lists: exactly these addresses, and the counter's market
+    /// boxes.
     fn ways_with_addresses(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
         let (mut ways, _) = InvitationBoxes::prepare_ways(tx, multiaddrs)?;
         ways.addresses = multiaddrs
@@ -117,7 +120,8 @@ impl CodeRow {
         Ok(ways)
     }
 
-    /// Stores a code with a fresh key, unless it would name no way.
+    /// Stores a code with a fresh key. `None` if `ways` has neither an address nor a box, or can't
+    /// be encoded in a code.
     fn create(
         tx: &mut Tx<'_>,
         ways: Ways,

@@ -57,7 +57,8 @@ const HANDSHAKES_THROUGH_MARKETS: Rate = Rate {
     every: Duration::from_secs(300),
 };
 
-/// The fewest new boxes a day that any of our markets allows. As a task, it stores that.
+/// The fewest new boxes a day that any of our markets allows. Running it as a task stores that
+/// number.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoxesADay(pub u64);
 
@@ -68,8 +69,8 @@ impl BoxesADay {
         Key::meta("boxes-a-day")
     }
 
-    /// The handshakes through markets that fit into it. A market can claim any number, so the rate
-    /// has a bound.
+    /// The rate limit of the counter's handshakes through markets, scaled by the number of new
+    /// boxes a day that our markets allow. A market can claim any number, so the scale has a bound.
     fn handshake_rate(tx: &Tx<'_>) -> StoreResult<Rate> {
         let Self(boxes) = tx.get(&Self::key())?.unwrap_or_default();
         let scale = u32::try_from(boxes / BOXES_A_DAY)
@@ -110,7 +111,8 @@ pub(super) struct CounterLimiter {
 }
 
 impl CounterLimiter {
-    /// Counts a fetch over this link, and returns whether the limits allow it.
+    /// Counts a scanner's request for an invitation over this link, and returns whether the rate
+    /// limits allow it.
     fn admit_fetch(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
         if self.is_closed {
             return Ok(false);
@@ -142,7 +144,9 @@ impl CounterLimiter {
         Ok(true)
     }
 
-    /// Counts a handshake that is about to become a relationship, and returns whether it may.
+    /// Counts a handshake by a counter code that is about to become a relationship, and returns
+    /// whether the rate limit allows it. Only those through a market are limited here, since each
+    /// costs a new box.
     pub(super) fn admit_handshake(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
         if !link.is_through_market() {
             return Ok(true);
@@ -165,7 +169,9 @@ impl Pairings {
         self.counter.is_closed = is_low;
     }
 
-    /// Answers a `Fetch`. `None` refuses it without an answer.
+    /// Answers a scanner of a counter code who requests an invitation. It issues one that lives
+    /// only in memory, or says that the code is unknown or withdrawn, or that the counter is busy.
+    /// `None` refuses the request without an answer.
     pub(super) fn on_fetch(
         &mut self,
         tx: &mut Tx<'_>,

@@ -118,8 +118,8 @@ impl Scanned {
         }
     }
 
-    /// The boxes at which this platform calls its maker. It needs none if it can dial an address
-    /// that is open to all.
+    /// The market boxes at which a node on this platform calls the maker of the invitation or code.
+    /// There are none if it can dial an address that is open to all.
     #[must_use]
     pub fn boxes_for(&self, platform: Platform) -> Vec<BoxAddress> {
         if any_is_open_to_all(&self.addresses_for(platform)) {
@@ -210,8 +210,9 @@ pub fn parse_scanned(text: &str) -> Result<Scanned, Refusal> {
     })
 }
 
-/// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the
-/// scanner may be able to use only one of them. If that gives only one, the next address is added.
+/// Picks the addresses that an invitation or a code lists: the first host name, IPv4 and IPv6
+/// address of each transport, since the scanner may be able to use only one of them. If that gives
+/// only one, the next address is added.
 pub(super) fn pick_addresses(addresses: &[String]) -> Vec<DialAddress> {
     let class = |address: &DialAddress| (discriminant(&address.host), address.transport);
     let mut chosen = Vec::new();

@@ -63,8 +63,9 @@ pub(super) struct InvitationBoxes {
 impl Coded for InvitationBoxes {}
 
 impl InvitationBoxes {
-    /// The ways that a new invitation or code names. A person's boxes come with them, and are not
-    /// open yet.
+    /// The addresses and market boxes that a new invitation or code lists. For a person, it also
+    /// returns the new boxes, which the caller has to open. A company uses its counter's boxes,
+    /// which are opened here if they don't exist yet.
     pub(super) fn prepare_ways(
         tx: &mut Tx<'_>,
         addresses: &[String],
@@ -132,7 +133,8 @@ impl InvitationBoxes {
             .collect()
     }
 
-    /// Stores it, and opens and closes what differs from `before`.
+    /// Stores the row under `id`, and opens and closes boxes where its markets differ from
+    /// `before`.
     fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess]) {
         self.move_boxes(tx, id, before, &self.markets);
         tx.put(&Key::pairing_boxes(id), self);
@@ -170,12 +172,14 @@ impl InvitationBoxes {
     }
 }
 
-/// A person's invitations whose boxes are open, each with its expiry for as long as it can be used.
+/// A person's invitations whose market boxes are open. Each has its expiry, or `None` once it is
+/// used, cancelled or expired. An entry is removed when its boxes are closed.
 #[derive(Default)]
 pub(super) struct OpenInvitationBoxes(BTreeMap<InvitationId, Option<Timestamp>>);
 
 impl OpenInvitationBoxes {
-    /// Opens the boxes of an earlier run again, and closes those whose invitation is spent.
+    /// Opens the market boxes of the counter and of usable invitations again at the start. Those of
+    /// invitations that are used, cancelled or expired are closed.
     pub(super) fn reopen(tx: &mut Tx<'_>) -> StoreResult<Self> {
         let mut expiries = BTreeMap::new();
         for (id, entrance) in InvitationBoxes::load_all(tx)? {
@@ -215,7 +219,8 @@ impl OpenInvitationBoxes {
         }
     }
 
-    /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
+    /// Closes the market boxes of invitations that are used, cancelled or expired, unless they are
+    /// still in use.
     pub(super) fn close_spent(
         &mut self,
         tx: &mut Tx<'_>,
@@ -238,6 +243,7 @@ impl OpenInvitationBoxes {
         Ok(())
     }
 
+    /// When the next unused invitation with open boxes expires.
     pub(super) fn next_expiry(&self) -> Option<Timestamp> {
         self.0.values().flatten().copied().min()
     }
@@ -311,7 +317,8 @@ impl CounterGeneration {
         tx.get(&Self::key())
     }
 
-    /// Gives this shard's counter new boxes, unless it has done so for this generation.
+    /// Gives this shard's counter new market boxes, unless it has done so for this generation. The
+    /// present boxes stay open as the former counter, and the ones before them are closed.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::load(tx)?.as_ref() == Some(&self) {
             return Ok(());

@@ -89,7 +89,8 @@ impl InvitationIndex {
         self.open.remove(&(expires, id));
     }
 
-    /// How many invitations can still be used.
+    /// How many invitations can still be used. It drops the expired ones from the set of open
+    /// invitations.
     pub(super) fn count_open(&mut self, now: Timestamp) -> usize {
         while self
             .open
@@ -123,7 +124,9 @@ impl InvitationIndex {
         }
     }
 
-    /// Searches for the invitation of a first message that names none, newest first.
+    /// Searches for the invitation of a first handshake message that names none, by trying the
+    /// stored ones, newest first. Beyond the newest few, the trials are rate-limited, so it may
+    /// give up early.
     pub(super) fn search(
         &mut self,
         tx: &Tx<'_>,
@@ -144,7 +147,8 @@ impl InvitationIndex {
 /// The invitation that a genuine first message belongs to.
 pub(super) type MatchedInvitation = (InvitationId, InvitationRow, Invitation);
 
-/// The id that an invitation of this name gets now.
+/// The id for an invitation with this name: a keyed hash of the name, whose last byte is our
+/// shard's number if we are a shard.
 pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> {
     shared::with_shard_byte(tx, tx.invitation_tag(name).into())
 }
@@ -157,7 +161,8 @@ pub(super) fn find_id_by_name(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Optio
     Ok(rows.first().map(|(key, _)| key.invitation_id()))
 }
 
-/// Returns an invitation if the first message was made by somebody who holds it.
+/// Returns the stored invitation `id`, with its row, if the first handshake message `noise` was
+/// made by somebody who holds that invitation.
 pub(super) fn match_first_message(
     tx: &Tx<'_>,
     id: InvitationId,

@@ -285,7 +285,9 @@ impl Pairings {
         Ok(Some(PairAnswer::Failed))
     }
 
-    /// Handles the first message. This is the only place where an invitation is used up.
+    /// Handles the first handshake message of a scanner. `name` names its invitation, unless the
+    /// scanner is of an older release. `None` refuses the request without an answer, if it is over
+    /// the rate limit or fits no invitation. This is the only place where an invitation is used up.
     fn on_first(
         &mut self,
         tx: &mut Tx<'_>,
@@ -297,8 +299,8 @@ impl Pairings {
             Some(name) => Some(invitation_index::id_for(tx, name)?),
             None => None,
         };
-        // The counter has limited this attempt already, so a flood of first messages must not hold
-        // it up.
+        // An invitation that the counter issued is in memory only. The counter has limited this
+        // attempt already, so a flood of first messages must not hold it up.
         if let Some(id) = named_id
             && let Some(pairing) = self.pairings.get_mut(id)
             && pairing.link == Some(link)
@@ -351,7 +353,8 @@ impl Pairings {
         self.answer_first(tx, (id, link), &invitation, secrets, noise)
     }
 
-    /// Begins the attempt of a genuine first message, and answers it.
+    /// Starts the inviter's handshake with a genuine first message, and answers with message 2 and
+    /// a new random id for this attempt.
     fn answer_first(
         &mut self,
         tx: &mut Tx<'_>,
@@ -399,7 +402,7 @@ impl Pairings {
         Ok(true)
     }
 
-    /// All invitations that are known.
+    /// The views of all stored invitations in any state, ordered by expiry.
     pub fn list_invitations(&self, tx: &Tx<'_>) -> StoreResult<Vec<InvitationView>> {
         let mut views = Vec::new();
         for (key, row) in tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))? {

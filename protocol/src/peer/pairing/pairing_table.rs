@@ -19,6 +19,7 @@ pub(super) struct PairingTable {
     deadlines: BTreeSet<(Duration, InvitationId)>,
     links: BTreeSet<(Link, InvitationId)>,
     relationships: BTreeMap<RelationshipId, InvitationId>,
+    /// How many of the indexed pairings count towards each limit.
     loads: BTreeMap<PairingQuota, usize>,
 }
 
@@ -28,6 +29,8 @@ impl PairingTable {
         self.all.entry(id).insert_entry(pairing).into_mut()
     }
 
+    /// Returns a pairing for changing. It leaves the indexes until another one is accessed in this
+    /// way, and is then indexed with its new values.
     pub(super) fn get_mut(&mut self, id: InvitationId) -> Option<&mut Pairing> {
         self.check_out(id);
         self.all.get_mut(&id)
@@ -38,7 +41,8 @@ impl PairingTable {
         self.all.remove(&id);
     }
 
-    /// Puts the pairing that is checked out back into the indexes, and takes this one out.
+    /// Takes this pairing out of the indexes, so that it can be changed, and puts the one that was
+    /// taken out before back in.
     fn check_out(&mut self, id: InvitationId) {
         if let Some(previous) = self.checked_out.replace(id) {
             self.add_to_indexes(previous);
@@ -84,6 +88,7 @@ impl PairingTable {
         Some((id, self.all.get(&id)?))
     }
 
+    /// The pairing that was last accessed for changing, and that is therefore in no index.
     fn checked_out(&self) -> Option<(InvitationId, &Pairing)> {
         self.entry(self.checked_out?)
     }

@@ -17,8 +17,9 @@ pub(crate) struct Redial {
 }
 
 impl Pairings {
-    /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a
-    /// try is left.
+    /// Handles a scanner's failed dial or request. If the pairing is by a counter code and has a
+    /// try left, another dial is queued. Otherwise it ends. A pairing that has shown its words is
+    /// not affected.
     pub fn on_unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return;
@@ -49,8 +50,9 @@ impl Pairings {
         self.outbound_ids.retain(|_, owner| *owner != id);
     }
 
-    /// Handles an unsigned refusal of a counter code, which another node may not give. Returns
-    /// `false` if this pairing has no further tries.
+    /// Handles an unsigned refusal of a counter code. Another of the company's nodes may accept the
+    /// code, so this remembers the refusal and moves on to the next try, or ends the pairing if
+    /// none is left. Returns `false`, and does nothing, if this pairing makes no retries at all.
     pub(crate) fn retry_after_refusal(
         &mut self,
         tx: &mut Tx<'_>,

@@ -26,7 +26,7 @@ const RETRIES_MIN: usize = 4;
 /// What is left to try.
 pub(super) struct Retries {
     pub(super) code: CounterCode,
-    /// The addresses of each further dial, the next one last. They count once some node has
+    /// The addresses of each further dial, the next one last. They are used only once some node has
     /// connected.
     single_dials: Vec<Vec<String>>,
     /// The one repetition of a first dial that reached nobody. A code with boxes has had those as
@@ -40,8 +40,9 @@ pub(super) struct Retries {
 }
 
 impl Retries {
-    /// Also returns the addresses of the first dial. They begin with a host that `random_byte`
-    /// picks, so that the scanners of one code spread over its nodes.
+    /// Plans the tries for a counter code, and also returns the addresses of the first dial. Those
+    /// begin with a host that `random_byte` picks, so that the scanners of one code spread over its
+    /// nodes.
     pub(super) fn new(
         code: &CounterCode,
         random_byte: u8,
@@ -82,7 +83,7 @@ impl Retries {
         self.timeout(running)
     }
 
-    /// How long the present try may take: briefly, if another one is left.
+    /// How long the present try may take. The timeout is short if another try can follow it.
     pub(super) fn timeout(&self, running: Duration) -> Duration {
         let has_more = self.has_connected
             && !self.single_dials.is_empty()

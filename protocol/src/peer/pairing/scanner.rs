@@ -142,8 +142,9 @@ fn answer_fourth(
 }
 
 impl Pairings {
-    /// Accepts an invitation or a counter code, and returns it with the addresses to dial.
-    /// `connected_at` names a connected peer that has these addresses.
+    /// Begins a pairing as the scanner of the invitation or counter code in `text`. Returns the
+    /// pairing's id, what was scanned, and the addresses to dial. `connected_at` gives the petname
+    /// of a connected peer that has these addresses, so that we don't pair with it twice.
     ///
     /// # Errors
     /// `StepError::Refused` if the invitation is invalid, expired or our own, or if too many
@@ -184,8 +185,9 @@ impl Pairings {
         pairing.markets = scanned.markets_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = &scanned {
-            // A code is not used up, so its company need not learn of this. One with a box has
-            // private addresses, which many nodes share.
+            // A code is not used up, so we can refuse without contacting its company. That is
+            // not done if we would call through a market, since the code's addresses are then
+            // private ones, which many nodes share.
             if let Some(peer) = pairing.connected_as.take()
                 && pairing.markets.is_empty()
             {
@@ -209,8 +211,9 @@ impl Pairings {
         Ok((id, scanned, addresses))
     }
 
-    /// Starts over if a stranger answered at one of the addresses, as happens with private ones.
-    /// Returns the stranger's link, and what was scanned, whose boxes are to be dialled.
+    /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
+    /// as happens with private ones. Returns that link, and what was scanned, whose market boxes
+    /// are to be dialled. `None` if there are no boxes left to try.
     pub(crate) fn fall_back_to_boxes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -232,7 +235,8 @@ impl Pairings {
         Ok(Some((link, parse_scanned(&text)?)))
     }
 
-    /// Returns the first message, once the inviter's node is connected.
+    /// Handles the scanner's connection to the inviter. Returns the request to send: a `Fetch` for
+    /// a counter code, or else message 1 of the handshake.
     pub fn on_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -320,6 +324,7 @@ impl Pairings {
             }
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
                 if pairing.connected_as.is_some() =>
+            // We are connected with this inviter already, so the pairing is declined.
             {
                 let peer = pairing.connected_as.clone().unwrap_or_default();
                 self.end(tx, id, Refusal::ConnectedAlready { peer });

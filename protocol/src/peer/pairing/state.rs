@@ -69,7 +69,8 @@ pub(super) struct Pairing {
     pub(super) handshake: Handshake,
     /// The id that the inviter drew when the first message came.
     pub(super) attempt: Option<AttemptId>,
-    /// What stands for the attempt in our `Declined` and in theirs, once both sides have keys.
+    /// The tags that authenticate a `Declined`, ours first and then the peer's. They replace the
+    /// attempt's id once both sides have keys.
     pub(super) decline_tags: Option<[AttemptId; 2]>,
     pub(super) link: Option<Link>,
     /// The pending relationship, once the handshake is finished.
@@ -98,10 +99,11 @@ pub(super) struct Pairing {
     pub(super) tries: Option<Box<Retries>>,
     /// The boxes that our profile listed, until the relationship's row holds them.
     pub(super) boxes: RelationshipBoxes,
-    /// The seed that gave them.
+    /// The live seed of the coming relationship, from which those boxes derive.
     pub(super) live_seed: Option<StoredKey>,
     /// Whether a choice of an offer began it.
     pub(super) by_offer: bool,
+    /// The short authentication string: the words and emoji that both people compare.
     pub(super) sas: Option<Sas>,
     /// Why it ended.
     pub(super) end_reason: Option<Refusal>,
@@ -199,8 +201,9 @@ impl Pairing {
         Some((self.link?, PairRequest::Declined { attempt }))
     }
 
-    /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough
-    /// only until our side has confirmed, since the other side may be paired from then on.
+    /// Whether a `Declined` request with the id `named` ends this pairing. The peer's secret tag
+    /// always does. The attempt's id does so only until our side has confirmed, since whoever
+    /// carries the messages knows it, and the other side may be paired from then on.
     pub(super) fn is_declined_by(&self, named: AttemptId) -> bool {
         let has_peer_tag = self
             .decline_tags
@@ -213,7 +216,8 @@ impl Pairing {
         !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
     }
 
-    /// Why it ends if the other side does not answer.
+    /// The reason with which a scanner's pairing ends if it gets no further answer. A refusal from
+    /// an earlier try takes precedence over silence.
     pub(super) fn unanswered_refusal(&self) -> Refusal {
         if let Some(tries) = &self.tries
             && let Some(refusal) = &tries.refusal
@@ -226,7 +230,7 @@ impl Pairing {
         }
     }
 
-    /// The limit towards which it counts now.
+    /// The limit on concurrent pairings towards which this pairing counts now.
     pub(super) fn quota(&self) -> PairingQuota {
         match self.role {
             _ if !self.is_in_progress() => PairingQuota::Uncounted,
@@ -238,7 +242,7 @@ impl Pairing {
         }
     }
 
-    /// What people see of it.
+    /// The view of this pairing for the user.
     pub(super) fn view(&self, id: InvitationId) -> PairingView {
         let account = self.account.clone().map(|account| account.0);
         let customer = match &self.customer {

@@ -26,6 +26,7 @@ impl TokenBucket {
         true
     }
 
+    /// Whether a token could be taken at the monotonic time `running`.
     pub(super) fn has_token(self, rate: Rate, running: Duration) -> bool {
         // Each missing token moves `full_at` one interval into the future.
         let full_after_taking = self.full_at.max(running) + rate.every;

@@ -14,7 +14,9 @@ use crate::{
 };
 
 impl Relationship {
-    /// Draws a new live seed. The boxes of the new seed are not opened here.
+    /// Draws a new live seed, from which our market boxes and our live key derive. If there was
+    /// none before, the open boxes are remembered as legacy ones. The boxes of the new seed are not
+    /// opened here.
     pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
         if self.live_seed.replace(StoredKey::random(rng)).is_none() {
             self.legacy_boxes.clone_from(&self.boxes.own_markets);
@@ -23,8 +25,8 @@ impl Relationship {
         self.boxes.needs_announcing = true;
     }
 
-    /// Replaces the keys of a relationship that an earlier release made, since its backups held
-    /// them all.
+    /// Gives a relationship that an earlier release made a live seed and new market boxes, and
+    /// makes a key rotation due. That release's backups held all its keys.
     pub(crate) fn replace_legacy_keys(&mut self, tx: &mut Tx<'_>) {
         self.renew_live_seed(tx.rng);
         boxes::move_boxes(
@@ -38,7 +40,8 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// Takes the live key in a profile, if it is the peer's first. Only a restore replaces it.
+    /// Stores the live key in the peer's profile, if we know none yet. That key proves that a
+    /// signer is the running home and not a backup, and only a restore replaces it.
     pub(crate) fn learn_live_key(&mut self, key: Option<LiveKey>) {
         if self.their_live.is_none() && key.is_some() {
             self.their_live = key;
@@ -47,7 +50,8 @@ impl Relationship {
         }
     }
 
-    /// Replaces every key that a restore does not need with random bytes, on the way into a backup.
+    /// Replaces every key that a restore does not need with random bytes or removes it, in the copy
+    /// of the row that goes into a backup.
     pub(crate) fn scramble_live_keys(&mut self, rng: &mut dyn CryptoRng) {
         for set in &mut self.key_sets {
             set.psk = StoredKey::random(rng);
@@ -82,19 +86,21 @@ impl Relationship {
         boxes::derive_seed(self.signing_seed.bytes())
     }
 
-    /// Our live key. A relationship of an earlier release has none until the next contact with its
-    /// peer.
+    /// Our live key, which no backup holds, so that its signature proves that we are the running
+    /// home. A relationship of an earlier release has none until the next contact with its peer.
     pub(crate) fn live_identity(&self) -> Option<SigningIdentity> {
         let seed = self.live_seed.as_ref()?.key().derive(b"allod/live-key/1");
         Some(SigningIdentity::from_bytes(seed.expose()))
     }
 
-    /// The live key of the peer's last home that we trusted.
+    /// The public key that proves a signature to be from the peer's running home and not from a
+    /// backup. It is that of the peer's last home that we trusted.
     pub(crate) fn their_live_key(&self) -> Option<VerifyKey> {
         self.their_live.map(|key| VerifyKey::from_bytes(key.0))
     }
 
-    /// What the recalls of the grants in this direction are bound to.
+    /// The context under which recalls are signed and sealed: those that we send for `Given`, and
+    /// those that the peer sends for `Held`.
     #[must_use]
     pub fn recall_binding(&self, direction: Direction) -> RecallBinding {
         let lender = match direction {

@@ -54,6 +54,8 @@ pub(crate) const DEFAULTS: &str = "default";
 /// The record with the sets that a company accepts.
 pub const ACCEPTED: &str = "accepted";
 
+/// Returns the one of [`CLASSES`] to which a purpose belongs. A person can choose default terms for
+/// a whole class.
 fn class_of(purpose: &Purpose) -> &'static str {
     match purpose.as_str() {
         "ServicePersonalisation" | "PersonalisedBenefits" | "ProvideProductRecommendations" => {
@@ -74,6 +76,7 @@ pub struct ClauseSet {
     pub clauses: Vec<Clause>,
 }
 
+/// Returns the path `terms/RECORD/FIELD`, or `None` if these names don't make a valid path.
 fn terms_path(record: &str, field: &str) -> Option<FieldPath> {
     format!("terms/{record}/{}", field.to_ascii_lowercase())
         .parse()
@@ -93,6 +96,7 @@ fn read_field(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<Stri
     )
 }
 
+/// Writes a text into a field of a record of the kind `terms`, as if the user had typed it.
 fn write_field(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult<()> {
     let path = terms_path(record, field).ok_or_else(|| Refusal::BadTermsName {
         name: record.to_owned(),
@@ -152,6 +156,8 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
     }
 }
 
+/// Finds the set of clauses with this name: a predefined one, or else one of our own. An own set
+/// whose stored text does not parse counts as missing.
 fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<ClauseSet>> {
     let own = read_field(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
     Ok(predefined(name).or(own.map(|clauses| ClauseSet {
@@ -167,7 +173,8 @@ pub(crate) fn load(tx: &Tx<'_>, name: &str) -> StepResult<ClauseSet> {
     })?)
 }
 
-/// Whether these machine lines cover every topic of the built-in agreement.
+/// Whether the clauses with these machine-readable lines cover every topic of the built-in
+/// agreement.
 #[must_use]
 pub fn covers_basics(machine_lines: &[&str]) -> bool {
     let (_, built_in_keywords) = PREDEFINED[0];
@@ -181,7 +188,7 @@ pub fn covers_basics(machine_lines: &[&str]) -> bool {
     })
 }
 
-/// Makes a text from clauses and a fresh salt.
+/// Makes a text of terms from clauses and a fresh random salt.
 pub(crate) fn with_random_salt(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> TermsText {
     let salt = tx.random_bytes();
     TermsText { salt, clauses }
@@ -216,8 +223,11 @@ pub(crate) fn load_all(tx: &Tx<'_>) -> StepResult<Vec<ClauseSet>> {
         .collect::<Result<_, _>>()?)
 }
 
-/// The default set for a purpose. A default whose set was removed is an error, so that nothing is
-/// silently lent under weaker terms.
+/// Loads the person's default set of clauses for a purpose: the one chosen for that purpose, else
+/// for its class, else for all purposes, else the built-in set.
+///
+/// A default whose set was removed is an error, so that nothing is silently lent under weaker
+/// terms.
 pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<ClauseSet> {
     for scope in [purpose.as_str(), class_of(purpose), ALL] {
         if let Some(name) = read_field(tx, DEFAULTS, scope)? {
@@ -239,7 +249,8 @@ pub(crate) fn load_accepted(tx: &Tx<'_>) -> StoreResult<Vec<ClauseSet>> {
         .collect()
 }
 
-/// The predefined sets that a company's profile announces.
+/// Returns the codes of the predefined sets that our company signs automatically, as its profile
+/// announces them. `None` if there are none, or in a person's home.
 pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
     let mut codes: Vec<String> = load_accepted(tx)?
         .iter()
@@ -373,6 +384,7 @@ fn create(
     clauses: &[String],
     replace: bool,
 ) -> StepResult<ClauseSet> {
+    // These are the prefixes of the ids of proposals, signed agreements and asks.
     let looks_like_id = ["t-", "s-", "a-"]
         .iter()
         .any(|prefix| name.starts_with(prefix));
@@ -401,7 +413,8 @@ fn parse_scope(scope: String) -> Result<String, Refusal> {
     }
 }
 
-/// Loads a person's defaults, as pairs of a set's name and a scope.
+/// Loads the set of clauses that a person has chosen as the default for each scope: all purposes, a
+/// class of them, or one. Each pair is the set's name and the scope.
 fn load_defaults(tx: &Tx<'_>) -> StoreResult<Vec<(String, String)>> {
     let mut defaults = Vec::new();
     for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {

@@ -52,8 +52,11 @@ impl Followers {
         }
     }
 
-    /// Marks a changed field as due for each follower that is `concerned`, among those to whom a
-    /// record about `whose` may go. Returns their peers and grants.
+    /// Queues a changed field for delivery under each unexpired grant that follows its changes.
+    /// Returns those grants, each with its peer.
+    ///
+    /// `removed_version` is the field's last version if it was removed. `whose` is whom its record
+    /// is about, and `concerned` filters the grants by peer and selector.
     pub fn mark_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -94,7 +97,8 @@ impl Followers {
         Ok(!self.is_empty && !self.load_column(tx, kind, field)?.is_empty())
     }
 
-    /// The `concerned` peers that would be notified if this field changed.
+    /// Returns the peers that would be notified if this field changed. `whose` is whom its record
+    /// is about, and `concerned` filters their grants by peer and selector.
     pub fn peers_following(
         &mut self,
         tx: &Tx<'_>,
@@ -113,7 +117,9 @@ impl Followers {
         Ok(live.map(|(_, row)| row.relationship).collect())
     }
 
-    /// The `concerned` followers of a field, whether it is lent by name or by column.
+    /// Finds the grants that follow the changes of a field, whether they name it or its column.
+    /// `whose` is whom its record is about, and `concerned` filters the grants by peer and
+    /// selector.
     fn find(
         &mut self,
         tx: &Tx<'_>,
@@ -129,8 +135,8 @@ impl Followers {
         let mut found = load_followers(tx, &by_name, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &by_name));
 
-        // A company may lend one column to all its customers, so only those are read who can get
-        // this record.
+        // A company may lend one column to all its customers, so only the grants of peers that may
+        // get this record are loaded.
         let column_followers: &[_] = match whose {
             RecordSubject::Nobody => &[],
             RecordSubject::Peer(peer) => &load_followers_of_peer(tx, &column, peer)?,
@@ -138,6 +144,8 @@ impl Followers {
                 self.load_column(tx, &path.record.kind, &path.field)?
             }
         };
+        // A column can leave out a record that we received as a gift, or a field that a company has
+        // not given individually. Only then must each grant be loaded and checked.
         let may_be_withheld = !column_followers.is_empty()
             && (gift::is_given(&path.record)
                 || (whose != RecordSubject::Ours
@@ -157,6 +165,8 @@ impl Followers {
         Ok(found)
     }
 
+    /// Returns the grants that follow this field in all records of a kind, from the cache if
+    /// possible.
     fn load_column(
         &mut self,
         tx: &Tx<'_>,
@@ -177,7 +187,8 @@ impl Followers {
     }
 }
 
-/// Loads the followers of a selector, either all or only those `among` some grants.
+/// Loads the grants that follow the changes under a selector. If `among` is set, it looks only at
+/// those grants.
 fn load_followers(
     tx: &Tx<'_>,
     selector: &Selector,

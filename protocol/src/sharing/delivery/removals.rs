@@ -70,7 +70,8 @@ pub(crate) fn unacknowledged_removals(
     Ok(removed)
 }
 
-/// Whether a removal may wait to be cut under this grant.
+/// Whether a grant may have the removal of a field waiting to be sent. With too many waiting
+/// changes to search, the answer is `true`.
 pub(crate) fn has_due_removal(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     let due = tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)?;
     Ok(due.len() == SEARCHED_MAX || due.iter().any(|(_, row)| row.removed_version.is_some()))

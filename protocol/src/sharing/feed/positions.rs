@@ -21,6 +21,8 @@ pub struct Position {
 }
 
 impl Position {
+    /// Formats the position as one part of a cursor: the shard in hexadecimal, `r` or `-`, and the
+    /// shard's own cursor.
     fn to_part(self) -> String {
         let separator = if self.is_relisting { 'r' } else { '-' };
         let cursor = self
@@ -30,6 +32,7 @@ impl Position {
         format!("{:02x}{separator}{cursor}", self.shard)
     }
 
+    /// Parses one part of a cursor, as [`Self::to_part`] writes it.
     fn parse_part(part: &str) -> Option<Self> {
         let (shard, cursor) = part.split_once(['-', 'r'])?;
         let after = if cursor.is_empty() {
@@ -45,12 +48,14 @@ impl Position {
     }
 }
 
-/// The positions, in the order in which the shards have their next turn. No shard stands twice.
+/// A reader's position on each shard, in the order in which the shards are read next. No shard
+/// appears twice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Positions(pub Vec<Position>);
 
 impl Positions {
-    /// The positions at the start of a feed that begins again.
+    /// Returns the positions from which a reader lists the whole feed again, at the start of each
+    /// of these shards.
     #[must_use]
     pub fn restart(shards: &[u8]) -> Self {
         // A single shard's end is the feed's end, so nothing needs to be remembered.
@@ -87,7 +92,8 @@ impl Positions {
             .all(|position| shards.contains(&position.shard))
     }
 
-    /// The cursor, if it is one of a single home.
+    /// Returns the cursor of shard 0 if that is the only position and it is not relisting, as in a
+    /// company without shards. Otherwise, or at the feed's start, it returns `None`.
     #[must_use]
     pub fn single_cursor(&self) -> Option<Cursor> {
         match self.0[..] {

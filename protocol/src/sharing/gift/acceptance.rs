@@ -76,12 +76,13 @@ pub(super) fn increment_counter(tx: &mut Tx<'_>) -> StoreResult<u64> {
     Ok(counter)
 }
 
+/// Whether the grant is a gift that we receive.
 fn is_gift(grant: &Grant) -> bool {
     grant.direction == Direction::Held && grant.mode == Mode::Give
 }
 
-/// Records that values under this grant are unsolicited. Values whose origin has no such row
-/// answered a request.
+/// Records who sends this gift, which marks its values as unsolicited. Values whose origin has no
+/// such row answered a rights request of ours.
 pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if unsolicited_giver(tx, grant.scoped())?.is_none() {
         tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
@@ -97,8 +98,8 @@ pub(super) fn unsolicited_giver(
     Ok(tx.get(&Key::giver(origin))?.map(|PeerRef(giver)| giver))
 }
 
-/// Notes that an answer held the value with this digest. The field counts whenever it has that
-/// value.
+/// Records that an answer to our rights request held the value with this digest. Whenever the field
+/// has that value, it needs no acceptance.
 pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) {
     tx.put(
         &Key::answered_value(tx.record_tag(&path.record), tx.field_tag(&path.field)),
@@ -115,6 +116,8 @@ pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> St
     Ok(row.is_some_and(|row| row.0 == digest))
 }
 
+/// Loads our decision to accept or refuse one giver's records of a kind. `None` if we have not
+/// decided.
 fn load_decision(
     tx: &Tx<'_>,
     giver: RelationshipId,
@@ -123,8 +126,8 @@ fn load_decision(
     tx.get(&Key::decision(giver, tx.kind_tag(kind)))
 }
 
-/// The values of the gift counter from which a field counts as our own. 0 means always, and `None`
-/// means that it does not.
+/// Since when a field that came as a gift is accepted as our own, in values of the gift counter. 0
+/// means always, and `None` means that it is not accepted.
 struct Ownership {
     /// The giver of its current value, if that was unsolicited.
     giver: Option<RelationshipId>,
@@ -134,7 +137,9 @@ struct Ownership {
     first: Option<u64>,
 }
 
-/// Determines since when a field counts as our own. `row_key` is the key of its [`GiftRow`].
+/// Determines since when a field is accepted as our own. `row_key` is the key of its [`GiftRow`]. A
+/// field needs no acceptance if it was not given, or if its value answered a rights request of
+/// ours.
 fn load_ownership(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Ownership> {
     let always_ours = Ownership {
         giver: None,
@@ -148,6 +153,7 @@ fn load_ownership(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Owners
         return Ok(always_ours);
     };
 
+    // The key holds the record's tag (16 bytes), and then the field's (8).
     let record_tag = row_key.first_id();
     let field_tag = row_key.u64_at(16).to_be_bytes();
     let answered: Option<AnsweredRow> = tx.get(&Key::answered_value(record_tag, field_tag))?;
@@ -167,8 +173,8 @@ fn load_ownership(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Owners
     })
 }
 
-/// Whether a field passes a test. A record's id passes if one of its given fields does, or if none
-/// was given.
+/// Whether a field's [`Ownership`], which says since when it is accepted, passes `test`. A record's
+/// `id` passes if one of the record's given fields does, or if none was given.
 fn ownership_satisfies(
     tx: &Tx<'_>,
     record: &RecordPath,
@@ -189,7 +195,8 @@ fn ownership_satisfies(
     Ok(keys.is_empty())
 }
 
-/// Whether a `*` that is lent now leaves this field out.
+/// Whether this field came as a gift that we have not accepted. A column (`*`) that is lent now
+/// leaves it out.
 pub(crate) fn awaits_acceptance(
     tx: &Tx<'_>,
     record: &RecordPath,
@@ -225,17 +232,19 @@ pub(super) fn was_ever_accepted_for(
         })?)
 }
 
-/// Whether a release made the grant in which gifts did not need to be accepted.
+/// Whether the grant was made by an older release, in which gifts did not need to be accepted.
 fn predates_acceptance(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     Ok(load_era(tx)?.is_some_and(|era| grant.gifts_before < era.loans_from))
 }
 
+/// Whether the gift counter had reached `count` when the grant began. `None` means never.
 fn is_before_grant(count: Option<u64>, grant: &Grant) -> bool {
     count.is_some_and(|count| count <= grant.gifts_before)
 }
 
-/// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person
-/// overwrote is their own.
+/// Returns the peer that sent a field's value unasked, if any, and whether the value still waits
+/// for our acceptance. `source` is the value's source. A field that the person overwrote is their
+/// own.
 pub(crate) fn field_status(
     tx: &Tx<'_>,
     record: &RecordPath,

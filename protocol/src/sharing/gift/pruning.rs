@@ -27,7 +27,8 @@ pub(crate) struct GivenRecord {
     path: Option<RecordPath>,
 }
 
-/// The given records of each giver. `answers` names the giver of each answer to a rights request.
+/// Finds all records that we received from peers, grouped by their giver. `answers` maps the origin
+/// of each answer to a rights request to the peer that sent it.
 pub(crate) fn records_by_giver(
     tx: &Tx<'_>,
     answers: &BTreeMap<[u8; 16], RelationshipId>,
@@ -76,6 +77,8 @@ pub(crate) fn records_by_giver(
     Ok(records)
 }
 
+/// Returns the peer that sent the values under `origin`, which is a gift or one of the rights
+/// requests in `answers`.
 fn find_giver(
     tx: &Tx<'_>,
     origin: Scoped<GrantId>,
@@ -166,13 +169,15 @@ fn drop_given_values(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
     Ok(())
 }
 
+/// Removes a field that came as a gift, together with the row that records its arrival.
 fn drop_field(tx: &mut Tx<'_>, record: &RecordPath, field: &FieldName) -> StepResult<()> {
     remove_without_digests(tx, record, Some(field))?;
     tx.delete(&gift_key(tx, record, field));
     Ok(())
 }
 
-/// Deletes the rows that outlive a record.
+/// Deletes the rows that outlive the record with this tag: its tombstone, its import digests, and
+/// what is stored about its arrival as a gift.
 fn delete_traces(tx: &mut Tx<'_>, tag: [u8; 16]) -> StoreResult<()> {
     tx.delete(&Key::tombstone(tag));
     tx.delete(&Key::import_digests(tag));

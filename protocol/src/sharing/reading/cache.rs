@@ -128,6 +128,7 @@ struct Opened {
 }
 
 impl<'a> Hit<'a> {
+    /// Converts the hit to the form in which [`ReadRequest::choose`] compares grants.
     fn candidate(&self) -> Candidate<'a> {
         Candidate {
             grant: &self.held.grant,
@@ -352,7 +353,8 @@ impl ReadCache {
             .sum()
     }
 
-    /// Invalidates everything that a step's writes touch.
+    /// Drops or marks as stale all cached names, peers, heads, grants and keys whose rows a step
+    /// has written.
     pub fn invalidate(&mut self, writes: &Batch) {
         if self.peers.is_empty() {
             return;
@@ -370,6 +372,7 @@ impl ReadCache {
                 }
                 Table::TheirLogs => self.update_peer(id_at(0), |peer| peer.stale.head = true),
                 Table::Grants | Table::EndedGrants => {
+                    // The key holds the relationship's id (16 bytes), and then the grant's.
                     let grant = GrantId::from_bytes(id_at(16));
                     self.update_peer(id_at(0), |peer| peer.drop_grant(grant));
                 }
@@ -394,7 +397,8 @@ impl ReadCache {
         }
     }
 
-    /// Reloads a peer's stale rows. `false` if the peer is not cached.
+    /// Reloads the rows of a cached peer that have changed. Returns `false` if the caller has to
+    /// load the whole peer, because it is not cached or was just evicted.
     fn reload_stale(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
         let Some(peer) = self.peers.get_mut(&id) else {
             return Ok(false);
@@ -438,7 +442,9 @@ impl ReadCache {
         Ok(true)
     }
 
-    /// Loads a peer. `false` if its grants do not fit.
+    /// Loads a peer and its open grants to us into the cache, and evicts the oldest peers until the
+    /// cache is within its limit. Returns `false` if the peer does not exist, or does not fit by
+    /// itself.
     fn load(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(false);
@@ -477,6 +483,7 @@ impl ReadCache {
         Ok(self.peers.contains_key(&id))
     }
 
+    /// Removes a peer from the cache, with its name, grants and keys.
     fn evict(&mut self, id: RelationshipId) {
         if self.order.front() == Some(&id) {
             self.order.pop_front();
@@ -501,7 +508,8 @@ impl StaleRows {
 }
 
 impl Lender {
-    /// The cached selectors with this text.
+    /// Returns the cached selectors with this text, each with its grant. `record` is the pseudonym
+    /// that is being read, if the text names a column.
     fn hits<'a>(
         &'a self,
         text: &str,
@@ -541,6 +549,8 @@ impl Lender {
         }
     }
 
+    /// Caches a grant in the first free slot, and indexes its unrevoked selectors by their text.
+    /// Keys are cached by later reads.
     fn add(&mut self, grant: Grant) {
         let slot = self
             .grants
@@ -592,6 +602,7 @@ impl Lender {
         }
     }
 
+    /// Drops the cached keys of a grant. The grant itself stays cached.
     fn drop_keys(&mut self, id: GrantId) {
         let Some(slot) = self.slot_of(id) else { return };
         let Some(held) = &self.grants[slot] else {
@@ -650,6 +661,8 @@ impl CachedKeys {
         }
     }
 
+    /// Returns the cached key of a single field, if it was derived for this cell's epoch and
+    /// version.
     fn cell_key(&self, cell: &HeldCell<'_>) -> Option<&SealedKey> {
         match self {
             Self::Cell {

@@ -53,7 +53,12 @@ pub(super) enum Choice {
 }
 
 impl ReadRequest<'_> {
-    /// Chooses the grant to read under, or refuses with the most informative reason.
+    /// Chooses the grant under which the field is read. It prefers the most recently received cell
+    /// of a grant that follows changes, then the cell of the latest `once` grant, and then a live
+    /// read.
+    ///
+    /// It refuses if readable grants have different purposes, if the value has not arrived, or if
+    /// no grant may be read.
     pub(super) fn choose<'a>(
         &self,
         tx: &Tx<'_>,
@@ -124,6 +129,7 @@ impl ReadRequest<'_> {
             .is_none_or(|purpose| *purpose == candidate.grant.purpose)
     }
 
+    /// Why the candidate's grant may not be read now, or `None` if it may.
     fn denial(&self, candidate: &Candidate<'_>) -> Option<Denial> {
         find_denial(candidate.grant, candidate.index, self.now, self.head)
     }

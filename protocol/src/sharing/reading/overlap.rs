@@ -47,8 +47,9 @@ pub(crate) fn is_address_part(path: &FieldPath) -> bool {
     is_address_field(path.record.kind.as_str(), path.field.as_str())
 }
 
-/// The fields among these that make an address together with a field of another grant, each with
-/// its own grant.
+/// Finds the parts of an address that would be mixed from different grants. `read` has each field
+/// with the grant that it was read under. The result has the address fields for which another
+/// address field of the same record came from another grant.
 pub(crate) fn mixed_address_parts<'p>(
     read: &[(&'p FieldPath, GrantId)],
 ) -> Vec<(&'p FieldPath, GrantId)> {
@@ -63,9 +64,11 @@ pub(crate) fn mixed_address_parts<'p>(
 }
 
 /// Checks that fields which are read together don't make an address that was never the lender's.
+/// `read` has each field with the grant that it was read under.
 ///
 /// # Errors
-/// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another grant.
+/// [`Refusal::MixedAddress`] if one part of an address was lent once, and another part comes from
+/// another grant.
 pub(crate) fn require_consistent_address(
     tx: &Tx<'_>,
     lender: &Relationship,
@@ -83,6 +86,8 @@ pub(crate) fn require_consistent_address(
     Ok(())
 }
 
+/// Returns the group of fields that a selector belongs to. All address fields of a record form one
+/// group, and any other field is a group by itself.
 fn group_of(selector: &Selector) -> FieldGroup<'_> {
     let kind = selector.kind().as_str();
     let field = selector.field().as_str();
@@ -95,8 +100,12 @@ fn group_of(selector: &Selector) -> FieldGroup<'_> {
     (kind, record, (!is_address).then_some(field))
 }
 
-/// For each of these readable grants, the indexes of the selectors whose values count. A grant
-/// without a copy retains all of its own.
+/// Decides which grant supplies each value where readable grants for one purpose overlap. Returns,
+/// for each grant in order, the indexes of the selectors to show from it.
+///
+/// The latest grant that follows changes wins each field. A `once` grant supplies a field or a
+/// whole address only if it is the latest, and no following grant has any of it. A grant for live
+/// reads retains all its selectors.
 pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
     let mut current = vec![Vec::new(); grants.len()];
     // By purpose and group: the latest `once` grant, with its selectors of that group.

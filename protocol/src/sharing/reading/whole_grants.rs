@@ -25,7 +25,8 @@ const CELLS_AT_ONCE: usize = 64;
 /// People whose rows are fetched together.
 pub(crate) const PREFETCH_BATCH: usize = 50;
 
-/// How much was read of one person, who alone decides how much is lent.
+/// Limits how many bytes are read of one customer, since the customer alone decides how much is
+/// lent.
 #[derive(Default)]
 pub(crate) struct ReadBudget {
     pub(crate) spent_bytes: usize,
@@ -48,11 +49,11 @@ impl ReadBudget {
     }
 }
 
-/// Fetches the rows of the first [`PREFETCH_BATCH`] of these people from a remote store, and has
-/// those of the next ones fetched while these are read.
+/// Prefetches from a remote store the rows for reading the first [`PREFETCH_BATCH`] of these
+/// customers, and starts fetching those of the next batches in the background.
 ///
-/// A person's grants say where the cells are. So the people's own rows are always fetched one round
-/// before their cells.
+/// A customer's grants say where the cells are. So the customers' own rows are always fetched one
+/// round before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
     const GRANT_TABLES: [Table; 2] = [Table::Cells, Table::FieldKeys];
     let mut person_tables = vec![
@@ -97,8 +98,9 @@ fn first_grant_ids(tx: &Tx<'_>, people: &[RelationshipId]) -> StoreResult<Vec<[u
     Ok(grants)
 }
 
-/// The grants of a peer that may be read now, without their values. Each comes with the selectors
-/// whose values count.
+/// Loads the grants from a peer that may be read now, for `purposes` if those are set. Each comes
+/// with a view that has no values yet, and with the indexes of the selectors to read from it, since
+/// an overlapping grant may supply the others.
 pub(crate) fn readable_grants(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -143,7 +145,9 @@ pub(crate) fn readable_grants(
         .collect())
 }
 
-/// The grants of a peer that are not known to have ended, whether or not they may be read.
+/// Describes the grants from a peer that are not known to have ended, whether or not they may be
+/// read now. It leaves out grants from which the peer has removed a value that one of our systems
+/// may still have.
 pub(crate) fn views_without_values(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -210,8 +214,9 @@ pub(crate) fn narrow_to_recipient(
     Ok(narrowed)
 }
 
-/// Adds the stored values to a view that [`readable_grants`] returned. Returns the indexes of the
-/// selectors that had any.
+/// Decrypts the stored values of a grant's selectors at the indexes `current`, and puts them into a
+/// view that [`readable_grants`] returned. It stops when `budget` is exhausted. Returns the indexes
+/// of the selectors that had any value.
 pub(crate) fn fill_values(
     tx: &Tx<'_>,
     peer: &Relationship,

@@ -80,6 +80,7 @@ pub(super) fn choose(
         });
     }
 
+    // The choice is the first match in this order.
     // Signed agreements come first, and the newest first among equals.
     let mut proposals = Proposal::load_all_with(tx, peer.id)?;
     proposals.retain(|proposal| !proposal.has_lapsed(tx.wall()));
@@ -91,6 +92,8 @@ pub(super) fn choose(
     });
 
     let preferred = preferred_terms(tx, &proposals, purpose, named)?;
+    // This holds the ask's terms if they differ from the person's default, and the person named no
+    // others.
     let differing = asked
         .as_ref()
         .filter(|asked| named.is_none() && !are_same(asked, &preferred.clauses));
@@ -143,8 +146,9 @@ pub(super) fn choose(
     })
 }
 
-/// The terms that the person named, or else their default. An agreement that they proposed unasked
-/// replaces the built-in default.
+/// Returns the terms that the person named, by a set's name or an agreement's id, or else their
+/// default for the purpose. If the default is the built-in set, it is replaced by a signed
+/// agreement that the person proposed without an ask.
 fn preferred_terms(
     tx: &Tx<'_>,
     proposals: &[Proposal],
@@ -187,7 +191,8 @@ impl Proposal {
     }
 }
 
-/// The agreement that a new grant names: that of the named terms, or else of the person's default.
+/// Returns the hash of the agreement that a new grant names: that of the `named` terms, or else of
+/// the person's default. Refuses if those terms need signatures that both sides have not yet given.
 pub(crate) fn agreement_for(
     tx: &Tx<'_>,
     peer: &Relationship,

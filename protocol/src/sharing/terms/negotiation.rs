@@ -152,7 +152,8 @@ impl Parties {
         }
     }
 
-    /// Who signs in a round.
+    /// Returns who signs the step with the index `round`: the person if it is even, and otherwise
+    /// the company.
     #[must_use]
     pub fn signer(&self, round: usize) -> Party {
         if round.is_multiple_of(2) {
@@ -190,11 +191,15 @@ impl Negotiation {
         self.first.salt.into()
     }
 
+    /// The actions that the step with the index `round` may take, given the steps before it. Empty
+    /// if the negotiation was over by then.
     fn allowed_verbs(&self, round: usize) -> &'static [Verb] {
         use Verb::{Accept, Counter, Decline, Proffer};
         let earlier: Vec<_> = self.steps[..round].iter().map(|step| step.verb).collect();
         match earlier[..] {
             [] => &[Proffer],
+            // An ask's terms count as a counter-offer, so the company may counter only without an
+            // ask.
             [Proffer] if self.ask.is_none() => &[Accept, Decline, Counter],
             [Proffer] | [Proffer, Counter] | [Proffer, Counter, Decline] => &[Accept, Decline],
             _ => &[],
@@ -218,7 +223,8 @@ impl Negotiation {
         }
     }
 
-    /// The text that the step of this round is about.
+    /// The text that the step with the index `round` is about. Step 1 makes a counter-offer, if
+    /// there is one, and step 2 answers it. All other steps are about the first text.
     fn text_in(&self, round: usize) -> &TermsText {
         match (round, &self.counter) {
             (1 | 2, Some(counter)) => counter,
@@ -226,9 +232,11 @@ impl Negotiation {
         }
     }
 
-    /// The round in which the text that is now open or accepted was offered.
+    /// The index of the step that offered the text that is now open or accepted: 1 for the
+    /// company's counter-offer, and 0 for the person's first text.
     fn offered_in(&self) -> usize {
         match (self.state(), self.steps.len()) {
+            // Three steps end in an acceptance only if the person accepts a counter-offer.
             (NegotiationState::Countered, _) | (NegotiationState::Accepted, 3) => 1,
             _ => 0,
         }
@@ -305,6 +313,9 @@ impl Negotiation {
             .all(|(round, statement)| self.is_step_valid(parties, round, statement))
     }
 
+    /// Whether the step with the index `round` is allowed there, and signed over `statement` by the
+    /// side whose turn it was. Only a company's step may have a domain signature, which must be
+    /// valid too.
     fn is_step_valid(&self, parties: &Parties, round: usize, statement: &[u8]) -> bool {
         let step = &self.steps[round];
         let signer = parties.signer(round);
@@ -343,7 +354,8 @@ impl Negotiation {
         ]))
     }
 
-    /// The domain's signature of the company's last step.
+    /// The domain signature of the company's last step, if it has one. The company takes the steps
+    /// 1 and 3.
     #[must_use]
     pub fn domain(&self) -> Option<&DomainSignature> {
         self.steps.get(3).or(self.steps.get(1))?.domain.as_ref()
@@ -355,12 +367,15 @@ impl WithinLimits for Negotiation {
         is_within_limits(&self.first)
             && self.counter.as_ref().is_none_or(is_within_limits)
             && self.until.is_none_or(|until| until < TIME_MAX)
+            // The longest negotiation is proposal, counter-offer, decline and the company's answer.
             && (1..=4).contains(&self.steps.len())
             && self.steps.iter().all(SignedStep::is_well_formed)
     }
 }
 
 impl SignedStep {
+    /// Whether the step's time is in range, its signature has the 64 bytes of Ed25519, and its
+    /// domain signature is within the limits. No signature is verified.
     fn is_well_formed(&self) -> bool {
         if self.signature.len() != 64 || self.at >= TIME_MAX {
             return false;

@@ -1,5 +1,5 @@
-//! The terms that a company promised one person in an offer that they chose. It signs them by
-//! itself, like those that it accepts from everybody.
+//! The terms that a company promised one person in an offer that the person chose. The company
+//! signs a proposal of these terms automatically, as it does those that it accepts from everybody.
 
 use serde::{Deserialize, Serialize};
 
@@ -24,7 +24,8 @@ fn key(peer: RelationshipId) -> Key {
     Key::table(Table::Terms).join(peer.as_bytes()).join(&[0])
 }
 
-/// Replaces what is promised to a peer, and signs those of its proposals that waited for it.
+/// Replaces the terms that our company has promised to a peer, and signs the peer's waiting
+/// proposals that match them.
 pub(crate) fn promise(
     tx: &mut Tx<'_>,
     peer: &Relationship,

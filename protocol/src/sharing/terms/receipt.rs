@@ -116,6 +116,8 @@ impl EntryHandler for LoanSigned {
     const LINES: LogMessages = &[("log-terms-receipt", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
+    /// Accepts the peer's signature of a grant if it verifies, the grant falls under a signed
+    /// agreement, and no signature of the peer is stored yet.
     fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         let Some(grant) = Grant::find(tx, peer.id, self.grant)? else {
             return Ok(None);
@@ -133,6 +135,7 @@ impl EntryHandler for LoanSigned {
         Ok(is_valid.then_some(grant))
     }
 
+    /// Stores the peer's signature of a grant. The holder answers with its own.
     fn apply(
         entry: &Authorized<Self>,
         grant: Grant,
@@ -156,7 +159,8 @@ impl EntryHandler for LoanSigned {
     }
 }
 
-/// Whether the grant is one from the person that began before the agreement ended.
+/// Whether a grant can fall under the agreement `agreed`: its lender is the person who proposed the
+/// terms, and it began before the agreement ended.
 fn covers(agreed: &Proposal, grant: &Grant) -> bool {
     agreed.is_ours == (grant.direction == Direction::Given) && !agreed.has_lapsed(grant.not_before)
 }

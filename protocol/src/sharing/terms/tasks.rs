@@ -34,6 +34,8 @@ pub struct ProposalView {
     pub has_ended: bool,
 }
 
+/// Builds the view of a proposal. Its text is named after the set in `sets` that has the same
+/// clauses, if there is one.
 fn to_view(tx: &Tx<'_>, sets: &[ClauseSet], proposal: Proposal) -> StepResult<ProposalView> {
     let peer = Relationship::load(tx, proposal.relationship)?;
     let name = sets
@@ -116,8 +118,9 @@ pub struct Reply {
 }
 
 impl Reply {
-    /// The terms of an ask are not signed, so the person answers by proposing either that text or
-    /// their own.
+    /// Answers the terms that came with an ask. Those are not signed, so the person answers with a
+    /// proposal: of that text to accept it, of their default terms to decline it, or of another
+    /// set.
     fn answer_ask(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let ask = ask::find_open_incoming(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
@@ -137,6 +140,8 @@ impl Reply {
         propose(tx, &peer.petname, clauses, Some(ask.id), None)
     }
 
+    /// Signs and sends our answer to a proposal or a counter-offer. Refuses if the negotiation is
+    /// over or it is not our turn.
     fn answer_proposal(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let mut proposal = Proposal::find_by_prefix(tx, &self.id)?;
         let id = proposal.shown_id.to_string();

@@ -79,6 +79,7 @@ pub(crate) fn list_in_entries(
     to_views(tx, rows)
 }
 
+/// Decodes a hexadecimal cursor into the key of a stored report. `None` if it is malformed.
 fn parse_cursor(cursor: &str) -> Option<Key> {
     let byte = |at: usize| u8::from_str_radix(cursor.get(at..at + 2)?, 16).ok();
     let bytes: Vec<u8> = (0..cursor.len())

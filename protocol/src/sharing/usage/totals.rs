@@ -40,11 +40,13 @@ const REBUILT_AT_ONCE: usize = 1_000;
 /// The uses of each field by purpose and reason. The reason is empty if there is none.
 pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
 
-/// The stored totals of one relationship.
+/// The stored totals of one relationship. Each report about our grants updates them, and they are
+/// rebuilt from the reports if the row is missing.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Totals {
     /// The newest month with a use, as [`month_number`] counts it.
     month: i32,
+    /// The uses of that month.
     tallies: Tallies,
     /// The uses of the other months.
     months: BTreeMap<i32, u64>,
@@ -75,7 +77,7 @@ struct NewTally {
 }
 
 impl TotalsUpdate {
-    /// Adds a line about a selector that `grant` has.
+    /// Adds one line of a report to this update. The line's selector must exist in `grant`.
     pub(super) fn push(&mut self, grant: &Grant, report: &ReportRow, is_download: bool) {
         let line = &report.line;
         let path = grant.selector(line.selector).text();
@@ -102,7 +104,8 @@ impl TotalsUpdate {
         }
     }
 
-    /// Adds the counts to a month's tallies.
+    /// Adds this update's counts to a month's tallies. Once there are [`TALLIES_MAX`], a count that
+    /// would need a new tally goes under its grant's purpose, without its reason.
     fn add_to(self, tallies: &mut Tallies) {
         for new in self.tallies {
             let mut key = (new.path.clone(), new.purpose, new.reason);
@@ -170,7 +173,8 @@ impl Totals {
         Ok(totals)
     }
 
-    /// Adds the lines of an entry that is dated `at`.
+    /// Adds the lines of a report that is dated `at` to the totals. A report from a later month
+    /// begins that month. A late report only raises the sum of its own month.
     pub(super) fn add(
         &mut self,
         tx: &Tx<'_>,
@@ -200,7 +204,8 @@ impl Totals {
         Ok(())
     }
 
-    /// Notes what was downloaded and what is retained.
+    /// Records when selectors were last downloaded, and which ones a system of the peer retains.
+    /// Whenever a grant is added to the retained ones, those that have ended are removed.
     fn note_downloads_and_retention(
         &mut self,
         tx: &Tx<'_>,
@@ -227,6 +232,8 @@ impl Totals {
         Ok(())
     }
 
+    /// Makes `month` the month with detailed tallies, and reduces those of the previous one to a
+    /// sum.
     fn begin_month(&mut self, month: i32) {
         self.months = self.by_month();
         self.month = month;
@@ -247,7 +254,8 @@ impl Totals {
         months
     }
 
-    /// The grants of which a system retains values, as far as they are active or suspended.
+    /// Loads the grants whose values a system of the peer retains, leaving out those that are
+    /// neither active nor suspended.
     fn retained_grants(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
         let mut retained = Vec::new();
         for id in self.kept.keys() {
@@ -261,8 +269,8 @@ impl Totals {
     }
 }
 
-/// Stores the totals of a relationship whose reports an older release stored, so that they are read
-/// only once.
+/// Computes and stores a relationship's totals if it has reports and no totals, as an older release
+/// left it. The reports then need not be read again.
 pub(crate) fn backfill(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
         Totals::rebuild(tx, peer)?.save(tx, peer);
@@ -276,11 +284,12 @@ pub(super) fn clamped_month(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> 
     month_number(at.max(peer.since).min(tx.wall()).day())
 }
 
-/// Counts the uses that these tallies stand for.
+/// Estimates how often the peer looked at our data, from the counts of single fields.
 ///
 /// One look at a name and an address is reported for each field. So the fields of one record that
 /// were used for the same purpose and reason count as often as the most used of them. Computed
-/// answers, and details that were filled in for one company, are seen in the same look.
+/// answers, and details that were filled in for one company, are seen in the same look as other
+/// records.
 fn count_views(tallies: &Tallies) -> u64 {
     let mut records = BTreeMap::<_, u64>::new();
     for ((path, purpose, reason), count) in tallies {
@@ -307,8 +316,8 @@ fn count_views(tallies: &Tallies) -> u64 {
         .fold(0, u64::saturating_add)
 }
 
-/// Flags a month with more than three times the median use of earlier months. This starts three
-/// months after the first use.
+/// Returns the count of `month` and the usual count, if `month` has more than three times the
+/// median use of the earlier months. Nothing is flagged until three months after the first use.
 pub(super) fn flag_unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<UnusualUse> {
     if month - months.keys().next()? < 3 {
         return None;
@@ -338,8 +347,8 @@ pub struct MonthView {
 pub struct TotalsView {
     /// The months that had a use, oldest first.
     pub months: Vec<MonthView>,
-    /// Those of the last of these months. Its first 64 are exact, and later uses have lost their
-    /// reason.
+    /// The uses of the last of these months, by field, purpose and reason. The first 64 tallies are
+    /// exact, and further uses are counted without their reason.
     pub tallies: Tallies,
     /// The selectors of active grants whose values a system of the peer retains.
     pub kept: Vec<Selector>,
@@ -363,6 +372,7 @@ impl Task for ReadUseTotals {
         // A clock that ran ahead may have left later months.
         for (&number, &count) in by_month.range(..=totals.month) {
             let unusual = flag_unusual(&by_month, number);
+            // A month's number is `year * 12 + month`, with months from 1 to 12.
             months.push(MonthView {
                 year: (number - 1) / 12,
                 month: (number - 1) % 12 + 1,

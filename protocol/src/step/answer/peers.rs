@@ -218,8 +218,8 @@ pub struct CodeView {
 }
 
 impl CodeView {
-    /// Whether phones could use it once and no longer can, because none of the markets that it
-    /// names is still ours.
+    /// Whether this counter code names markets, and we use none of them any more. A phone reaches a
+    /// company only through a market, so it can't pair by such a code.
     #[must_use]
     pub fn is_unusable_for_phones(&self) -> bool {
         self.markets.is_empty() && !self.lost_markets.is_empty()
@@ -471,7 +471,8 @@ pub enum Concern {
 }
 
 impl Concern {
-    /// Its message id in the catalogues, and the message's numeric argument.
+    /// The id of the warning's text in the message catalogues, and the minutes or days that the
+    /// text names. The number is 0 for a text that has none.
     #[must_use]
     pub const fn message(self) -> (&'static str, u64) {
         match self {
@@ -485,7 +486,8 @@ impl Concern {
         }
     }
 
-    /// Compares the time that a peer has just signed with our own.
+    /// The warning that a peer's clock is ahead or behind, given the time that it has just signed.
+    /// `None` if the clocks differ by no more than [`CLOCK_AHEAD_MAX`].
     pub(crate) fn from_clock_skew(their_time: Timestamp, our_time: Timestamp) -> Option<Self> {
         let skew = their_time.since(our_time).max(our_time.since(their_time));
         let minutes = (skew.as_secs() + 30) / 60;

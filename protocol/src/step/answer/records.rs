@@ -57,7 +57,9 @@ pub enum RecordSubject {
 }
 
 impl RecordSubject {
-    /// Whether a peer may have the record under this selector.
+    /// Whether a record with this subject may be sent to `peer` under `selector`. A record about a
+    /// customer goes only to that customer, and one about nobody only if the selector names it
+    /// without `*`.
     #[must_use]
     pub fn may_go_to(self, peer: RelationshipId, selector: &Selector) -> bool {
         match self {
@@ -234,7 +236,7 @@ pub struct FieldView {
 }
 
 impl FieldView {
-    /// A field of our own.
+    /// A view of a field of our own, which has no lender, grant or subject.
     #[must_use]
     pub fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
         Self {

@@ -1,5 +1,8 @@
 //! Reads and writes the rows that are stored in packs.
 //!
+//! A pack is one stored row that holds many small ones. Each of those has a tag, a keyed hash that
+//! ends its key. A pack covers a range of tags, and is stored under the last of them.
+//!
 //! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many
 //! rows is cheap if their tags are neighbours, and costs a pack for each if they are not.
 
@@ -35,7 +38,7 @@ pub(super) struct OpenPacks {
 }
 
 impl Tx<'_> {
-    /// Reads a packed row.
+    /// Reads one of the small rows that are stored together in a pack.
     ///
     /// # Errors
     /// [`StoreFault`], also if its pack is missing or does not open.
@@ -66,8 +69,9 @@ impl Tx<'_> {
         Ok(())
     }
 
-    /// Removes a packed row. A pack that becomes empty leaves its tags to the next one, or goes if
-    /// it is the only one.
+    /// Removes a row from its pack. A pack that becomes empty is deleted, and the next pack takes
+    /// over its range of tags. The last pack of a group has no next one, and is left to
+    /// [`Self::seal_packs`].
     pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
         let tag = tag_of(key);
@@ -87,7 +91,8 @@ impl Tx<'_> {
         Ok(())
     }
 
-    /// Packed rows in key order. The prefix names their table, or one group in it.
+    /// Reads up to `limit` rows that are stored in packs, in key order and strictly after `after`.
+    /// `prefix` names their table, or one group of packs in it.
     pub(crate) fn scan_packed<T: Packed>(
         &self,
         prefix: &Key,
@@ -140,7 +145,9 @@ impl Tx<'_> {
         Ok(found)
     }
 
-    /// Splits, seals and writes the packs that the step changed.
+    /// Seals and writes the packs that the step changed, splitting those that grew too large. An
+    /// empty pack is deleted only if it is the only one of its group, since a group's packs must
+    /// cover all tags without a gap.
     pub(super) fn seal_packs(&mut self) {
         for (pack_key, pack) in std::mem::take(&mut self.packs.changed) {
             let table = Table::from_key(pack_key.as_bytes()).expect("a pack has a table");
@@ -157,12 +164,14 @@ impl Tx<'_> {
         }
     }
 
+    /// Adds the write or deletion of one packed row to the step's totals, which limit its size.
     fn count_packed(&mut self, size_bytes: usize) {
         self.packs.written_rows += 1;
         self.packs.written_bytes += size_bytes;
     }
 
-    /// Like [`Self::covering_pack`], and marks the pack as changed.
+    /// Returns the pack whose range includes the tag of `target`, with its key, for modifying. The
+    /// pack is written when the step ends.
     fn covering_pack_mut(&mut self, target: &Key) -> StoreResult<(Key, &mut Pack)> {
         let (pack_key, pack) = self.covering_pack(target)?;
         // A pack with a second owner would be copied.
@@ -171,7 +180,9 @@ impl Tx<'_> {
         Ok((pack_key, Rc::make_mut(pack)))
     }
 
-    /// The pack that covers the tag of `target`, with its key.
+    /// Returns the pack whose range includes the tag of `target`, with its key. `target` is a row's
+    /// key, moved to the table of its packs. A pack that this step changed is preferred to the
+    /// cache and the store.
     fn covering_pack(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
         if let Some(changed) = find_covering(&self.packs.changed, target) {
             return Ok(changed);
@@ -215,6 +226,7 @@ impl Tx<'_> {
                     Rc::new(empty),
                 )
             }
+            // The group has packs, but none reaches up to this tag, so one was lost.
             None => return Err(missing_pack_fault(target)),
         };
 
@@ -262,6 +274,7 @@ impl Tx<'_> {
         }
     }
 
+    /// Decrypts and parses a stored pack, and returns it with its key.
     fn open_pack(&self, pack_key: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
         let plain = self.open(&pack_key, stored)?;
         let pack = Pack::decode(&plain).ok_or_else(|| unreadable_row_fault(pack_key.as_bytes()))?;
@@ -269,7 +282,8 @@ impl Tx<'_> {
     }
 }
 
-/// The one of these packs that covers the tag of `target`, if any does.
+/// Finds the pack in `packs` whose range includes the tag of `target`, and returns it with its key.
+/// A pack's key ends in its last tag, so only the first key at or after `target` can match.
 fn find_covering(packs: &PacksByKey, target: &Key) -> Option<(Key, Rc<Pack>)> {
     let (pack_key, pack) = packs.range(target..).next()?;
     let is_covering = group_of(pack_key) == group_of(target) && pack.first_tag <= tag_of(target);

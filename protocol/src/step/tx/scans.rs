@@ -93,7 +93,7 @@ impl Tx<'_> {
         Ok(self.count_up_to(prefix, 1)? > 0)
     }
 
-    /// Whether a read can cost a round trip.
+    /// Whether the store is on a server, so that a read can cost a round trip.
     pub(crate) fn is_remote(&self) -> bool {
         self.view.is_remote()
     }
@@ -119,7 +119,8 @@ impl Tx<'_> {
     }
 }
 
-/// The prefix of each id in each table.
+/// The key prefix `table ‖ id` for every combination of these tables and ids, which a remote store
+/// can prefetch.
 pub(crate) fn id_prefixes<Id: Into<[u8; 16]>>(
     tables: impl IntoIterator<Item = impl Into<Key>>,
     ids: impl IntoIterator<Item = Id>,

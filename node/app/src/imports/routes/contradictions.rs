@@ -31,7 +31,9 @@ const VOLATILE_FIELDS: [&str; 6] = [
 ];
 const EXAMPLE_MAX_CHARS: usize = 60;
 
-/// The refusal of a file that would replace most known values of a field, or any value of a bill.
+/// Compares a sample of a file's records with the stored ones, without writing anything. Returns a
+/// refusal if the file would replace most known values of one field, or if it is an Allod export
+/// that would replace any value of a bill. Returns `None` if the file may be imported.
 pub async fn find_contradiction(
     api: &Api,
     format: Format,
@@ -69,8 +71,9 @@ fn replaces_most(name: &str, field: &FieldComparison) -> bool {
         && !VOLATILE_FIELDS.contains(&name)
 }
 
-/// Imports the records at `indexes` as a dry run. Returns the refusal for the field with the most
-/// replaced values, among those for which `is_contradicted` holds.
+/// Imports the records at `indexes` as a dry run, and counts for each field how many stored values
+/// they would replace. Among the fields for which `is_contradicted` holds, it returns the refusal
+/// for the one with the most replaced values. `amount` wins a tie.
 async fn compare(
     api: &Api,
     records: &Records,

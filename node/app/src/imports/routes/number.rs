@@ -24,7 +24,9 @@ const EXAMPLE_MAX_CHARS: usize = 40;
 /// How many numbers the engine looks up in one step.
 const NUMBERS_PER_STEP: usize = 1_000;
 
-/// The columns of a table, if all its rows are contacts.
+/// Lists the columns of a table of contacts, each with its title and a few example values, so that
+/// the user can choose the one with customer numbers. Returns `None` unless the file is CSV or XLSX
+/// and all its rows are contacts.
 pub(super) fn list_columns(
     format: Format,
     records: &Records,
@@ -66,10 +68,11 @@ pub(super) fn list_columns(
         .then_some(columns)
 }
 
-/// Gives each row its number, and its customer where exactly one has that number. Returns how many
-/// rows have one.
+/// Copies each row's value in `column` to its field `customer_number`, and makes the row about the
+/// customer with that number, if exactly one has it. Returns how many rows were linked to a
+/// customer.
 ///
-/// `column` is a title or the field that it became.
+/// `column` is a column's title, or the name of the field that it became.
 pub(super) async fn link_to_customers(
     api: &Api,
     column: &str,
@@ -118,9 +121,10 @@ pub(super) async fn link_to_customers(
     Ok(linked)
 }
 
-/// The whole id of each number's customer, where exactly one has it.
+/// Returns, for each of `numbers` in order, the full id of the customer with that number, or `None`
+/// unless exactly one has it.
 async fn find_customers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
-    // A person's home refuses even where there are no numbers.
+    // This empty look-up makes a person's node refuse even if there are no numbers.
     let mut found = api.output(FindByNumbers(Vec::new())).await?;
     for batch in numbers.chunks(NUMBERS_PER_STEP) {
         found.extend(api.output(FindByNumbers(batch.to_vec())).await?);

@@ -24,8 +24,9 @@ pub fn is_other_paper(format: Format, records: &Records) -> bool {
 }
 
 impl ImportWriter {
-    /// Stores a paper, and then its record. One that is known keeps its record, with what the
-    /// person or a mail added.
+    /// Imports a document, such as a PDF bill: stores its `bytes` as the original, and then writes
+    /// its record. If the same file was imported before, its record is left unchanged, with what
+    /// the person or a mail has added.
     pub async fn write_paper(
         self,
         api: &Api,
@@ -56,7 +57,8 @@ impl ImportWriter {
         }
 
         let imported = self.write(api, format.as_str(), None, records).await?;
-        // The person had removed it, or it is held back.
+        // No record was written, because the person had removed it or it is held back. So nothing
+        // refers to the file.
         if imported.new == 0 && stored.is_some() {
             drop(stored);
             files::remove_unnamed(api).await?;
@@ -64,8 +66,8 @@ impl ImportWriter {
         Ok(imported)
     }
 
-    /// Stores an original of an export, unread. Its record came before it, and says what the person
-    /// made of it.
+    /// Stores one of the original files of an Allod export, without parsing it. It is refused
+    /// unless a record refers to it already, so the export's records must be imported first.
     pub(super) async fn restore_original(self, api: &Api, bytes: &[u8]) -> Reply<ImportedJson> {
         if !self.dry_run {
             if !files::is_named(api, &files::fingerprint(bytes)).await? {

@@ -74,7 +74,8 @@ pub(super) fn find_own_card(
     .into())
 }
 
-/// The values of those `fields` whose names are in this group.
+/// Returns the values of the `fields` whose names are in `group`, such as all email addresses and
+/// phone numbers.
 fn values_in_group<'f>(fields: &'f [FieldView], group: &[&str]) -> Vec<&'f Value> {
     let mut values = Vec::new();
     for field in fields {
@@ -86,7 +87,8 @@ fn values_in_group<'f>(fields: &'f [FieldView], group: &[&str]) -> Vec<&'f Value
     values
 }
 
-/// `phone` and `phone_2` are a phone; `phone.property` is not.
+/// Whether a field's name is in `group`, apart from a number at its end. `phone` and `phone_2`
+/// match `phone`, and `phone.property` does not.
 fn is_in_group(name: &str, group: &[&str]) -> bool {
     let base = name
         .trim_end_matches(|letter: char| letter.is_ascii_digit())

@@ -1,13 +1,14 @@
-//! Remembers a person's map of a table for the next table of that shape, until an import that used
-//! it is undone.
+//! Remembers a person's map of a table, which says what its columns mean, for the next table of
+//! that shape. It is forgotten when an import that used it is undone.
 
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{TableMap, TableMaps, Understood};
 
 use crate::server::{Api, Reply};
 
-/// Records that an import used a map. `is_from_request` means that the map came with the request
-/// instead of from memory.
+/// Records that `import` used a map for tables of this `shape`. If the map came with the request
+/// (`is_from_request`), it is also stored for the next such table. It does nothing if the columns
+/// were only guessed.
 pub(super) async fn remember(
     api: &Api,
     shape: String,

@@ -11,7 +11,8 @@ use crate::server::{Api, Reply};
 /// How many names the engine resolves in one step, which must stay short.
 const NAMES_PER_STEP: usize = 1_000;
 
-/// Removes the rows about unknown people from `records`. Returns one reason for each unknown name.
+/// Removes from `records` the rows whose subject names no single customer that may be used. Returns
+/// one reason for each such name, with the number of its rows.
 ///
 /// # Errors
 /// On a person's node, if the file says of any record whom it is about.

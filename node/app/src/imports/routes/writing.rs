@@ -29,13 +29,14 @@ use crate::{
 
 /// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
-/// The most records of a file that is imported without a plan. It keeps its order, in which the
-/// answer lists it.
+/// A file with at most this many records is imported in its own order, which is the order in which
+/// the answer lists them. A larger one is sorted first by [`plan_order`].
 const UNPLANNED_MAX: usize = 1_000;
-/// How many records get their tags in one step.
+/// For how many records one step of [`plan_order`] computes the blinded names (tags).
 const TAGGED_MAX: usize = 2_000;
 
-/// The index of a record in its file, and what the plan has settled about it.
+/// The index of a record in its file. It comes with the blinded names of the record to write, if
+/// [`plan_order`] has found that its identities match no other record.
 pub(super) type QueuedRecord = (u32, Option<PlannedRecord>);
 
 /// How the records of one file are written.
@@ -121,8 +122,9 @@ impl ImportWriter {
         })
     }
 
-    /// Imports a page, and adds its answer to `total`. Returns whether each of its records was
-    /// written whole.
+    /// Imports a page in one step of the engine, and adds its counts to `total`. Returns whether
+    /// all its records took the fast path for new records, on which nobody is notified of single
+    /// fields. The next page may then be larger.
     async fn write_page(
         &self,
         api: &Api,
@@ -188,8 +190,9 @@ fn skipped_about_other(other: AboutOtherView) -> SkippedJson {
     })
 }
 
-/// Appends the held-back changes of a page to `listed`, up to the limit. The others are counted in
-/// `unlisted`.
+/// Appends one page's held-back changes, which would alter lent values and lack consent, to
+/// `listed`, up to [`HELD_BACK_MAX`]. Those that don't fit are added to the count `unlisted`, and
+/// so is `page_unlisted`, which the page itself left out.
 pub(super) fn append_held_back(
     listed: &mut Vec<HeldBackView>,
     unlisted: &mut u64,
@@ -201,7 +204,9 @@ pub(super) fn append_held_back(
     listed.extend(page.into_iter().take(capacity));
 }
 
-/// Returns the order in which the records are imported.
+/// Returns the order in which the records are imported. A small file keeps its own order. For a
+/// large one the engine makes a plan in several short steps: it computes the records' blinded
+/// names, which are then sorted, and matches them with the stored records ahead of the import.
 async fn plan_order(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<QueuedRecord>> {
     if records.len() <= UNPLANNED_MAX {
         let in_file_order = (0..).take(records.len()).map(|index| (index, None));
@@ -223,11 +228,12 @@ async fn plan_order(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Qu
     blocking(move || Ok(plan.into_order())).await
 }
 
-/// Takes as many records from the front of `rest` as fit one engine step. An oversized record gets
-/// its own page.
+/// Takes as many records from the front of `rest` as fit one engine step, and returns them as a
+/// page. An oversized record gets its own page.
 ///
-/// A record that is written whole costs little. So after a page of those, this one takes up to
-/// `whole_max` records.
+/// `whole_max` is set if all records of the previous page took the cheap path for new records. This
+/// page may then exceed the limit on writes, until it has that many planned records. The limit on
+/// bytes always applies.
 pub(super) fn take_page(
     records: &Records,
     rest: &mut &[QueuedRecord],

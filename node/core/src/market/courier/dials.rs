@@ -21,7 +21,7 @@ use crate::{
     system::Instant,
 };
 
-/// A call at one box.
+/// One try to reach the peer through one of its boxes, by posting an `Open` frame there.
 struct Attempt {
     route: MarketRoute,
     boxes: BoxPair,
@@ -31,6 +31,8 @@ struct Attempt {
     retries: usize,
 }
 
+/// One attempt of the engine to connect to a peer, over all routes. It lasts until a route answers
+/// or all have failed.
 struct Dial {
     /// When the boxes are first tried.
     boxes_from: Instant,
@@ -71,8 +73,9 @@ impl Attempt {
         self.own_end == end && self.boxes == *way
     }
 
-    /// Schedules another `Open` after this error, and returns whether it did. Only a missing box is
-    /// tried again.
+    /// Handles the failure to post this attempt's `Open` frame. If the peer's box does not exist
+    /// yet and retries remain, it schedules the next post and returns `true`. Returns `false` if
+    /// the attempt is to be given up.
     fn schedule_retry(&mut self, error: &MarketError, now: Instant) -> bool {
         let is_missing = matches!(
             error,
@@ -112,7 +115,9 @@ impl Dials {
         self.0.insert(id, dial);
     }
 
-    /// Notes how the network's part of a dial ended. It may be a dial without boxes.
+    /// Handles the end of the network's attempt at a dial's direct addresses. If it connected
+    /// (`is_up`), the dial is dropped. Otherwise its boxes are tried at once. An unknown `id` is a
+    /// dial without boxes, and is added so that its failure gets reported.
     pub fn on_direct_dial_ended(&mut self, id: OutboundId, is_up: bool, now: Instant) {
         if is_up {
             self.0.remove(&id);
@@ -129,7 +134,9 @@ impl Dials {
         dial.is_dialling = false;
     }
 
-    /// Ends the attempts of the dial that was answered, and returns it.
+    /// Handles a peer's `Opened` frame, which came through the boxes `way` for our link end `end`.
+    /// It marks the dial as connected, drops all its attempts, and returns its id. Returns `None`
+    /// if no attempt matches.
     pub fn on_opened(&mut self, way: &BoxPair, end: LinkEnd) -> Option<OutboundId> {
         let (id, dial) = self.0.iter_mut().find(|(_, dial)| {
             dial.attempts
@@ -156,7 +163,8 @@ impl Dials {
         }
     }
 
-    /// Gives up the attempts that have begun at this market.
+    /// Gives up the attempts through a market that stopped answering, except in dials that have not
+    /// begun to try boxes yet.
     pub fn on_market_lost(&mut self, market: &MarketUrl, now: Instant) {
         for dial in self.0.values_mut().filter(|dial| dial.boxes_from <= now) {
             dial.attempts
@@ -164,8 +172,8 @@ impl Dials {
         }
     }
 
-    /// Gives up the attempts that await their answer in this box, begun or not. They would open it
-    /// again.
+    /// Gives up the attempts that expect their answer in our box `own`, which the engine has
+    /// closed. They would otherwise open it again.
     pub fn on_box_closed(&mut self, market: &MarketUrl, own: BoxName) {
         for dial in self.0.values_mut() {
             dial.attempts
@@ -181,8 +189,9 @@ impl Dials {
             .map(|attempt| &attempt.boxes)
     }
 
-    /// Posts the `Open`s that are due. `provide_reply_box` provides a box for the answers, and
-    /// returns whether it is open yet.
+    /// Posts the `Open` frames that are due, and gives up the attempts of dials that have timed
+    /// out. `provide_reply_box` sets up our own box for an attempt's answer, and returns whether
+    /// that box is open yet. Until it is, the frame waits.
     pub fn advance(
         &mut self,
         now: Instant,

@@ -48,7 +48,7 @@ struct IncomingRequest {
 pub struct BoxLink {
     pub id: Link,
     pub boxes: BoxPair,
-    /// Ours, then theirs.
+    /// The random ids by which frames name the two ends of this link: ours, then the peer's.
     pub ends: [LinkEnd; 2],
     pub stage: LinkStage,
     pub is_caller: bool,
@@ -69,6 +69,8 @@ pub struct BoxLink {
 }
 
 impl BoxLink {
+    /// Creates a link through the boxes `way`, whose id is marked as going through a market. We are
+    /// its caller, unless it begins as [`LinkStage::Offered`].
     pub fn new(
         way: BoxPair,
         ends: [LinkEnd; 2],
@@ -132,7 +134,8 @@ impl BoxLink {
         self.incoming.contains_key(&exchange)
     }
 
-    /// Answers a request of the peer, or refuses it.
+    /// Queues the answer to a request of the peer. It queues a refusal instead if `body` is `None`
+    /// or too large, and nothing if the request has expired.
     pub fn answer(&mut self, exchange: Exchange, body: Option<Vec<u8>>) {
         let Some(IncomingRequest { number, .. }) = self.incoming.remove(&exchange) else {
             return;
@@ -147,7 +150,9 @@ impl BoxLink {
         }
     }
 
-    /// Handles a frame that names both ends. A stranger's request may have `budget_bytes` bytes.
+    /// Handles a frame of the peer that belongs to this link, and passes requests and answers on to
+    /// the engine. The first such frame confirms a link that we offered, and each one postpones the
+    /// next ping. If the peer is a stranger, a request over `budget_bytes` is refused.
     pub fn receive(
         &mut self,
         Frame { part, body, .. }: Frame,
@@ -246,7 +251,8 @@ impl BoxLink {
         self.incoming.values().map(|request| request.bytes).sum()
     }
 
-    /// Pings it at this time, unless a frame of the peer arrives before.
+    /// Brings the next ping forward to `at`, unless one is unanswered already. A frame of the peer
+    /// that arrives before then postpones it.
     pub fn schedule_ping(&mut self, at: Instant) {
         if !self.is_pinged {
             self.silence_deadline = self.silence_deadline.min(at);
@@ -261,7 +267,7 @@ impl BoxLink {
         }
     }
 
-    /// Ends it, and notifies the peer after all that is queued.
+    /// Ends the link, and notifies the peer by a `Close` frame after all that is queued.
     pub fn close(&mut self, out: &mut Output) {
         if matches!(self.stage, LinkStage::Stranger | LinkStage::Proven) {
             self.queue.push_back((Part::Close, Vec::new()));
@@ -269,12 +275,14 @@ impl BoxLink {
         self.mark_down(out);
     }
 
-    /// Ends it without another frame.
+    /// Ends the link at once. Queued frames are dropped, and the peer is not notified.
     pub fn abort(&mut self, out: &mut Output) {
         self.queue.clear();
         self.mark_down(out);
     }
 
+    /// Marks the link as down, notifies the engine if it knew of the link, and fails all our
+    /// unanswered requests.
     fn mark_down(&mut self, out: &mut Output) {
         if matches!(self.stage, LinkStage::Stranger | LinkStage::Proven) {
             out.events.push_back(Event::LinkDown { link: self.id });
@@ -287,7 +295,9 @@ impl BoxLink {
         }
     }
 
-    /// Does what is due, and posts the next frame. Returns whether the link is still needed.
+    /// Acts on the link's timeouts, and posts its next queued frame unless one is under way.
+    /// Returns `false` once the link is down and has nothing left to post, so that it can be
+    /// dropped.
     pub fn advance(&mut self, now: Instant, out: &mut Output) -> bool {
         match self.stage {
             LinkStage::Offered(_) if out.is_due(self.last_used_at + DIAL_TIMEOUT, now) => {

@@ -66,8 +66,9 @@ impl Links {
         }
     }
 
-    /// Passes a frame to its link, or gives it back if it has none. It must have come through that
-    /// link's own box, or a peer could test whether two boxes have one owner.
+    /// Passes a frame that came through the boxes `way` to its link, and returns `None`. If it
+    /// belongs to no link, the frame is returned. It must have come through that link's own box, or
+    /// a peer could test whether two boxes have one owner.
     pub fn receive(
         &mut self,
         way: &BoxPair,
@@ -94,7 +95,10 @@ impl Links {
         None
     }
 
-    /// Answers an `Open` with our fresh end, and returns whether the limits allowed it.
+    /// Accepts a caller's `Open` frame: creates a link with `ends`, which are our fresh end and the
+    /// caller's, and posts `Opened`. `serves` says whom the called box is for. Returns `false` if
+    /// the limits on strangers or on links leave no room. A repeated `Open` creates nothing, and
+    /// returns `true`.
     pub fn accept_open(
         &mut self,
         way: &BoxPair,
@@ -134,9 +138,12 @@ impl Links {
         has_capacity
     }
 
-    /// Evicts a stranger if `limit` of them called us through the boxes that `is_counted` selects,
-    /// and returns whether there is a free slot then. The oldest offer goes first, since its `Open`
-    /// may be stale, and then the oldest link that has had its time to pair or to greet.
+    /// Makes room for one more incoming link whose peer has not proved who it is, among the links
+    /// whose boxes `is_counted` selects. If there are `limit` of them already, it evicts one.
+    /// Returns whether there is room then.
+    ///
+    /// The oldest link that is only offered goes first, since its `Open` may be stale. Next is the
+    /// oldest link that has had [`STRANGER_GRACE_PERIOD`] to pair or to greet.
     fn free_stranger_slot(
         &mut self,
         limit: usize,

@@ -54,8 +54,9 @@ pub struct Courier {
     rng: Box<dyn CryptoRng + Send>,
 }
 
-/// One kept post for one box. An older post that arrived later would replace a revocation, so they
-/// go in turn.
+/// The upload of one kept post, which is a message that a market stores for a peer that is away, to
+/// one box. A post replaces the earlier one with the same `slot`. An older post that arrived later
+/// would replace a revocation, so the uploads to a box go in turn.
 struct Upload {
     outbound_id: OutboundId,
     market: MarketAccess,
@@ -103,6 +104,8 @@ impl Courier {
         }
     }
 
+    /// Starts what the engine wants done at markets: a dial, opening or closing one of our boxes,
+    /// or storing a post for a peer that is away.
     fn handle_errand(&mut self, errand: MarketAction, now: Instant) {
         match errand {
             MarketAction::Dial {
@@ -134,6 +137,8 @@ impl Courier {
         }
     }
 
+    /// Starts watching one of our boxes for calls and posts. If the way to its market has changed,
+    /// such as the proxy, the links, dials and reads that used the old way are ended first.
     fn open_box(&mut self, own_box: OwnBox, now: Instant) {
         let OwnBox {
             market,
@@ -151,7 +156,9 @@ impl Courier {
         state.open_box(&secret, serves, now, &mut self.out);
     }
 
-    /// Queues a kept post for each of these boxes. It replaces an unsent one for the same slot.
+    /// Queues the upload of a post for an absent peer to each of that peer's `boxes`. It replaces
+    /// an unsent post for the same box and slot, which then counts as failed there. The engine
+    /// later gets `PostStored` or `Failed` for `outbound_id`.
     fn queue_kept_post(
         &mut self,
         outbound_id: OutboundId,
@@ -204,14 +211,16 @@ impl Courier {
         }
     }
 
-    /// Notifies the engine if this is the first market that stored the kept post.
+    /// Records that a market has stored the post `outbound_id`. The engine is notified only for the
+    /// first such market.
     fn count_stored_upload(&mut self, outbound_id: OutboundId) {
         if self.pending_answers.remove(&outbound_id).is_some() {
             self.out.events.push_back(Event::PostStored { outbound_id });
         }
     }
 
-    /// Notifies the engine if this was the last market that could have stored the kept post.
+    /// Records that one upload of the post `outbound_id` has failed. The engine is notified once
+    /// all its uploads have failed.
     fn count_failed_upload(&mut self, outbound_id: OutboundId) {
         match self.pending_answers.remove(&outbound_id) {
             None => {}
@@ -236,6 +245,9 @@ impl Courier {
         }
     }
 
+    /// Handles the answer to the read `number` of our boxes at a market, and dispatches up to
+    /// [`ITEMS_MAX`] of its posts. If the market has failed twice in a row, the links and dials
+    /// through it are ended.
     fn on_read(
         &mut self,
         market: &MarketUrl,
@@ -267,6 +279,7 @@ impl Courier {
         }
     }
 
+    /// Passes the outcome of a post to the link, the dial or the upload that sent it.
     fn on_posted(
         &mut self,
         market: &MarketUrl,
@@ -308,7 +321,9 @@ impl Courier {
         }
     }
 
-    /// Handles a post that was found in one of our boxes.
+    /// Handles a post that was found in our box `own`. A stored message goes to the engine if the
+    /// box is a peer's, or if it is the counter's and the message is small. A frame goes to its
+    /// link, or is handled as one without a link. Anything else is dropped.
     fn on_post_received(&mut self, market: &MarketUrl, own: BoxName, post: Vec<u8>, now: Instant) {
         let Some(state) = self.markets.get(market) else {
             return;
@@ -344,7 +359,10 @@ impl Courier {
         }
     }
 
-    /// Handles a frame that belongs to no link: a call, the answer to one of ours, or a leftover.
+    /// Handles a frame that belongs to no link. `Close` refuses one of our dials, `Opened`
+    /// completes one, and `Open` is a new caller, who is accepted if the box `serves` anybody and
+    /// there is room. Any frame that is left over is answered with `Close`, within the box's rate
+    /// limit.
     fn on_frame_without_link(
         &mut self,
         way: &BoxPair,
@@ -401,7 +419,8 @@ impl Courier {
         }
     }
 
-    /// Does what is due, and returns when to come back at the latest.
+    /// Does all that is due: posts frames, acts on timeouts, opens, reads and closes our boxes, and
+    /// reports failed dials. Returns the latest time at which it must be called again.
     pub fn advance(&mut self, now: Instant) -> Instant {
         let Self {
             out,

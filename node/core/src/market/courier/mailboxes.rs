@@ -44,7 +44,8 @@ enum BoxState {
 /// One of our boxes.
 pub struct Mailbox {
     secret: BoxSecret,
-    /// Without it the box takes no calls, and lasts only while a dial or a link uses it.
+    /// Whom the box is for. With `None` it takes no calls, and lasts only while a dial or a link
+    /// uses it.
     pub serves: Option<BoxAudience>,
     /// Limits the answers to `Open` frames.
     pub open_limit: Bucket,
@@ -52,14 +53,14 @@ pub struct Mailbox {
     pub stray_limit: Bucket,
     state: BoxState,
     cursor: Option<String>,
-    /// The number of the read that has it now.
+    /// The number of the pending read that includes this box.
     current_read: Option<u64>,
     /// When it may be opened again.
     open_at: Instant,
-    /// When it goes even if links use it.
+    /// When the box is dropped even if links still use it.
     closes_at: Option<Instant>,
-    /// Whether it is closed at its market when it goes. One that we merely found there may hold a
-    /// peer's kept post.
+    /// Whether the box is also closed at its market when we drop it. One that we merely found there
+    /// is not, since it may hold a peer's kept post.
     is_disposable: bool,
     /// Until when its first read is awaited.
     first_read_deadline: Option<Instant>,
@@ -121,7 +122,8 @@ impl MarketState {
     ) {
         let mailbox = self.mailbox_entry(secret, now);
         if mailbox.serves.replace(serves).is_none() {
-            // Kept posts were passed over while it served nobody.
+            // Stored messages were ignored while the box served nobody, so it is read from its
+            // start.
             mailbox.cursor = None;
             mailbox.closes_at = None;
             mailbox.state = BoxState::Unknown;
@@ -140,13 +142,16 @@ impl MarketState {
         mailbox.is_disposable = true;
     }
 
-    /// Provides a box for the answers to a dial, and returns whether it is open yet.
+    /// Starts watching the box in which a dial expects its answer, and returns whether the box is
+    /// known to be open at the market yet. It also cuts a long back-off short, since a dial is
+    /// waiting.
     pub fn provide_reply_box(&mut self, secret: &BoxSecret, now: Instant) -> bool {
         self.read_at = self.read_at.min(now + PAUSE_MIN);
         self.mailbox_entry(secret, now).state == BoxState::Open
     }
 
-    /// Reads everything anew, over new connections.
+    /// Cancels all reads at this market, so that every box is probed again at once, over new
+    /// connections.
     pub fn restart_reads(&mut self, now: Instant, out: &mut Output) {
         self.cancel_reads(|_| true, out);
         for mailbox in self.boxes.values_mut() {
@@ -166,7 +171,9 @@ impl MarketState {
         }
     }
 
-    /// Closes the boxes whose use has ended, and returns their names.
+    /// Stops watching each box that serves nobody, once it is not among those that links and dials
+    /// have `used`, or its delay for closing is over. Disposable boxes are also closed at the
+    /// market. Returns the names of all dropped boxes.
     pub fn close_unused(
         &mut self,
         used: &HashSet<BoxName>,
@@ -257,7 +264,9 @@ impl MarketState {
         }
     }
 
-    /// Starts reads for the boxes that are in none.
+    /// Starts reads for the boxes that no pending read includes: a probe for those whose state is
+    /// unknown, and a long poll for the open ones. It does nothing during a back-off, or beyond the
+    /// rate limit.
     pub fn read_idle_boxes(&mut self, now: Instant, out: &mut Output) {
         let unknown = self.idle_boxes(BoxState::Unknown);
         let open_count = self.idle_boxes(BoxState::Open).len();
@@ -300,7 +309,11 @@ impl MarketState {
         Some(*number)
     }
 
-    /// Handles the outcome of a read, and returns the items of each box.
+    /// Handles the outcome of the read `number`: updates the states and cursors of its boxes, and
+    /// returns the new items of each. A cancelled read, or a first failure, gives no items.
+    ///
+    /// # Errors
+    /// [`MarketLost`] if the read before this one failed too.
     pub fn on_read(
         &mut self,
         number: u64,
@@ -380,7 +393,9 @@ impl MarketState {
         names
     }
 
-    /// Whether a peer's box may still hold kept posts that the engine should see first.
+    /// Whether a peer's box has not been read yet since we began to watch it, and
+    /// [`FIRST_READ_TIMEOUT`] has not passed. It may hold a stored message, such as a revocation,
+    /// that the engine should see first.
     pub fn awaits_first_read(&self, now: Instant, out: &mut Output) -> bool {
         self.boxes
             .values()
@@ -425,6 +440,8 @@ impl MarketState {
         idle.map(|(name, _)| *name).collect()
     }
 
+    /// Queues reads of these boxes from their cursors, with at most [`BOXES_PER_READ_MAX`] boxes in
+    /// each, and marks the boxes as being read.
     fn start_reads(&mut self, names: &[BoxName], mode: ReadMode, now: Instant, out: &mut Output) {
         for names in names.chunks(BOXES_PER_READ_MAX) {
             let number = out.next_number();

@@ -56,6 +56,7 @@ pub enum LinkCommand {
     Close {
         link: Link,
     },
+    /// The link's peer has proved a relationship, so the limits on strangers end for this link.
     Protect {
         link: Link,
     },
@@ -130,7 +131,8 @@ impl Output {
         self.last_number
     }
 
-    /// Whether `deadline` has come. If not, the state machine is woken then.
+    /// Whether `deadline` has come. If it has not, this also schedules a wake-up of the state
+    /// machine for that time.
     pub fn is_due(&mut self, deadline: Instant, now: Instant) -> bool {
         if deadline > now {
             self.wake_at(deadline);

@@ -51,6 +51,9 @@ struct CourierTask {
 }
 
 impl CourierTask {
+    /// The courier's event loop. It passes the engine's orders and the outcomes of calls to the
+    /// state machine, starts the calls that it queues, and sends its events to the engine. It
+    /// returns when `orders` is closed.
     async fn serve(
         &mut self,
         environment: &dyn Environment,

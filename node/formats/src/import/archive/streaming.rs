@@ -26,6 +26,7 @@ pub fn read(
     let zip: &mut dyn BufRead = &mut BufReader::with_capacity(SNIFF_MAX_BYTES, file);
     let mut signature = read_bytes(zip, 4)?;
     while signature == ZIP_SIGNATURE {
+        // The fixed part of a local header has 26 bytes after its signature.
         let header = read_bytes(zip, 26)?;
         let flags = from_little_endian(&header[2..4]);
         let method = from_little_endian(&header[4..6]);
@@ -73,6 +74,7 @@ pub fn read(
         }
     }
 
+    // This signature begins the central directory, which follows the last member.
     if signature == b"PK\x01\x02" {
         Ok(())
     } else {

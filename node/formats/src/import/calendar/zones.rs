@@ -84,6 +84,7 @@ impl Zones {
 }
 
 impl Observance {
+    /// Stores one property of a `STANDARD` or `DAYLIGHT` part. Unknown properties are ignored.
     fn set_property(&mut self, name: &str, value: &str) {
         match name {
             "DTSTART" => self.start = parse_local_time(value),
@@ -97,7 +98,9 @@ impl Observance {
         }
     }
 
-    /// Returns enough of its transitions to include the last one before any time in this year.
+    /// The local times at which this observance takes effect: enough of them to include the last
+    /// one before any time in `year`. Returns `None` if it has no start, or a recurrence rule that
+    /// is not supported.
     fn transitions(&self, year: i16) -> Option<Vec<DateTime>> {
         let start = self.start?;
         let mut changes = [&[start][..], &self.dates].concat();
@@ -150,8 +153,9 @@ impl Observance {
     }
 }
 
-/// The day that a yearly rule names: `BYDAY=-1SU`, `BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14`, or a
-/// fixed day.
+/// The day in `year` that a yearly recurrence rule names: `BYDAY=-1SU`,
+/// `BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14`, or a fixed day. A month or day that the rule omits is
+/// taken from `start`.
 fn day_of_rule(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
     let month = rule
         .get("BYMONTH")
@@ -191,7 +195,7 @@ fn parse_local_time(text: &str) -> Option<DateTime> {
     text.trim().trim_end_matches('Z').parse().ok()
 }
 
-/// `+0200`, or with seconds `-013015`.
+/// Parses an offset from UTC such as `+0200`, or with seconds `-013015`.
 fn parse_offset(text: &str) -> Option<Offset> {
     let part = |at: usize| text.get(at..at + 2)?.parse::<i32>().ok();
     let seconds = part(1)? * 3600 + part(3)? * 60 + part(5).unwrap_or(0);

@@ -68,7 +68,8 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
     }
 }
 
-/// How many changes of the balance follow from the amounts, and how many there are.
+/// Returns how many changes of the balance follow from the amounts, and how many changes there are.
+/// The rows may be oldest or newest first, and the order that explains more is used.
 pub(super) fn count_consistent<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
     let mut oldest_first = 0;
     let mut newest_first = 0;
@@ -82,10 +83,14 @@ pub(super) fn count_consistent<'t>(lines: impl Iterator<Item = Line<'t>>) -> (us
 }
 
 impl BalanceStep {
+    /// Whether the amounts explain this change of the balance, if the file lists its oldest row
+    /// first.
     fn holds_if_oldest_first(&self) -> bool {
         self.first.checked_add(self.paid_if_oldest_first) == Some(self.second)
     }
 
+    /// Whether the amounts explain this change of the balance, if the file lists its newest row
+    /// first.
     fn holds_if_newest_first(&self) -> bool {
         self.second.checked_add(self.paid_if_newest_first) == Some(self.first)
     }

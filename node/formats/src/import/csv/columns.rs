@@ -1,7 +1,7 @@
 //! Classifies the columns of a table, and assigns a field to each.
 //!
-//! A title counts only if the cells match its type, since `Valuta` is a date in one country and a
-//! currency in another. If several columns match a field, the order of the schema's aliases
+//! A title is accepted only if the cells match its type, since `Valuta` is a date in one country
+//! and a currency in another. If several columns match a field, the order of the schema's aliases
 //! decides. Their position never does, since the next export may change it.
 
 use std::{
@@ -58,6 +58,7 @@ pub(super) struct Column {
     /// The field that the column is assigned to.
     pub(super) field: Option<FieldName>,
     pub(super) value_type: Option<Type>,
+    /// The first two digits of a year that is written with two, if the column's field defines them.
     pub(super) century: Option<u8>,
     pub(super) number_format: NumberFormat,
     pub(super) date_order: DateFormat,
@@ -94,6 +95,8 @@ pub(super) struct CellStats {
 }
 
 impl CellStats {
+    /// Whether `count` is at least nine tenths of the filled cells. It is false for an empty
+    /// column.
     const fn is_nearly_all(&self, count: usize) -> bool {
         self.filled > 0 && count * 10 >= self.filled * 9
     }
@@ -124,6 +127,8 @@ impl CellStats {
         self.fits_type(Type::Decimal) && !self.are_dates()
     }
 
+    /// Whether at least half of the filled cells are numbers, and at least one has more than
+    /// digits, such as a fraction, a sign or a currency.
     pub(super) const fn may_be_money(&self) -> bool {
         self.amounts > 0 && self.fits_type(Type::Decimal)
     }
@@ -132,6 +137,7 @@ impl CellStats {
         self.filled > 0 && self.currencies == self.filled
     }
 
+    /// Whether at least half of the filled cells begin like an IBAN.
     pub(super) const fn are_accounts(&self) -> bool {
         self.is_at_least_half(self.accounts)
     }
@@ -154,6 +160,8 @@ impl CellStats {
         self.filled > 2 && self.distinct_values().len() == 1
     }
 
+    /// Adds a cell to the column's distinct values. Collecting stops once they are too many, or one
+    /// is too long or has a control character.
     fn record_value(&mut self, cell: &str) {
         if cell.is_empty() || self.has_long_value || self.values.len() > VALUES_MAX {
             return;
@@ -166,6 +174,7 @@ impl CellStats {
 }
 
 impl Column {
+    /// Starts a column with this title, and without statistics or a field.
     fn new(title: &str) -> Self {
         let plain = plain_title(title);
         let (bare, measure) = split_title_measure(title, &plain);
@@ -224,6 +233,7 @@ impl Column {
                 head[..2].iter().all(u8::is_ascii_uppercase)
                     && head[2..].iter().all(u8::is_ascii_digit)
             };
+            // The shortest IBAN has 15 characters.
             stats.accounts += usize::from(cell.len() > 14 && is_iban(&cell.as_bytes()[..4]));
             stats.currencies += usize::from(parse_measure(cell.trim()).is_some_and(is_currency));
         }
@@ -233,12 +243,15 @@ impl Column {
         self.field.is_none()
     }
 
+    /// Whether the column's normalised title is `name`, with or without the currency or unit that
+    /// it mentions.
     fn has_title(&self, name: &str) -> bool {
         self.plain_title == name
             || self.bare_title == name
             || split_measure_suffix(&self.plain_title).0 == name
     }
 
+    /// Assigns the column to a field of the schema, which also gives its cells their type.
     fn assign_field(&mut self, field: &Field) {
         self.field = Some(field.name.clone());
         self.is_amount = field.name.as_str() == "amount";
@@ -267,7 +280,8 @@ impl Column {
             || self.title_has_word(&WORDS.columns.direction)
     }
 
-    /// The day in a cell. A year of two digits needs a century.
+    /// Parses the date in a cell, by the map's pattern or else by the column's order of day and
+    /// month. A year of two digits needs `century`, such as 20.
     pub(super) fn parse_date(&self, cell: &str, century: Option<u8>) -> Option<Date> {
         let by_format = self
             .date_pattern
@@ -281,8 +295,8 @@ impl Column {
         day
     }
 
-    /// Guesses the order of a date's parts if the cells leave it open. `index` is this column's in
-    /// `sample`.
+    /// Guesses the order of day, month and year in this column, which is at `index` in the rows of
+    /// `sample`. Returns `None` if the cells decide the order, so that no guess is needed.
     fn guess_day_order(&self, sample: &[StringRecord], index: usize) -> Option<DayOrder> {
         let cells: Vec<_> = sample
             .iter()
@@ -327,7 +341,9 @@ fn count_months(cells: &[&str], format: DateFormat) -> Option<usize> {
     Some(months.len())
 }
 
-/// Describes how the first date of a column is written: its separators, and which part is long.
+/// Describes how the first date in the column at `index` is written: its separators, and whether
+/// each part is longer than three characters. `14.03.2026` gives `false.false.true`. The text
+/// serves only as input to a digest.
 fn date_layout(sample: &[StringRecord], index: usize) -> String {
     let is_separator = |letter: char| !letter.is_alphanumeric();
     let first_date = sample
@@ -417,8 +433,8 @@ impl Columns {
         Digest::from_parts(forms.chain([separator.to_string()])).short_hex()
     }
 
-    /// Whether there is a column of days and another of numbers, apart from those that this schema
-    /// explains.
+    /// Whether there is a column of dates and another of numbers. Columns whose titles name a field
+    /// of `schema` are ignored.
     pub(super) fn may_be_payments(&self, schema: Option<&Schema>) -> bool {
         let is_explained = |column: &Column| {
             let mut known = schema
@@ -465,7 +481,8 @@ impl Columns {
         found.ok_or(ImportError::NoColumn { column: name })
     }
 
-    /// The unassigned column that matches the earliest of these names.
+    /// The index of a column that has no field yet and is titled with one of `names`. An earlier
+    /// name wins.
     pub(super) fn find_unassigned(&self, names: &[String]) -> Option<usize> {
         let free = |name: &String| {
             self.iter()
@@ -474,12 +491,14 @@ impl Columns {
         names.iter().find_map(free)
     }
 
-    /// Gives columns the fields that a person named for them.
+    /// Assigns the fields that the user's map names to their columns. Fails if the table lacks such
+    /// a column.
     pub(super) fn apply_map(
         &mut self,
         map: &TableMap,
         schema: Option<&Schema>,
     ) -> Result<(), ImportError> {
+        // These keys of a map give a column a role, such as identifying the row, and not a field.
         let is_field = |name: &str| match name {
             ID_FIELD | "debit" | "credit" => false,
             "direction" => !schema.is_some_and(is_payment_schema),
@@ -541,7 +560,8 @@ impl Columns {
             .any(|field| self.index_of(field).is_some())
     }
 
-    /// Assigns the field if exactly one unassigned column qualifies. Returns whether it did.
+    /// Assigns `field` of the schema to the only unassigned column whose statistics qualify.
+    /// Returns false if there is no such column or several, or if the schema lacks the field.
     pub(super) fn assign_if_unique(
         &mut self,
         schema: &Schema,
@@ -566,7 +586,8 @@ impl Columns {
         true
     }
 
-    /// Makes a column this field, unless one of the two is taken.
+    /// Assigns `field` of the schema to the column at `index`. Does nothing if the field already
+    /// has a column, or the column already has a field.
     pub(super) fn assign(&mut self, index: usize, schema: &Schema, field: &str) {
         if let Some(definition) = find_field(schema, field)
             && self.index_of(field).is_none()
@@ -576,7 +597,8 @@ impl Columns {
         }
     }
 
-    /// The unassigned column with a title of this field, whatever its cells are.
+    /// The index of an unassigned column that is titled with the name or an alias of `field`,
+    /// whatever its cells are.
     pub(super) fn find_by_field_title(&self, schema: &Schema, field: &str) -> Option<usize> {
         let titles: Vec<_> = names_of_field(find_field(schema, field)?)
             .map(str::to_owned)
@@ -693,7 +715,8 @@ impl Columns {
         }
     }
 
-    /// The column of unique row identifiers, if there is one.
+    /// The index of the column that identifies each row, if there is one. It has the title of an
+    /// identifier, and no value twice.
     pub(super) fn find_identifier(&self) -> Option<usize> {
         let find_unique = |name: &String| {
             self.iter().position(|column| {

@@ -38,7 +38,8 @@ pub(super) struct RowDraft<'d> {
     pub(super) content: Digest,
 }
 
-/// The rows in the order of the file.
+/// The encoded rows of one file, in its order. They are filled while the file is read, and freed
+/// one by one as they become records.
 #[derive(Default)]
 pub(super) struct RowDrafts {
     /// What is decided about the amounts so far. It applies to each row as it is read.
@@ -52,7 +53,8 @@ pub(super) struct RowDrafts {
 }
 
 impl RowDrafts {
-    /// Adds a row. Its balance is taken from its fields.
+    /// Encodes a row with its fields, and appends it. The draft's balance is taken from the field
+    /// `balance`.
     pub(super) fn push(&mut self, mut draft: RowDraft<'_>, fields: &[(FieldName, Value)]) {
         if let Some((_, Value::Scalar(Scalar::Decimal(balance)))) =
             fields.iter().find(|(name, _)| name.as_str() == "balance")
@@ -90,6 +92,8 @@ impl RowDrafts {
         self.decode(index).0
     }
 
+    /// Decodes the row at `index` together with its fields, to which the table's rules for amounts
+    /// are applied.
     pub(super) fn with_fields(&self, index: usize) -> (RowDraft<'_>, Vec<(FieldName, Value)>) {
         let (draft, mut rest) = self.decode(index);
         let mut fields = self.words.take_fields(&mut rest, Some).expect(ENCODED_HERE);
@@ -163,7 +167,8 @@ pub(super) struct AmountRules {
 }
 
 impl AmountRules {
-    /// Gives a row its amount.
+    /// Computes a row's signed `amount` from the amount as it was written. A fee that was charged
+    /// on top is subtracted, and cents are converted to whole units, in the balance too.
     fn apply(&self, draft: &mut RowDraft<'_>) {
         if let (Some(signs), Some(paid)) = (self.signs, &mut draft.raw_amount) {
             let amount = signs.signed(paid.amount);
@@ -183,7 +188,9 @@ impl AmountRules {
         }
     }
 
-    /// Brings the fields of a row into line with its amount, and adds that to them.
+    /// Completes the fields of a payment once its sign is known. For money in, the payer becomes
+    /// the `counterparty`, and the payee moves to `recipient`. A balance or a fee in cents is
+    /// converted, and the field `amount` is added.
     fn complete_fields(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
         let Some(signs) = self.signs else { return };
         // The payer is the counterparty of money in.

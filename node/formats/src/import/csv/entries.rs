@@ -51,6 +51,8 @@ impl Entry {
         }
     }
 
+    /// Adds a trimmed text as the field `name`, unless it is empty. A value that all rows of a file
+    /// may repeat, such as the account, is shortened.
     pub(in crate::import) fn add_text(&mut self, name: &str, text: &str) -> &mut Self {
         let text = text.trim();
         if text.is_empty() {
@@ -91,6 +93,8 @@ impl Entry {
         )
     }
 
+    /// Adds a value, if there is one, as the field `name`. A name that is taken gets a number, as
+    /// in `phone_2`, and the reserved name `id` is replaced by [`SOURCE_ID`].
     pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
         let Some(value) = value else {
             return self;
@@ -108,7 +112,8 @@ impl Entry {
         self
     }
 
-    /// The field that the next value of this name gets.
+    /// The field name that the next value for `name` would get: `name` itself if it is unused, or
+    /// else `name` with the next number, as in `phone_2`.
     pub(in crate::import) fn next_field_name(&self, name: &str) -> String {
         let number = |(field, _): &(FieldName, Value)| match field.as_str().strip_prefix(name)? {
             "" => Some(1),
@@ -137,8 +142,8 @@ pub(in crate::import) struct Entries {
 }
 
 impl Entries {
-    /// Starts collecting rows of a kind. They are identified by their day and the fields in
-    /// `identifying_fields`.
+    /// Starts collecting rows of `kind`. They are identified by their day and the fields in
+    /// `identifying_fields`. Only the size of `file` is used, to set the budget.
     pub(in crate::import) fn new(
         file: &[u8],
         kind: &str,
@@ -166,6 +171,7 @@ impl Entries {
     }
 
     /// Adds a row. A payment or reading that lacks its date or amount is reported and skipped.
+    /// Fails if the file has too many rows.
     pub(in crate::import) fn push(&mut self, entry: Entry) -> Result<(), ImportError> {
         if self.drafts.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
@@ -192,6 +198,7 @@ impl Entries {
             .iter()
             .map(|field| fold_text(&entry.get(field)))
             .filter(|text| !text.is_empty());
+        // A payment is identified by its best text alone, and any other row by all its texts.
         let identifying_text = texts
             .take(if is_payment { 1 } else { usize::MAX })
             .collect::<Vec<_>>()

@@ -55,6 +55,9 @@ struct Score {
 }
 
 impl KnownTitles {
+    /// Collects the titles that a table of this kind may have: the names and aliases of its
+    /// schema's fields, and for payments the titles of identifiers, debits and credits. Without a
+    /// schema there are none.
     pub(super) fn for_kind(kind: Option<&Kind>) -> Self {
         let mut known = HashMap::new();
         let Some(schema) = kind.and_then(Schema::for_kind) else {
@@ -90,6 +93,8 @@ impl KnownTitles {
         Self(known)
     }
 
+    /// Scores a row of normalised titles as a header, by how many are known, and whether a date and
+    /// an amount are among them.
     fn score(&self, titles: &[String]) -> Score {
         let role_of = |title: &String| {
             self.0
@@ -118,6 +123,7 @@ impl KnownTitles {
     }
 }
 
+/// Normalises each cell as a title, without the currency or unit that it mentions.
 fn bare_titles(cells: &StringRecord) -> Vec<String> {
     cells
         .iter()
@@ -146,7 +152,8 @@ pub(super) fn detect_kind(text: &str, separators: &[char]) -> Option<Kind> {
         .map(|(_, kind)| kind)
 }
 
-/// Scores the best header for the kind with this name, if it has the titles that the kind needs.
+/// Scores the best of the candidate header rows for the record kind `name`. Returns `None` if that
+/// row lacks the titles which the kind needs.
 fn score_kind(name: &str, candidates: &[Candidate]) -> Option<(Score, Kind)> {
     let kind = Kind::parse(name).ok()?;
     let known = KnownTitles::for_kind(Some(&kind));
@@ -176,11 +183,13 @@ fn score_kind(name: &str, candidates: &[Candidate]) -> Option<(Score, Kind)> {
     fits.then_some((score, kind))
 }
 
-/// Whether a table has dated rows, and a meter's titles or a unit of energy as a cell of its own.
+/// Whether a table looks like a meter's. It must have dated rows, and either a meter's titles or,
+/// in more than a third of those rows, a cell that is only a unit such as `kWh`.
 fn is_meter_table(text: &str, separator: char) -> bool {
     let rows = Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .map(|row| row.cells);
+    // A number of more than nine digits is Unix time. A shorter one could be any quantity.
     let is_dated = |cell: &str| {
         is_date(strip_time(cell).0) || parse_serial_date(cell).is_some() && cell.len() > 9
     };
@@ -322,8 +331,11 @@ fn header_candidates(text: &str, separator: char) -> impl Iterator<Item = Candid
         })
 }
 
-/// Counts the leading rows that have a date and a number, and finds the header above them. The
-/// header's titles need not be known, but it has no values and about as many cells as those rows.
+/// Finds the header by the form of the rows, for a table whose titles are unknown. The header has
+/// no values, and about as many cells as the rows that have a date and a number.
+///
+/// Returns the number of such rows among the leading ones, and the index of the header above them
+/// if there is one. Returns `None` if there is no such row.
 fn find_header_above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)> {
     let rows: Vec<_> = Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
@@ -365,7 +377,8 @@ fn find_header_above_payments(text: &str, separator: char) -> Option<(usize, Opt
     Some((payments.len(), header))
 }
 
-/// The first of the rows with the most known titles.
+/// The candidate row that scores best as a header, or the first of several. Returns `None` unless
+/// it has at least two known titles.
 fn find_by_known_titles<'c>(
     candidates: &'c [Candidate],
     known: &KnownTitles,
@@ -387,6 +400,7 @@ pub(super) fn is_value(cell: &str) -> bool {
     if cell.len() > 4 && cell.bytes().all(|byte| byte.is_ascii_digit()) {
         return true;
     }
+    // A cell changes the format only if it is a number that shows a decimal separator.
     numbers.observe(cell);
     numbers != NumberFormat::default()
         || (cell.len() > 7 && DateFormat::DAY_FIRST.parse_date(cell, Some(20)).is_some())
@@ -435,7 +449,8 @@ pub(super) fn most_common_width(widths: &[usize]) -> usize {
         .unwrap_or_default()
 }
 
-/// The first row that has the most common width, or one cell more.
+/// Finds the header by its width alone. Returns the index of the first row that has the most common
+/// number of cells, or one more.
 fn find_by_width(text: &str, separator: char) -> Option<usize> {
     let widths = row_widths(text, separator);
     let width = most_common_width(&widths);

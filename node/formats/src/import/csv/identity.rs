@@ -47,9 +47,11 @@ pub(super) fn fold_text(text: &str) -> String {
     plain.flat_map(char::to_lowercase).collect()
 }
 
-/// A row's position among the rows that resemble it.
+/// A row's position among the rows that resemble it. Equal rows get different numbers, so that each
+/// has an identity of its own.
 #[derive(Clone, Copy, Default)]
 struct Rank {
+    /// The digest of the row's identifying fields.
     key: ShortDigest,
     /// The digest in its id.
     id_digest: ShortDigest,
@@ -59,8 +61,9 @@ struct Rank {
     number_by_content: u32,
 }
 
-/// Gives rows their ids and identities, and makes records of them. A duplicate row of a named kind
-/// is skipped.
+/// Gives rows their ids and identities, and adds them to `collected` as records. If the kind's ids
+/// come from names, as those of contacts do, a duplicate row is skipped. Fails if the file exceeds
+/// a limit.
 pub(super) fn collect_records(
     kind: &Kind,
     mut drafts: RowDrafts,
@@ -109,8 +112,9 @@ pub(super) fn collect_records(
     Ok(())
 }
 
-/// Numbers equal rows, independently of their position in the file. Also returns the order that it
-/// went by.
+/// Numbers the rows that have the same identifying fields, independently of their position in the
+/// file. Returns each row's rank in the order of the file, and the row indices sorted by the
+/// digests of their identifying fields and content.
 fn rank_rows(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
     let mut ranks = Vec::with_capacity(drafts.len());
     let mut keys = Vec::with_capacity(drafts.len());
@@ -151,8 +155,11 @@ fn rank_rows(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
     (ranks, keys.iter().map(|(_, index)| *index).collect())
 }
 
-/// The ids of the rows that may want the same one as another: named rows, and those that share
-/// their digest.
+/// Allocates the ids that could collide, in `order`, and returns them by row index.
+///
+/// `keyed_schema` is given if ids come from names, as those of contacts do. Then every row gets an
+/// id, except a duplicate. Otherwise only the rows that share the digest in their id with another
+/// row get one.
 fn assign_contested_ids(
     keyed_schema: Option<&Schema>,
     drafts: &RowDrafts,
@@ -192,7 +199,8 @@ fn assign_contested_ids(
         .collect()
 }
 
-/// The id of a row without a name, unless an earlier row has it.
+/// The id of a row whose kind has no names: its day, if it has one, and its digest. It may still
+/// need a number to be unique.
 fn base_id(draft: &RowDraft<'_>, rank: Rank) -> String {
     draft.day.map_or_else(
         || rank.id_digest.to_string(),
@@ -200,7 +208,8 @@ fn base_id(draft: &RowDraft<'_>, rank: Rank) -> String {
     )
 }
 
-/// The identity that the row's own identifier gives it, if it has one.
+/// The key by which a row is recognised if the file gives it an identifier. It consists of the
+/// identifier's column title, the account, the sign and the identifier.
 fn source_identity(draft: &RowDraft<'_>) -> Option<String> {
     let (title, value) = draft.source_id?;
     // The two sides of a transfer between one's own accounts may share an identifier.
@@ -216,7 +225,9 @@ fn source_identity(draft: &RowDraft<'_>) -> Option<String> {
     Some(format!("{title}:{}:{sign}:{value}", draft.account))
 }
 
-/// Adds the natural keys of a row's content to those that it has.
+/// Builds the identity by which a later import recognises this row. `likely` has the natural keys
+/// so far, and keys for the row's content are added to them. `same` is the row's number among those
+/// with equal content.
 fn build_identity(
     draft: &RowDraft<'_>,
     Rank {
@@ -247,7 +258,8 @@ fn build_identity(
     }
 }
 
-/// The digest of a row's identifying fields.
+/// The digest of a row's day, account, amount and identifying text. For a row without an
+/// identifying text, it is the digest of its whole content.
 fn key_digest(draft: &RowDraft<'_>) -> Digest {
     let Some(text) = draft.identifying_text else {
         return draft.content;
@@ -260,7 +272,8 @@ fn key_digest(draft: &RowDraft<'_>) -> Digest {
     Digest::from_parts([draft.day.unwrap_or_default(), draft.account, &amount, text])
 }
 
-/// One identity for the name with the email address, and one for the name with the phone number.
+/// The natural keys of a contact: its name with its email address, and its name with the last
+/// digits of its phone number.
 fn person_identities(fields: &[(FieldName, Value)]) -> Vec<String> {
     let name = normalised_name(fields);
     DISTINGUISHING_FIELDS

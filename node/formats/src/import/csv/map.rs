@@ -220,7 +220,8 @@ impl Topic {
         format!("{self:?}").to_lowercase()
     }
 
-    /// The possible answers. The list is empty if the answer is a column or a column's values.
+    /// The words with which a map can answer this topic. The list is empty if the answer is a
+    /// column or a column's values.
     #[must_use]
     pub const fn answers(self) -> &'static [&'static str] {
         match self {
@@ -276,8 +277,8 @@ impl TableMap {
         Ok(map)
     }
 
-    /// The map as a file. The lines of these topics are marked with `# ?` and the other possible
-    /// answers.
+    /// Writes the map as TOML. The line of each topic in `unsure` ends in `# ?` and the other
+    /// possible answers.
     #[must_use]
     pub fn to_text(&self, unsure: &[Topic]) -> String {
         let mark_line = |line: &str| {
@@ -345,6 +346,7 @@ impl TableMap {
         }
     }
 
+    /// Whether the map names a column for the amount, the debits or the credits.
     pub(super) fn has_amounts(&self) -> bool {
         ["amount", "debit", "credit"]
             .iter()
@@ -364,6 +366,7 @@ impl TableMap {
             .map(|point| NumberFormat::with_point(if point == Point::Dot { '.' } else { ',' }))
     }
 
+    /// The titles of all columns that the map names by title.
     pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
         self.columns.values().filter_map(|column| match column {
             Column::Title(title) => Some(title.as_str()),
@@ -372,8 +375,8 @@ impl TableMap {
     }
 }
 
-/// Normalises a column title. A title without Latin letters becomes a digest, since the column's
-/// position may change.
+/// Normalises a column title to the form of a field name. A blank title gives an empty text. A
+/// title without Latin letters becomes a digest, since the column's position may change.
 pub(super) fn plain_title(title: &str) -> String {
     normalise_name(title, "").unwrap_or_else(|| {
         if title.trim().is_empty() {

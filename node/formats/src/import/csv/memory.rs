@@ -1,8 +1,9 @@
-//! Remembers column maps by the shape of their tables.
+//! Remembers column maps by the shape of their tables, so that the user answers only once.
 //!
-//! Two banks may use the same titles with opposite signs. So an answer about signs is stored
-//! separately, and applies only to files in which the same sign prevails. The shape of an import is
-//! therefore `LAYOUT/plus` or `LAYOUT/minus`.
+//! A table's layout is a digest of its titles, or of its column types if it has no titles. Two
+//! banks may use the same titles with opposite signs. So an answer about signs is stored
+//! separately, and applies only to files in which the same sign prevails. The shape of a table of
+//! payments is therefore `LAYOUT/plus` or `LAYOUT/minus`.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod file;
@@ -24,7 +25,7 @@ pub(super) fn titles_digest(plain_titles: &[String]) -> String {
     Digest::from_parts(sorted).short_hex()
 }
 
-/// The part of a shape that does not depend on the signs.
+/// The layout in a table's shape, which is `LAYOUT`, `LAYOUT/plus` or `LAYOUT/minus`.
 fn layout_of_shape(shape: &str) -> &str {
     shape.split_once('/').map_or(shape, |(layout, _)| layout)
 }
@@ -45,7 +46,8 @@ impl TableMaps {
         self.maps.is_empty()
     }
 
-    /// The map for a layout, or the signs for a whole shape.
+    /// The map that is stored under a key. Under a layout it is the whole map without the signs,
+    /// and under `LAYOUT/plus` or `LAYOUT/minus` it holds only the signs.
     pub(super) fn get(&self, shape: &str) -> Option<&TableMap> {
         self.maps.get(shape)
     }

@@ -41,6 +41,7 @@ impl Meter {
         self.times.includes(column) || self.holds_amounts(column)
     }
 
+    /// Whether a column holds numbers that go into the readings.
     pub(super) fn holds_amounts(&self, column: usize) -> bool {
         self.quantities
             .iter()
@@ -56,7 +57,8 @@ pub(super) struct Quantity {
 }
 
 impl Quantity {
-    /// The sum of a row's cells, and the unit that the first of them names.
+    /// Adds up this quantity's cells in a row, and returns the sum with the unit that the first
+    /// number names. Returns `None` if none of the cells is a usable number.
     pub(super) fn sum(
         &self,
         columns: &Columns,
@@ -97,7 +99,7 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    /// Writes it into the fields of its row, and replaces those of the same names.
+    /// Writes the reading into the fields of its row, and replaces fields of the same names.
     pub(super) fn write_fields(&self, fields: &mut Vec<(FieldName, Value)>) {
         let number =
             |number: Decimal| value::Decimal::parse(&number.to_string()).map(Scalar::Decimal);
@@ -136,8 +138,8 @@ impl Reading {
     }
 }
 
-/// The readings of each line, or why it has none. A line whose numbers went into another's has
-/// neither.
+/// The readings of each line of the file, or the reason why it is skipped. A line whose numbers
+/// were added to another line's reading has no entry.
 pub(super) type Readings = HashMap<u64, Result<Vec<Reading>, Reason>>;
 
 /// The total of a table's readings of one sort.

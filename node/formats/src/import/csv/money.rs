@@ -62,8 +62,11 @@ pub(super) fn magnitude(number: Decimal) -> Decimal {
     }
 }
 
-/// How many minus signs a row has, and which of its columns without a title hold a number that is
-/// not zero.
+/// A number that distinguishes rows which the content digest confuses, since that ignores signs and
+/// the positions of untitled columns.
+///
+/// The low 16 bits count the cells with a minus, a dash or a parenthesis. Each of the 48 bits above
+/// says whether one untitled column has a digit other than 0.
 fn row_fingerprint(columns: &[Column], cells: &StringRecord) -> u64 {
     let minus = cells
         .iter()
@@ -114,6 +117,7 @@ impl AmountReader {
         both.into_iter().flatten().map(|index| &columns[index])
     }
 
+    /// The currency that the title of an amount column names, as `Amount (EUR)` does.
     pub(super) fn currency_in_title(&self, columns: &Columns) -> Option<&'static str> {
         self.amount_columns(columns)
             .find_map(|column| column.measure)

@@ -75,7 +75,8 @@ pub struct Payment {
 }
 
 impl Understood {
-    /// The error for an ambiguous date or number in a file that is not a table.
+    /// The error that asks the user about an ambiguous date or number in a file that is not a
+    /// table. `cell` is shown as the example, and the topic's first answer is the guess.
     pub(in crate::import) fn ambiguity_error(
         topic: Topic,
         cell: &str,
@@ -115,7 +116,8 @@ impl Understood {
         !self.rows.is_empty() || !self.readings.is_empty()
     }
 
-    /// The same table with the question what it measures, if electricity was only assumed.
+    /// A copy of this preview that asks the user what the meter measures. Returns `None` unless
+    /// electricity was only assumed.
     #[must_use]
     pub fn with_supply_unsure(&self) -> Option<Self> {
         if !self.readings.iter().any(|sum| sum.assumed) {
@@ -129,7 +131,8 @@ impl Understood {
         })
     }
 
-    /// How a map names the column at this index.
+    /// How a map refers to the column at `index`: by its title if that is usable, or else by its
+    /// position from 1.
     #[must_use]
     pub fn column_reference(&self, index: usize) -> map::Column {
         match self.columns.get(index).filter(|column| column.is_named) {
@@ -162,6 +165,8 @@ fn shorten(cell: &str) -> String {
 }
 
 impl Table<'_> {
+    /// Builds the preview that shows the user how this table was interpreted, and what is only
+    /// guessed.
     pub(super) fn preview(&self, drafts: &RowDrafts) -> Understood {
         let count = if self.amount_reader.is_some() {
             drafts.len()
@@ -173,6 +178,7 @@ impl Table<'_> {
             .take(count)
             .map(|row| row.amount.is_some_and(Decimal::is_negative))
             .collect();
+        // If the first payments all go one way, the first that goes the other way is shown too.
         let first = &are_out[..count.min(ROWS_SHOWN)];
         let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
         let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
@@ -197,6 +203,8 @@ impl Table<'_> {
         understood
     }
 
+    /// Describes the column at `index` for the preview: its title, the sort of its cells, and the
+    /// first of them.
     fn column_sample(&self, index: usize, column: &Column) -> ColumnSample {
         let is_unique = self
             .columns
@@ -304,6 +312,7 @@ impl Table<'_> {
     }
 }
 
+/// The row at `index` as the preview shows a payment.
 fn payment_preview(drafts: &RowDrafts, index: usize) -> Payment {
     let (draft, fields) = drafts.with_fields(index);
     let text = |field: &str| field_text(&fields, field).as_deref().map(shorten);

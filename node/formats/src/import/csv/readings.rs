@@ -24,8 +24,8 @@ use super::{
 use crate::import::{Reason, vocabulary::WORDS};
 
 impl Table<'_> {
-    /// Reads all rows of a meter's table, and notes what is unsure about them. Returns `None` for
-    /// any other table.
+    /// Reads all rows of a meter's table, and adds what had to be guessed to `self.unsure`. Returns
+    /// the readings by line, or `None` if the table is not a meter's.
     pub(super) fn read_meter(&mut self, rows: impl Iterator<Item = Row>) -> Option<Readings> {
         let meter = self.meter.take()?;
         let mut readings = Vec::new();
@@ -111,8 +111,8 @@ impl Table<'_> {
                 continue;
             };
 
-            // The row wins, since a title such as "Consumption" also stands above rows of energy
-            // that was fed in.
+            // The row's own cells win over the column's title, since a title such as "Consumption"
+            // may also head rows of energy that was fed in.
             let mut channel = row_channel.or(quantity.channel);
             channel.unit = unit.or(channel.unit);
             if channel.unit == Some(Unit::Decilitre) {
@@ -181,8 +181,9 @@ impl Table<'_> {
         }
     }
 
-    /// Gives a supply to each reading that lacks one, by the map or by a guess. Returns whether
-    /// electricity is assumed without any evidence.
+    /// Decides what was supplied (electricity, gas or water, or electricity that was fed in) for
+    /// the readings that don't state it. It goes by the map, or guesses from the file's name and
+    /// texts. Returns true if electricity is assumed without any evidence.
     fn fill_missing_supplies(&mut self, readings: &mut [Reading]) -> bool {
         // Only electricity flows both ways.
         let is_two_way = readings
@@ -251,7 +252,8 @@ impl Table<'_> {
     }
 }
 
-/// Looks at the first two words only, since a later one is as often a part of the supplier's name.
+/// The commodity that a file's name mentions. Only the first two words are used, since a later one
+/// is as often a part of the supplier's name.
 fn commodity_in_file_name(path: &str) -> Option<Commodity> {
     let name = plain_title(path.rsplit(['/', '\\']).next().unwrap_or_default());
     let first_words: Vec<_> = name.split('_').take(2).collect();
@@ -276,11 +278,14 @@ struct Register {
 }
 
 impl Numbering {
+    /// The number of the meter with this name. A new name gets the next number, from 0.
     fn meter(&mut self, name: &str) -> usize {
         let next = self.meters.len();
         *self.meters.entry(name.to_owned()).or_insert(next)
     }
 
+    /// The register with this name. A new name gets the next number, and what it measures is
+    /// detected from its words.
     fn register(&mut self, name: String) -> Register {
         let number = self.registers.len();
         *self.registers.entry(name).or_insert_with_key(|name| {

@@ -36,14 +36,17 @@ fn parse_number(columns: &Columns, row: &StringRecord, index: usize) -> Option<D
     Some(amount.signed())
 }
 
+/// The absolute value of the number in a row's column `index`, or `None` if it is zero or not a
+/// number.
 fn non_zero_magnitude(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
     parse_number(columns, row, index)
         .filter(|value| !is_zero(*value))
         .map(magnitude)
 }
 
-/// Finds the amount columns and the balance column, if the balance follows from the amounts in most
-/// rows.
+/// Looks for a column that is the running balance of some amount columns. Returns those amount
+/// columns and the index of the balance, if the amounts explain at least three quarters of its
+/// changes in the first rows.
 pub(super) fn find_by_running_balance(
     columns: &Columns,
     sample: &[StringRecord],
@@ -162,7 +165,9 @@ struct DirectionScore {
 }
 
 impl DirectionScore {
-    /// Returns `None` if the column can't be the one.
+    /// Rates a column as the one that says whether each payment is money in or out. Returns `None`
+    /// if it can't be that column. `has_negative_amounts` says that the amounts have signs, which
+    /// only a clear column overrides.
     fn rate(column: &Column, has_negative_amounts: bool) -> Option<Self> {
         let values = column.stats.distinct_values();
         let is_titled = column.is_direction();
@@ -240,6 +245,9 @@ impl Table<'_> {
         Ok(())
     }
 
+    /// Assigns a field to each column: by the user's map, then by known titles, then by the cells.
+    /// The remaining columns are named after their titles. Fails if a column that the map names is
+    /// missing.
     fn assign_fields(&mut self) -> Result<(), ImportError> {
         self.columns.apply_map(&self.map, self.schema)?;
         if let Some(schema) = self.schema {
@@ -272,6 +280,9 @@ impl Table<'_> {
         WORDS.columns.state.contains(&column.plain_title) || (has_status && !is_text)
     }
 
+    /// The columns whose texts identify a row. For payments these are the description and similar
+    /// texts, best first, or else the longest text. For readings they are the time, the meter and
+    /// what it measures. Other kinds have none.
     fn find_identifying_columns(&self) -> Vec<usize> {
         let indices_of = |fields: &[&str]| -> Vec<usize> {
             fields
@@ -295,6 +306,9 @@ impl Table<'_> {
         }
     }
 
+    /// Finds the date, amount, direction, fee, payee and currency columns of a table of payments,
+    /// and sets `self.amount_reader`. If no amount is found, it only marks that as unsure. Fails if
+    /// a column that the map names is missing.
     fn find_payment_columns(&mut self, schema: &Schema) -> Result<(), ImportError> {
         self.find_date(schema);
         let Some(mut amounts) = self.find_amounts(schema)? else {
@@ -337,6 +351,7 @@ impl Table<'_> {
                             .as_ref()
                             .is_none_or(|name| name.as_str() != "balance")
                 }
+                // A direction column has a few short words that repeat.
                 _ => {
                     (1..=4).contains(&column.stats.distinct_values().len())
                         && !column.stats.fits_type(Type::Date)
@@ -369,8 +384,9 @@ impl Table<'_> {
         }
     }
 
-    /// Finds the date column. Statements without titles have the booking date before the value
-    /// date.
+    /// Assigns the field `date` to a column by its cells, unless a title already gave a date. A
+    /// doubtful choice is marked as unsure. The first column of dates is taken, since statements
+    /// without titles have the booking date before the value date.
     fn find_date(&mut self, schema: &Schema) {
         if self.columns.have_date_field() {
             return;
@@ -456,8 +472,11 @@ impl Table<'_> {
         Ok(amounts)
     }
 
-    /// Checks the amount columns that the titles name. They are unsure if another column competes
-    /// or holds the other amounts.
+    /// Checks the amount columns that were found by their titles, and returns the columns to use.
+    ///
+    /// If only one was found and another column has money just in the rows where it has none, the
+    /// two become debit and credit, and the user is asked. The user is also asked if a second
+    /// column is titled as an amount and differs.
     fn check_titled_amounts(&mut self, amounts: AmountColumns) -> AmountColumns {
         let columns = &self.columns;
         let rows = &self.sample[..];
@@ -535,7 +554,9 @@ impl Table<'_> {
         amounts
     }
 
-    /// The amounts of a table whose titles do not name them.
+    /// Finds the amount columns of a table whose titles don't name them. A running balance is the
+    /// best evidence. Without one, it takes the likeliest column of numbers, or two that alternate
+    /// as debit and credit. A doubtful choice is marked as unsure.
     fn find_amounts_by_cells(&mut self, schema: &Schema) -> Option<AmountColumns> {
         if let Some((amounts, balance)) = find_by_running_balance(&self.columns, &self.sample) {
             self.columns.assign(balance, schema, "balance");
@@ -601,7 +622,9 @@ impl Table<'_> {
         })
     }
 
-    /// Finds the direction column by its values, whatever its title.
+    /// Finds the column that says whether each payment is money in or out, by the user's map or
+    /// else by its values. A doubtful choice is marked as unsure. Fails if the column that the map
+    /// names is missing.
     fn find_direction(&mut self) -> Result<Option<usize>, ImportError> {
         if self.map.column("direction").is_some() || self.map.signs.is_some() {
             return self.mapped_column("direction");
@@ -637,8 +660,9 @@ impl Table<'_> {
         Ok(Some(index))
     }
 
-    /// Returns the direction of each value of the direction column, and adds the values to the
-    /// map's lists.
+    /// Decides for each distinct value of the direction column at `index` whether it means money
+    /// out or in, and adds the values to the map's lists. An unknown value is guessed to be money
+    /// out, and the user is asked.
     fn classify_direction_values(&mut self, index: usize) -> Vec<(String, Direction)> {
         let values = self.columns[index].stats.distinct_values();
         let is_listed = |list: &Option<Vec<String>>, value: &str| {
@@ -689,7 +713,9 @@ impl Table<'_> {
         directions
     }
 
-    /// Finds the column that names the other party, or else one that describes the payment.
+    /// Assigns the field `counterparty` to the column that names the other party. If no column
+    /// holds a text about the payment, the one with the most text becomes the `description`. A
+    /// doubtful choice is marked as unsure.
     fn find_payee(&mut self, schema: &Schema, amounts: AmountColumns) {
         let way = match amounts {
             AmountColumns::Single { direction: way, .. } => way,

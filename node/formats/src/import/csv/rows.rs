@@ -84,6 +84,7 @@ impl<'t> Rows<'t> {
         }
     }
 
+    /// Sets the line number of the text's first line, for a text that does not begin its file.
     pub(super) fn starting_on(mut self, line: u64) -> Self {
         self.start_line = line;
         self
@@ -121,6 +122,8 @@ impl Iterator for Rows<'_> {
         let blank = &self.text[start..end - row.len()];
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;
         let row = row.trim_end_matches('\n');
+
+        // Only a row of several lines can have swallowed other rows behind an unclosed quote.
         let first_line_length = match row.find('\n') {
             Some(length) if !closes_its_quotes(row, self.separator) => length,
             _ => {
@@ -155,19 +158,19 @@ impl Iterator for Rows<'_> {
 
 /// Whether each quotation mark that opens a cell of this row has a partner at the cell's end.
 fn closes_its_quotes(row: &str, separator: char) -> bool {
-    let mut letters = row.chars().peekable();
-    let mut at_start = true;
-    while let Some(letter) = letters.next() {
-        if !(at_start && letter == '"') {
-            at_start = letter == separator;
+    let mut chars = row.chars().peekable();
+    let mut at_cell_start = true;
+    while let Some(letter) = chars.next() {
+        if !(at_cell_start && letter == '"') {
+            at_cell_start = letter == separator;
             continue;
         }
 
         loop {
-            match (letters.next(), letters.peek()) {
+            match (chars.next(), chars.peek()) {
                 (None, _) => return false,
                 (Some('"'), Some('"')) => {
-                    letters.next();
+                    chars.next();
                 }
                 (Some('"'), next) => {
                     if next.is_some_and(|next| *next != separator && *next != '\n') {
@@ -178,7 +181,7 @@ fn closes_its_quotes(row: &str, separator: char) -> bool {
                 (Some(_), _) => {}
             }
         }
-        at_start = false;
+        at_cell_start = false;
     }
     true
 }

@@ -43,11 +43,12 @@ struct Evidence {
     incoming: SignCount,
     /// The amounts without a direction.
     unmarked: SignCount,
-    /// Those of them that repay a card, zeros included.
+    /// The amounts without a direction whose text says that they repay a card. Zeros are included.
     repayments: SignCount,
 }
 
 impl Evidence {
+    /// Counts the signs of all amounts as they are written, separately for each direction.
     fn gather(drafts: &RowDrafts) -> Self {
         let mut evidence = Self::default();
         for (amount, text) in drafts
@@ -68,8 +69,9 @@ impl Evidence {
         evidence
     }
 
-    /// Whether money out prevails. Most rows of an account are money out, but a card with as many
-    /// of each sign may write them either way.
+    /// Whether at least half of the rows are money out, if a minus is taken to mean that. Most rows
+    /// of an account are money out, so this confirms that meaning. A card needs a strict majority,
+    /// since its issuer may write the signs either way.
     fn leans_out(&self, is_card: bool) -> bool {
         let spent =
             (self.outgoing.total() + self.unmarked.minus).saturating_sub(self.repayments.minus);
@@ -78,8 +80,11 @@ impl Evidence {
 }
 
 impl Table<'_> {
-    /// Gives each draft its amount. Returns the table's whole shape, of which `layout` is the first
-    /// part.
+    /// Decides the sign convention, the fees and the unit of a table of payments, and stores them
+    /// as the rules of `drafts`. Reversals and gaps in the balance are reported.
+    ///
+    /// Returns the table's shape, under which the user's answers are remembered. It is `layout`
+    /// followed by `/minus` or `/plus`, or `layout` alone if the table has no amounts of money.
     pub(super) fn decide_amounts(
         &mut self,
         drafts: &mut RowDrafts,
@@ -110,6 +115,8 @@ impl Table<'_> {
             Some(maps) if self.is_remembered => maps.get(&shape),
             _ => None,
         };
+        // Without titles, a table whose other sign prevails may be another bank's, so the
+        // remembered columns must be confirmed.
         if self.is_remembered && earlier.is_none() && !self.columns.have_titles() {
             self.unsure
                 .extend([Topic::Date, Topic::Counterparty, Topic::Amount]);
@@ -175,7 +182,9 @@ impl Table<'_> {
             .any(|column| WORDS.columns.card.contains(&column.bare_title))
     }
 
-    /// Decides which sign means money out, where the amounts have nothing but their signs.
+    /// Decides which sign means money out, in a table whose amounts have no direction besides their
+    /// signs. The answer is a guess, and marked as unsure, unless the map gives it or the minus
+    /// clearly prevails.
     fn decide_unmarked_sign(&mut self, evidence: &Evidence, layout: &str) -> Sign {
         let is_card = self.is_card();
         let plus_was_out = self
@@ -204,12 +213,14 @@ impl Table<'_> {
         self.answer_or_guess(Topic::Signs, |map| &mut map.signs, guess)
     }
 
-    /// Adds fees that were charged on top to the amounts. The balance or the title may prove
-    /// whether they were.
+    /// Decides whether the fees are included in the amounts or were charged on top, and stores that
+    /// in the rules of `drafts`. The running balance or a title such as "net" may prove it.
+    /// Otherwise the user is asked.
     fn decide_fees(&mut self, drafts: &mut RowDrafts) {
         let fees = || drafts.iter().filter_map(|draft| draft.raw_amount?.fee);
         // A fee with the rarer sign was refunded.
         let has_minus = fees().filter(|fee| fee.is_negative()).count() * 2 > fees().count();
+        // The balance is checked twice: without the fees, and then with them.
         let (included, _) = balance::count_consistent(balance_lines(drafts, BalanceKind::Funds));
         drafts.rules.fees_have_minus = Some(has_minus);
         let (extra, _) = balance::count_consistent(balance_lines(drafts, BalanceKind::Funds));
@@ -231,8 +242,10 @@ impl Table<'_> {
         }
     }
 
-    /// Decides whether the amounts are cents. Large integers that are not round may be, unless the
-    /// currency has no cents.
+    /// Decides whether amounts without any fraction are cents, and stores that in the rules of
+    /// `drafts`. Unless the map answers it, the user is asked if the title mentions cents, or if
+    /// the currency has cents and at least three amounts, and two thirds of all, are over 100 and
+    /// not round hundreds.
     fn decide_unit(&mut self, drafts: &mut RowDrafts) {
         let amount_columns = || {
             self.amount_reader
@@ -294,8 +307,8 @@ fn balance_lines(drafts: &RowDrafts, kind: BalanceKind) -> impl Iterator<Item = 
     })
 }
 
-/// Reports balances that don't follow from the amounts. A card's balance may be a debt, which grows
-/// with each purchase.
+/// Reports balances that don't follow from the amounts. With `may_be_owed` the balance may be a
+/// card's debt, which grows with each purchase, and the interpretation that fits better is used.
 fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collector) {
     let consistent = |kind| balance::count_consistent(balance_lines(drafts, kind));
     let is_debt = may_be_owed && consistent(BalanceKind::Debt) > consistent(BalanceKind::Funds);

@@ -47,7 +47,7 @@ const ORIGINAL_TEXT_SUFFIX: &str = "_text";
 pub(super) struct Preamble {
     account: Option<String>,
     currency: Option<String>,
-    /// Their beginning, which may say what a meter measures.
+    /// The beginning of those lines' text, which may mention what a meter measures.
     pub(super) text: String,
 }
 
@@ -81,7 +81,8 @@ pub(super) struct Table<'k> {
 }
 
 impl Preamble {
-    /// Reads a line such as `Konto;DE12…` or `Devise : EUR`.
+    /// Reads one line above the header, such as `Konto;DE12…` or `Devise : EUR`. It keeps the first
+    /// account and the first currency that follow their labels, and appends the line to `text`.
     pub(super) fn read_line(&mut self, cells: &StringRecord) {
         let parts: Vec<&str> = cells
             .iter()
@@ -161,8 +162,8 @@ impl<'k> Table<'k> {
         self.schema.is_some_and(is_payment_schema)
     }
 
-    /// Returns the map's answer to a topic. If it has none, the guess is stored and the topic is
-    /// marked as unsure.
+    /// Returns the map's answer to a topic, which `key` selects. If the map has none, `guess` is
+    /// stored and returned, and the topic is marked as unsure, so that the user is asked.
     pub(super) fn answer_or_guess<T: Copy>(
         &mut self,
         topic: Topic,
@@ -221,7 +222,9 @@ impl<'k> Table<'k> {
         })
     }
 
-    /// Adds a row to the drafts, or one of its readings. `day` is its date.
+    /// Converts a row to a draft, and adds it to `drafts`. For a meter's table it converts one
+    /// `reading` of the row. `day` is the row's date. Cells that don't parse and a short row are
+    /// reported, and a row with too many fields is skipped.
     pub(super) fn push_draft(
         &self,
         row: &Row,
@@ -362,8 +365,9 @@ impl<'k> Table<'k> {
             .collect()
     }
 
-    /// What distinguishes a reading from the others of its row. It is empty if the row has one
-    /// reading, and a column says what that measures.
+    /// The text that distinguishes a reading's identity from those of the other readings in its
+    /// row: its commodity and direction. It is empty if each row has one reading, and a column
+    /// states what that measures.
     fn identity_suffix(&self, reading: &Reading) -> String {
         let is_named = ["commodity", "direction"]
             .iter()
@@ -379,7 +383,9 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// A payment is identified by its best text, and a reading by its meter and time.
+    /// The normalised text that identifies a row together with its date. For a payment it is the
+    /// best text that is not empty, and for a reading it is the meter and the time. Returns `None`
+    /// for other kinds, which are identified by their whole content.
     fn identifying_text(&self, cells: &StringRecord) -> Option<String> {
         let mut texts = self
             .identifying_columns

@@ -1,7 +1,7 @@
 //! Streams the XML of an export, and keeps only the samples of the measures that Allod reads.
 //!
-//! All before the root element is passed over unparsed. Some versions of iOS write a document type
-//! that is not well-formed, and the entities that one declares are never expanded.
+//! Everything before the root element is skipped unparsed. Some versions of iOS write a document
+//! type that is not well-formed, and the entities that one declares are never expanded.
 
 use std::{
     borrow::Cow,
@@ -60,8 +60,9 @@ pub(super) fn find_root(beginning: &[u8]) -> Option<usize> {
         .find(|at| beginning.get(at + ROOT.len()).is_some_and(ends_name))
 }
 
-/// Only parses an export, and returns the number of its attributes. It is the floor of the
-/// benchmark, and stands here to be compiled as the reader is.
+/// Only parses an export, and returns the number of its attributes. The benchmark uses it as the
+/// lower bound of the reading time. It is in this crate so that it is compiled with the same
+/// settings as the reader.
 ///
 /// # Errors
 /// If the file can't be read. Malformed XML only ends the count.
@@ -74,8 +75,9 @@ pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
     Ok(count)
 }
 
-/// Visits each element with its depth while `visit` returns true. Returns whether the root was read
-/// to its end.
+/// Streams an export, and calls `visit` with each element and its depth, which is 0 for the root.
+/// It stops early if `visit` returns false or the XML is malformed. Returns whether the root
+/// element was read to its end.
 fn visit_elements(
     file: &mut dyn Read,
     visit: &mut dyn FnMut(&BytesStart<'_>, usize) -> bool,
@@ -143,6 +145,9 @@ impl Export {
         Ok(export)
     }
 
+    /// Processes one child element of the root. A `Record` of steps, sleep, weight or pulse is
+    /// stored as a sample, or counted as unreadable. Other entries are only counted. Sets `is_full`
+    /// once a limit is reached.
     fn add_element(&mut self, element: &BytesStart<'_>) {
         self.item_count += 1;
         match element.name().as_ref() {
@@ -186,7 +191,8 @@ impl Export {
         }
     }
 
-    /// Returns `None` if a limit is reached.
+    /// Appends a sample to the series of its day, measure and source. Returns `None`, and stores
+    /// nothing, if the limit on series, samples or sources is reached.
     fn store_sample(&mut self, record: &Record<'_>, dated: &DatedSample) -> Option<()> {
         if self.days.len() == HEALTH_DAYS_MAX || self.sample_count == HEALTH_SAMPLES_MAX {
             return None;
@@ -208,8 +214,8 @@ impl Export {
 
         let key = (dated.day, dated.measure, source_index);
         let (_, samples) = self.days.entry(key).or_insert_with(|| {
-            // People rename their devices, and records of sleep name none. So any record of a
-            // source may tell its sort.
+            // People rename their devices, and records of sleep name none. So the model in any
+            // record of a source may show whether it is a watch or a phone.
             let model = record
                 .device
                 .split(", ")
@@ -224,6 +230,7 @@ impl Export {
         Some(())
     }
 
+    /// Borrows what was read in the form that is serialised as a condensed export.
     pub(super) fn condensed(&self) -> Condensed<'_> {
         let days = self.days.iter().map(
             |(&(day, measure, source_index), (offset_minutes, samples))| {
@@ -252,6 +259,8 @@ impl Export {
 struct Counts(BTreeMap<String, u64>);
 
 impl Counts {
+    /// Counts one more item of `list`. Once there are too many different lists, new ones are
+    /// counted together under `…`.
     fn increment(&mut self, list: &str) {
         match self.0.get_mut(list) {
             Some(count) => *count += 1,
@@ -266,7 +275,8 @@ impl Counts {
         }
     }
 
-    /// The names are without a prefix such as `HKQuantityTypeIdentifier`.
+    /// Each list with its count, the largest first. The names lose a prefix such as
+    /// `HKQuantityTypeIdentifier`.
     fn largest_first(&self) -> Vec<(&str, u64)> {
         let named = self
             .0
@@ -301,7 +311,9 @@ struct DatedSample {
 }
 
 impl Record<'_> {
-    /// Returns `None` if its time, value or unit is unreadable.
+    /// Converts the record to a sample with its measure and its local day. The value is stored as
+    /// steps, tenths of a beat a minute, grams, or the number of a sleep stage. Returns `None` if
+    /// the time, value or unit is unreadable.
     fn parse_sample(&self) -> Option<DatedSample> {
         let (measure, value) = match (self.type_name, self.unit) {
             (STEPS, "count") => (Measure::Steps, self.scaled_value(1.0)?),
@@ -347,6 +359,8 @@ impl Record<'_> {
         })
     }
 
+    /// The record's value times `factor`, rounded. Returns `None` if it is not a number, or out of
+    /// range.
     fn scaled_value(&self, factor: f64) -> Option<u32> {
         let value = (self.value.parse::<f64>().ok()? * factor).round();
         (0.0..=u32::MAX.into())

@@ -17,7 +17,9 @@ use crate::import::{ImportItem, Records, Skipped};
 /// All series by measure, day and source.
 struct SeriesIndex(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
 
-/// Returns the records to import in place of `imported`, and what did not fit in them.
+/// Merges the `health` records that were read from an export with the `stored` series. Returns the
+/// records to import in place of `imported`, including each affected day's `steps` and `sleep`, and
+/// the series that were too large to store.
 ///
 /// # Errors
 /// [`Stopped::Crashed`] if one of `imported` is not a record that the reader makes.
@@ -88,6 +90,7 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
     Ok((records, skipped))
 }
 
+/// Parses an imported record as a series. Returns `None` unless it is a valid `health` record.
 fn series_of(item: &ImportItem) -> Option<Series> {
     if item.record.kind.as_str() != KIND {
         return None;
@@ -109,8 +112,10 @@ impl SeriesIndex {
             .insert(series.source.clone(), series);
     }
 
-    /// Returns the samples that a series has together with the known ones of its day, and without
-    /// those that are known under another day.
+    /// Returns the new `samples` of `series` together with the known ones of the same day and
+    /// source. Samples that are already known under the day before or after are dropped. If the day
+    /// is known, `series` keeps the stored offset from UTC, and gets the better of the two device
+    /// types.
     fn merge_samples(&self, series: &mut Series, mut samples: Vec<Sample>) -> Vec<Sample> {
         let series_on = |day| self.0.get(&(series.measure, day))?.get(&series.source);
         let same_day = series_on(series.day);
@@ -133,8 +138,9 @@ impl SeriesIndex {
         samples
     }
 
-    /// The total of a day that has samples. The watch counts first, then the phone, then the others
-    /// by name.
+    /// Adds up a day's steps or time over all sources, so that no second is counted twice. Where
+    /// sources overlap, the watch wins, then the phone, then the others by name. Returns `None` if
+    /// the day has no samples.
     fn total(&self, measure: Measure, day: i32) -> Option<Total> {
         self.0.get(&(measure, day))?;
         let mut sources: BTreeMap<_, Vec<(Sample, i32)>> = BTreeMap::new();

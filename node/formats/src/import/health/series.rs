@@ -64,7 +64,7 @@ impl Measure {
     }
 }
 
-/// The sort of a source. Where two measured the same time, the first of these counts.
+/// The type of device that a source is. Where two measured the same time, the earlier variant wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Device {
     Watch,
@@ -73,7 +73,7 @@ pub enum Device {
 }
 
 impl Device {
-    /// The sort that a source's name, a model or the field `device` of a record names.
+    /// Detects the type of device from a source's name, a model, or the field `device` of a record.
     #[must_use]
     pub fn from_name(name: &str) -> Self {
         let name = name.to_lowercase();
@@ -108,14 +108,16 @@ pub(super) struct Sample {
 }
 
 impl Sample {
-    /// Returns it if its time is plausible. That keeps all sums far from overflowing.
+    /// Returns the sample if it starts between 1900 and 2199 and lasts at most 25 hours. That keeps
+    /// all sums far from overflowing.
     pub(super) fn checked(self) -> Option<Self> {
         let times = i64::from(DAY_RANGE.start + 2) * DAY_SECONDS
             ..i64::from(DAY_RANGE.end - 2) * DAY_SECONDS;
         (times.contains(&self.start) && self.seconds <= SAMPLE_MAX_SECONDS).then_some(self)
     }
 
-    /// Its time. A sample of one instant takes a second, so that it can cover and be covered.
+    /// The time that the sample covers, in seconds since 1970. A sample of one instant is given one
+    /// second, so that it can overlap with others.
     pub(super) fn interval(self) -> Range<i64> {
         self.start..self.start + i64::from(self.seconds.max(1))
     }
@@ -149,6 +151,8 @@ pub(super) struct Encoder {
 }
 
 impl Encoder {
+    /// Appends a sample as three zigzag LEB128 numbers: the differences of its start, length and
+    /// value from those of the sample before.
     pub(super) fn push(&mut self, sample: Sample) {
         let numbers = |sample: Sample| [sample.start, sample.seconds.into(), sample.value.into()];
         for (number, before) in numbers(sample).into_iter().zip(numbers(self.last)) {
@@ -164,7 +168,8 @@ impl Encoder {
     }
 }
 
-/// Reads a number of up to six bytes, which is enough for any time.
+/// Takes a signed number in zigzag LEB128 from the front of `from`. It may have up to six bytes,
+/// which is enough for any time.
 fn take_varint(from: &mut &[u8]) -> Option<i64> {
     let mut zigzag = 0_i64;
     for shift in [0, 7, 14, 21, 28, 35] {
@@ -189,7 +194,8 @@ pub struct Series {
 }
 
 impl Series {
-    /// One without samples, if the day is plausible.
+    /// A series without samples, for `day` counted from 1970. Returns `None` if the day is not
+    /// between 1900 and 2199.
     pub(super) fn new(
         measure: Measure,
         day: i32,
@@ -239,8 +245,8 @@ impl Series {
         (series.id() == id).then_some(series)
     }
 
-    /// A digest stands for the source, so that a lent figure does not tell the name of somebody's
-    /// watch.
+    /// The id of the series' record: its date, its measure and a digest of its source. The digest
+    /// keeps a lent figure from revealing the name of somebody's watch.
     fn id(&self) -> String {
         format!(
             "{}-{}-{}",
@@ -250,8 +256,9 @@ impl Series {
         )
     }
 
-    /// Its record with these samples, of which equal ones count once. It is skipped if they don't
-    /// fit in a field.
+    /// Builds the series' `health` record from `samples`, without duplicates, and with their sum or
+    /// their mean, minimum and maximum. Returns the reason to skip it if there are no samples, or
+    /// if they don't fit in a field.
     pub(super) fn to_record(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
         samples.sort_unstable();
         samples.dedup();
@@ -285,6 +292,7 @@ impl Series {
 
         match self.measure {
             Measure::Weight | Measure::Pulse => {
+                // Weight is stored in grams, and the pulse in tenths.
                 let scale = if self.measure == Measure::Weight {
                     3
                 } else {
@@ -336,9 +344,11 @@ impl Total {
         }
     }
 
-    /// Adds the next best source. Each sample comes with its day, and counts for the share of its
-    /// time that nothing has covered yet. Those of another day, and those of lying awake, only
-    /// cover.
+    /// Adds the samples of one source to the total of `day`. Sources must be added best first.
+    ///
+    /// Each sample comes with its own day, and adds only the share of its time that no earlier
+    /// sample has covered. Samples of another day, and those of lying awake, add nothing, but still
+    /// cover their time.
     pub(super) fn add_source(&mut self, mut samples: Vec<(Sample, i32)>, day: i32) {
         let has_stages = self.measure == Measure::Sleep;
         let is_awake = |sample: &Sample| has_stages && sample.value == AWAKE;
@@ -386,10 +396,12 @@ impl Total {
         self.sum == 0
     }
 
+    /// The total in whole steps, rounded.
     pub(super) const fn steps(&self) -> u64 {
         self.sum.saturating_add(500) / 1_000
     }
 
+    /// The total in hours, rounded to hundredths. A hundredth of an hour is 36 seconds.
     pub(super) fn hours(&self) -> Value {
         decimal_value(self.sum.saturating_add(18) / 36, 2)
     }
@@ -428,6 +440,7 @@ pub(super) fn date_of_day(day: i32) -> Date {
     EPOCH.saturating_add(Span::new().days(day))
 }
 
+/// The number of days from 1 January 1970 to this date.
 pub(super) fn day_number(date: Date) -> i32 {
     (date.duration_since(EPOCH).as_secs() / DAY_SECONDS) as i32
 }

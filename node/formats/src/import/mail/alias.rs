@@ -47,7 +47,8 @@ pub(super) fn original_sender(fields: &HeaderFields<'_>) -> Option<Mailbox> {
     Mailbox::new(&address, name)
 }
 
-/// Splits `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` or
+/// Splits a display name into the sender's name and the address that an alias service has put
+/// there, if any. It reads `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` and
 /// `bills@shop.example [via Relay]`.
 fn split_display_name(display_name: &str) -> (&str, Option<String>) {
     let is_delimiter = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
@@ -69,7 +70,8 @@ fn split_display_name(display_name: &str) -> (&str, Option<String>) {
         .unwrap_or((display_name, None))
 }
 
-/// Reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` or
+/// Recovers the real sender's address from the part of a forwarding address before the `@`. It
+/// reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` and
 /// `bills_at_shop_example_code`.
 fn address_in_local_part(local: &str) -> Option<String> {
     let (before, after) = ["=", ".at.", "_at_"]

@@ -1,10 +1,11 @@
 //! What the person's provider found out about a mail's sender (RFC 8601).
 //!
 //! A sender can write `Authentication-Results` too, and where the provider adds none, the topmost
-//! one is the sender's. So in a connected mailbox a result counts only if it bears the provider's
-//! name, and stands where no sender can write: above the `Received` of the hop by which the mail
-//! came in from outside. A few providers write theirs below that hop, but on every mail, so that
-//! the topmost is theirs. An archive doesn't say whose it is, and its topmost result is believed.
+//! one is the sender's. So in a connected mailbox a result is trusted only if it bears the
+//! provider's name, and is placed where no sender can write: above the `Received` of the hop by
+//! which the mail came in from outside. A few providers write theirs below that hop, but on every
+//! mail, so that the topmost is theirs. The provider of an archive is unknown, so its topmost
+//! result is trusted.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
 //! sent.
@@ -50,7 +51,7 @@ const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 12] = [
     ),
 ];
 
-/// Who keeps a connected mailbox.
+/// The mail provider that hosts a connected mailbox.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Provider {
     /// The registered domains of the person's address and of the IMAP server.
@@ -77,8 +78,8 @@ impl Provider {
         self.address == domain
     }
 
-    /// Where the provider puts a result under this host's name. `None` if the host is somebody
-    /// else's.
+    /// Where in a mail this provider puts an `Authentication-Results` header that bears the name
+    /// `host`. Returns `None` if `host` is not one of the provider's.
     fn result_position(&self, host: &str) -> Option<ResultPosition> {
         let domain = registered_domain(host)?;
         let known = KNOWN_PROVIDERS
@@ -93,8 +94,9 @@ impl Provider {
         }
     }
 
-    /// Whether a `Received` tells of a hop from outside. A sender's greeting can add an address to
-    /// it, but hide none.
+    /// Whether a `Received` header, in lower case, describes a hop from outside the provider: it
+    /// names a public IP address, or no address and a foreign host. A sender's SMTP greeting can
+    /// add an address to the header, but can't hide one.
     fn is_external_hop(&self, received: &str) -> bool {
         let Some(from) = received.strip_prefix("from ") else {
             return false;
@@ -123,8 +125,9 @@ impl Provider {
         host.contains('.') && !is_inner && self.result_position(host).is_none()
     }
 
-    /// Joins those of `results` that this provider wrote. Each comes with its index among the
-    /// fields.
+    /// Joins with `;` the `Authentication-Results` that this provider wrote, and drops those that
+    /// the sender may have forged. `results` has all of them from the top, each with its index
+    /// among the header fields.
     fn own_results(&self, fields: &HeaderFields<'_>, results: &[(usize, String)]) -> String {
         let top = results.first().map_or(0, |(index, _)| *index);
         let entry = fields
@@ -172,15 +175,18 @@ fn is_public(address: IpAddr) -> bool {
     }
 }
 
-/// The results of one mail, in lower case and without comments.
+/// The `Authentication-Results` headers of one mail, in lower case and without comments.
 pub(super) struct AuthenticationResults {
-    /// Those of the provider.
+    /// The results that the person's provider wrote, joined by `;`.
     trusted: String,
     /// The topmost one, whoever wrote it. A failure is believed from anybody.
     topmost: String,
 }
 
 impl AuthenticationResults {
+    /// Reads a mail's `Authentication-Results` headers, and decides which are trusted. With a
+    /// `provider` these are its own, and without one, as in an archive, the topmost. None is
+    /// trusted unless the mail has exactly one `From`.
     pub(super) fn parse(fields: &HeaderFields<'_>, provider: Option<&Provider>) -> Self {
         let results: Vec<_> = fields
             .raw_values("authentication-results")
@@ -206,8 +212,9 @@ impl AuthenticationResults {
         }
     }
 
-    /// Whether DMARC or an aligned DKIM signature passed. Returns `None` if none passed and a check
-    /// failed.
+    /// Checks that the mail comes from `domain`. Returns `Some(true)` if the provider reports that
+    /// DMARC or an aligned DKIM signature passed, `None` if a check failed instead, and
+    /// `Some(false)` if there is no evidence either way.
     pub(super) fn confirm(&self, domain: &str) -> Option<bool> {
         match evaluate(&self.trusted, domain)? {
             true => Some(true),
@@ -215,8 +222,8 @@ impl AuthenticationResults {
         }
     }
 
-    /// The address at which one click unsubscribes, if a signature that passed for `domain` covers
-    /// the offer.
+    /// The HTTPS link for one-click unsubscribing (RFC 8058). It is returned only if a DKIM
+    /// signature that passed for `domain` covers both unsubscribe headers.
     pub(super) fn one_click_link(&self, fields: &HeaderFields<'_>, domain: &str) -> Option<String> {
         // A signature covers the lowest field of a name, so anybody could add one above it.
         let links = fields.unique_value("list-unsubscribe")?;
@@ -278,7 +285,8 @@ fn strip_comments(results: &str) -> String {
     stripped
 }
 
-/// Whether a check passed for `domain`. Returns `None` if none passed and one failed.
+/// Evaluates authentication results that `;` separates. Returns `Some(true)` if DMARC or DKIM
+/// passed for `domain`, else `None` if any DMARC, DKIM or SPF check failed, and else `Some(false)`.
 fn evaluate(results: &str, domain: &str) -> Option<bool> {
     let mut has_failed = false;
     for result in results.split(';') {
@@ -294,17 +302,21 @@ fn evaluate(results: &str, domain: &str) -> Option<bool> {
     (!has_failed).then_some(false)
 }
 
+/// The value of a property in one authentication result. `name` includes its equals sign, as in
+/// `header.d=`.
 fn property<'r>(result: &'r str, name: &str) -> Option<&'r str> {
     result
         .split_whitespace()
         .find_map(|word| word.strip_prefix(name))
 }
 
-/// Whether the result's property `name` is at `domain`, or `None` if it has no such property.
+/// Whether the host or address in the result's property `name` belongs to the registered `domain`.
+/// Returns `None` if there is no such property.
 fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
     Some(registered_domain(property(result, name)?.rsplit('@').next()?) == Some(domain))
 }
 
+/// Whether one authentication result says that a DKIM signature of `domain` passed.
 fn is_signed_by(result: &str, domain: &str) -> bool {
     result.split_whitespace().next() == Some("dkim=pass")
         && is_aligned(result, "header.d=", domain)
@@ -312,13 +324,17 @@ fn is_signed_by(result: &str, domain: &str) -> bool {
             == Some(true)
 }
 
+/// The value of a tag in a `DKIM-Signature` header, or an empty text. `name` includes its equals
+/// sign, as in `d=`.
 fn tag<'t>(tags: &'t str, name: &str) -> &'t str {
     tags.split(';')
         .find_map(|tag| tag.strip_prefix(name))
         .unwrap_or_default()
 }
 
-/// Whether a result may be about the signature with these tags (RFC 6008).
+/// Whether an authentication result may be about the DKIM signature with these tags. The signature
+/// must be from `domain`, and must match the selector and the signature prefix if the result gives
+/// them (RFC 6008).
 fn may_refer_to(result: &str, tags: &str, domain: &str) -> bool {
     registered_domain(tag(tags, "d=")) == Some(domain)
         && [("header.s=", "s="), ("header.b=", "b=")]
@@ -328,6 +344,8 @@ fn may_refer_to(result: &str, tags: &str, domain: &str) -> bool {
             })
 }
 
+/// Whether the DKIM signature with these tags lists both unsubscribe headers among those that it
+/// signs.
 fn signs_unsubscribe_headers(tags: &str) -> bool {
     ["list-unsubscribe", "list-unsubscribe-post"]
         .iter()

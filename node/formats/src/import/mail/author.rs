@@ -70,7 +70,7 @@ static PURCHASE_WORDS: WordSet = LazyLock::new(|| {
     )
 });
 
-/// The words among those that a friend hardly writes, unlike "ticket", "contract" or "Bill".
+/// The purchase words that a friend hardly writes, unlike "ticket", "contract" or "Bill".
 const INVOICE_WORDS: [&str; 3] = ["invoice", "facture", "rechnung"];
 const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
 /// How the subject of a reply or of a forwarded mail begins.
@@ -220,7 +220,9 @@ struct AuthorEvidence<'m> {
 }
 
 impl<'m> AuthorEvidence<'m> {
-    /// Returns `None` if the address has no registered domain.
+    /// Gathers the signs of a company or a private person from a mail's headers and its author's
+    /// `mailbox`. `provider` is known only for a connected account. Returns `None` if the address
+    /// has no registered domain.
     fn new(
         fields: &HeaderFields<'_>,
         mailbox: &'m Mailbox,
@@ -304,6 +306,8 @@ impl<'m> AuthorEvidence<'m> {
             .any(|word| PURCHASE_WORDS.contains(word))
     }
 
+    /// Whether a private person wrote the mail, rather than a company. `provider` is given for a
+    /// connected account, where a doubtful author is taken for a private person.
     fn is_private_person(&self, fields: &HeaderFields<'_>, provider: Option<&Provider>) -> bool {
         if !self.seems_personal {
             return false;
@@ -322,8 +326,8 @@ impl<'m> AuthorEvidence<'m> {
             return true;
         }
 
-        // Nobody reviews what a connected mail account brings before it is stored, so there a doubt
-        // counts for the private person.
+        // Nobody reviews the senders of a connected mail account before they are stored, so there a
+        // doubtful author is taken for a private person.
         let is_business = if is_named_mailbox {
             self.subject_words()
                 .any(|word| INVOICE_WORDS.contains(&word))
@@ -336,7 +340,9 @@ impl<'m> AuthorEvidence<'m> {
         provider.is_some() && (self.is_neighbour || has_no_sign_of_company)
     }
 
-    /// Summarises this one mail of a company.
+    /// Summarises this one mail of a company. The sender is identified by its domain, by its whole
+    /// address at a mail provider, or by its name at a mailing service. The unsubscribe link and
+    /// the reply address are kept only if the provider confirmed the sender.
     fn into_sender(
         self,
         fields: &HeaderFields<'_>,
@@ -388,6 +394,7 @@ impl<'m> AuthorEvidence<'m> {
         };
 
         if sender.sender == domain && host != domain {
+            // A DNS name has at most 253 characters.
             sender.host = plain(host).chars().take(253).collect();
         }
         if is_ad {

@@ -16,7 +16,8 @@ pub(super) struct Mailbox {
 }
 
 impl Mailbox {
-    /// Returns `None` for an unusual address.
+    /// Builds a mailbox with its address in lower case. Returns `None` if the address is too long,
+    /// or has other characters than letters, digits and common punctuation.
     pub(super) fn new(address: &str, name: &str) -> Option<Self> {
         let is_plain = address
             .chars()
@@ -38,6 +39,8 @@ pub(super) struct HeaderFields<'m> {
 }
 
 impl<'m> HeaderFields<'m> {
+    /// Splits the beginning of a mail into its header fields, without decoding them. It stops at
+    /// the empty line, or at the first line that is not a field.
     pub(super) fn parse(mail: &'m [u8]) -> Self {
         let mut all = Vec::with_capacity(32);
         let mut start = 0;
@@ -77,7 +80,7 @@ impl<'m> HeaderFields<'m> {
         })
     }
 
-    /// The undecoded value of a field that stands exactly once.
+    /// The undecoded value of the field `name`, if it occurs exactly once.
     pub(super) fn unique_value(&self, name: &'static str) -> Option<String> {
         let mut values = self.raw_values(name);
         let (_, value) = values.next()?;
@@ -104,8 +107,9 @@ impl<'m> HeaderFields<'m> {
         self.get(name).unwrap_or_default().to_lowercase()
     }
 
-    /// The only address of a header. Some senders forget the quotation marks around a name with a
-    /// comma, or write a bracket too many.
+    /// The address and display name in the header `name`. Returns `None` unless it has exactly one
+    /// address. It tolerates a name with a comma and no quotation marks, and an extra angle
+    /// bracket.
     pub(super) fn mailbox(&self, name: &str) -> Option<Mailbox> {
         let HeaderValue::Address(list) = self.stream(name)?.parse_address() else {
             return None;
@@ -130,12 +134,13 @@ impl<'m> HeaderFields<'m> {
         Mailbox::new(address.trim(), &names.join(", "))
     }
 
-    /// When the author says that it was written.
+    /// The time in the `Date` header, which the author wrote, in RFC 3339.
     pub(super) fn written_at(&self) -> Option<String> {
         parse_time(&self.get("date")?)
     }
 
-    /// When the last server took it.
+    /// The time at which the last server received the mail, from the topmost `Received` header, in
+    /// RFC 3339.
     pub(super) fn received_at(&self) -> Option<String> {
         parse_time(self.get("received")?.rsplit_once(';')?.1)
     }

@@ -62,7 +62,8 @@ pub struct HeaderSummary {
 }
 
 impl HeaderSummary {
-    /// Parses headers in this process. The node uses [`HeaderReader`].
+    /// Summarises the headers of one mail in this process. The node uses [`HeaderReader`] instead,
+    /// which runs this in the sandbox.
     #[must_use]
     pub fn parse(headers: &[u8], provider: &Provider) -> Self {
         let fields = HeaderFields::parse(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
@@ -127,7 +128,8 @@ impl HeaderSummary {
         }
     }
 
-    /// Whether [`Self::parse`] could have made it.
+    /// Whether [`Self::parse`] could have produced this summary. The node checks that, since it
+    /// doesn't trust the child that sends it.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         let domain = self
@@ -170,6 +172,8 @@ impl HeaderSummary {
     }
 }
 
+/// Whether a text has at most `max_chars` characters, and none that [`plain`] would change, such as
+/// a control character.
 fn is_plain_text(text: &str, max_chars: usize) -> bool {
     text.chars().count() <= max_chars && plain(text) == text
 }
@@ -190,7 +194,7 @@ fn mail_digest(fields: &HeaderFields<'_>, confirmed: &str) -> u64 {
     hasher.update(confirmed);
     hasher.update("\n");
     hasher.update(values.join("\n"));
-    // Without an id, only the route that it took tells one mail from the next.
+    // Without an id, only the route that a mail took distinguishes it from a similar one.
     if fields.raw_values("message-id").next().is_none() {
         hasher.update(first_value(fields, "received"));
     }
@@ -199,6 +203,7 @@ fn mail_digest(fields: &HeaderFields<'_>, confirmed: &str) -> u64 {
     u64::from_be_bytes(*digest.first_chunk().expect("a digest has 32 bytes"))
 }
 
+/// The valid message ids in a header's value, each with its angle brackets.
 fn parse_message_ids(text: &str) -> Vec<String> {
     let found = text
         .split('<')
@@ -228,8 +233,9 @@ impl HeaderReader {
         }
     }
 
-    /// Returns a head for each mail, or why there is none. A mail that stops the child costs only
-    /// its own. This blocks.
+    /// Summarises the headers of each mail in the sandbox, and returns for each its summary or why
+    /// the child stopped. If the child stops, each half of the batch is retried, so a hostile mail
+    /// loses only its own summary. This blocks.
     ///
     /// # Errors
     /// [`Stopped::NotStarted`], which is no mail's fault.
@@ -277,6 +283,8 @@ impl HeaderReader {
     }
 }
 
+/// The main function of the sandboxed child. The file holds the headers of several mails in a row,
+/// and the parameters give their lengths. It sends one summary for each.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let (provider, lengths): (Provider, Vec<usize>) = parent.parameters()?;
     let mut file = parent.file();

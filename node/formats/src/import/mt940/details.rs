@@ -27,7 +27,9 @@ const SEPA_KEYWORDS: [&str; 12] = [
     "IBAN+", "BIC+",
 ];
 
-/// Adds what the lines of a `:86:` say to a payment. `is_out` says whether it is money out.
+/// Parses the lines of a `:86:` field, and adds the description, the counterparty and other details
+/// to a payment. It knows numbered parts, keywords between slashes and Dutch labels, and takes any
+/// other text as the description. `is_out` says whether the payment is money out.
 pub(super) fn parse_details(lines: &[&str], is_out: bool, entry: &mut Entry) {
     let whole = lines.concat();
     let whole = whole.trim();
@@ -72,7 +74,9 @@ pub(super) fn parse_details(lines: &[&str], is_out: bool, entry: &mut Entry) {
     }
 }
 
-/// The numbered parts of German, Austrian and Polish banks: `105?00Lastschrift?20Miete?32Lindner`.
+/// Adds the numbered parts that German, Austrian and Polish banks write, as in
+/// `105?00Lastschrift?20Miete?32Lindner`, to a payment. `parts` is the text after the first `mark`,
+/// which is the separator. The parts 20 to 29 and 60 to 69 hold the purpose.
 fn parse_numbered_parts(parts: &str, mark: char, entry: &mut Entry) {
     let joined = |numbers: &[&str], between: &str| {
         let parts = parts
@@ -121,8 +125,8 @@ fn leading_keyword(text: &str) -> Option<&'static str> {
     })
 }
 
-/// Splits a text into each known word and its value, which may contain slashes. Any leading text
-/// comes first.
+/// Splits a text into pairs of a known keyword and its value, which may contain slashes. The first
+/// pair has an empty keyword, and holds any leading text.
 fn split_at_keywords(text: &str) -> Vec<(&'static str, &str)> {
     let mut parts = Vec::new();
     let mut keyword = "";
@@ -144,6 +148,8 @@ fn split_at_keywords(text: &str) -> Vec<(&'static str, &str)> {
 /// Adds the parts of a text such as `/NAME/Molenaar/REMI/Nieuwe band` to a payment.
 fn parse_keyword_parts(text: &str, is_out: bool, entry: &mut Entry) {
     let mut party = "";
+    // `ORDP` introduces the payer, `BENM` the payee, and `ULT…` an ultimate party. The details of
+    // the account holder's own side and of ultimate parties are not the counterparty's.
     let mut own_side = if is_out { "ORDP" } else { "BENM" };
     // A returned payment names only the party of the original.
     if !(text.contains("/ORDP/") && text.contains("/BENM/")) {

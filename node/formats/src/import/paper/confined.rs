@@ -1,8 +1,8 @@
 //! Reads a paper in the sandbox.
 //!
-//! The child sends a [`PaperContent`] as JSON each time that it knows more, and the last one
-//! counts. So a page that kills the parser does not cost what was read before it. The node computes
-//! the fingerprint itself.
+//! The child sends a [`PaperContent`] as JSON each time that it knows more, and the node uses the
+//! last one. So a page that kills the parser does not lose what was read before it. The node
+//! computes the fingerprint itself.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -40,10 +40,11 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
     Ok(Paper::from_file(bytes, name, last))
 }
 
-/// Reads and validates the last reading that a child sent before it ended or was stopped.
+/// Returns the last content that a child sent about a paper before it ended or was stopped, without
+/// its invalid values. Returns `None` if the child sent none.
 ///
 /// # Errors
-/// Only [`Stopped::NotStarted`]. After any other stop, the last reading is returned.
+/// Only [`Stopped::NotStarted`]. After any other stop, the last content is returned.
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
 ) -> Result<Option<(Format, PaperContent)>, Stopped> {
@@ -69,6 +70,8 @@ pub(in crate::import) fn import_confined(
     to_import_result(bytes, paper)
 }
 
+/// The main function of the sandboxed child. It parses the file, and sends the content each time
+/// that it knows more.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let mut sent = Ok(());
     // The bytes of a frame wait in a buffer, where they would be lost with the child.

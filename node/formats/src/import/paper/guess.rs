@@ -1,7 +1,7 @@
 //! Guesses what a bill says from the rows of its text.
 //!
-//! A value stands behind its label or below it. No rule knows one company's layout. A paper is
-//! taken for a bill only if it calls itself one and has a total.
+//! A value comes after its label or below it. No rule knows one company's layout. A paper is taken
+//! for a bill only if it calls itself one and has a total.
 
 mod labels;
 pub(super) mod mail;
@@ -40,7 +40,7 @@ const LEGAL_FORMS: [&str; 28] = [
     "Srl", "SRL",
 ];
 
-/// Guesses what the rows of a paper say. One that is not a bill has only its text.
+/// Guesses a bill's values from the rows of a paper. A paper that is not a bill gets only its text.
 pub(super) fn guess_content(rows: &[Row]) -> PaperContent {
     let sheet = LabelledRows::new(rows);
     let text = rows::to_text(rows);
@@ -91,7 +91,8 @@ impl Label<'_> {
             .count()
     }
 
-    /// Whether the number behind it is that of an earlier invoice, as behind "replaces invoice".
+    /// Whether the number after this label is that of an earlier invoice, as after "replaces
+    /// invoice".
     fn refers_to_replaced(&self) -> bool {
         let words = self.cell.text[self.range.clone()].to_lowercase();
         ["replace", "remplace", "ersetzt", "vervangt", "sostituisce"]
@@ -178,7 +179,9 @@ impl<'r> LabelledRows<'r> {
         reading
     }
 
-    /// What the paper says is left to pay. It is negative if the company owes money.
+    /// The amount that is left to pay, according to the paper's labels. It is zero if the paper is
+    /// marked as paid, and negative if the company owes a refund. Returns `None` if no label gives
+    /// it.
     fn remaining_amount(&self) -> Option<Decimal> {
         if self.labels_with_role(Role::Paid).next().is_some() {
             return Some(Decimal::new(0, 0));
@@ -193,6 +196,7 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
+    /// Whether the paper is a correction or a reminder, by the first such label near its top.
     fn subtype(&self) -> Option<Subtype> {
         self.top_labels().find_map(|label| match label.role {
             Role::Correction => Some(Subtype::Correction),
@@ -201,8 +205,9 @@ impl<'r> LabelledRows<'r> {
         })
     }
 
-    /// Whether a word for a reminder is the paper's heading. A vague one must stand nearly alone,
-    /// or with the number of a bill.
+    /// Whether a label that means "reminder" is the paper's heading. Its cell must be short. A
+    /// vague word, which may also head other things, must be nearly alone in the cell, or come with
+    /// the number of a bill.
     fn is_reminder_heading(&self, label: &Label<'r>) -> bool {
         let text = &label.cell.text;
         let word_count = label.word_count();
@@ -220,8 +225,9 @@ impl<'r> LabelledRows<'r> {
             .any(|other| parse_reference(&text[other.range.end..]).is_some())
     }
 
-    /// What the largest heading says. Without one, the label of an invoice's number or date will
-    /// do.
+    /// Whether the paper is a bill or a credit note, by the heading in the largest type near its
+    /// top. The label of an invoice's number or date serves as a heading too. Returns `None` if
+    /// there is none, or if the heading names something else, such as a quote.
     fn category(&self) -> Option<Category> {
         let headings = self.top_labels().filter(|label| {
             let is_short = label.word_count() <= HEADING_WORDS_MAX;
@@ -241,13 +247,15 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
+    /// The bill's total: the largest amount that is labelled as including tax, or else the largest
+    /// that is labelled as a total or as payable.
     fn total(&self) -> Option<Money> {
         self.largest_amount(&[Role::Gross])
             .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
     }
 
-    /// The largest amount with such a label, since the totals of a bill's parts are smaller than
-    /// its own.
+    /// The amount with the largest absolute value that has a label with one of these roles. The
+    /// totals of a bill's parts are smaller than its own.
     fn largest_amount(&self, roles: &[Role]) -> Option<Money> {
         let amounts = roles
             .iter()
@@ -275,7 +283,8 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
-    /// The order of day and month, if a day of the paper can be read in only one.
+    /// Whether the paper writes the month before the day, judged by its first date that is valid in
+    /// only one order. Returns `None` if no date decides it.
     fn is_month_first(&self) -> Option<bool> {
         let mut days = self
             .rows
@@ -286,8 +295,9 @@ impl<'r> LabelledRows<'r> {
             .map(|day| day.day_first.is_none())
     }
 
-    /// The day with the best label, or one beside a heading, or else the first one in a row that
-    /// names no other day.
+    /// The date on which the paper was issued. It is the date with the best label, or one beside a
+    /// heading, or else the first one near the top whose row has no label for a due date or another
+    /// day.
     fn date(&self, is_month_first: bool) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date]
             .into_iter()
@@ -319,14 +329,15 @@ impl<'r> LabelledRows<'r> {
         labelled.chain(beside).chain(unlabelled).next()
     }
 
+    /// The dates beside or below the labels with this role.
     fn labelled_dates(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
         let day = move |text| first_date(text, is_month_first);
         self.labels_with_role(role)
             .filter_map(move |label| self.texts_near(label).find_map(day))
     }
 
-    /// The numbers of bills that it names. Its own comes before that of the bill which it corrects
-    /// or credits.
+    /// The invoice numbers that the paper mentions, best first. Its own comes before that of the
+    /// bill which it corrects or credits.
     fn references(&self) -> impl Iterator<Item = String> {
         let is_heading =
             |label: &&Label<'r>| label.role == Role::Correction && !label.refers_to_replaced();
@@ -357,8 +368,8 @@ impl<'r> LabelledRows<'r> {
             .find_map(parse_reference)
     }
 
-    /// The first name of a company that is not marked as the customer's, or else the words with
-    /// which the paper begins.
+    /// Guesses who issued the paper. It is the first company name that is not labelled as the
+    /// customer's, or else the first cell, if that looks like a name.
     fn author(&self) -> Option<String> {
         let buyers = self
             .labels_with_role(Role::Buyer)
@@ -420,6 +431,8 @@ impl<'r> LabelledRows<'r> {
             .chain(cells.iter().map(|cell| cell.text.as_str()))
     }
 
+    /// The text of the first cell in the next [`BELOW_ROWS`] rows that overlaps horizontally with
+    /// the label's cell.
     fn text_below(&self, label: &Label<'r>) -> Option<&'r str> {
         let mut cells = self.rows[label.row + 1..].iter().take(BELOW_ROWS).flatten();
         cells
@@ -436,8 +449,9 @@ fn as_negative(amount: Decimal) -> Decimal {
     }
 }
 
-/// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until
-/// the bill is due.
+/// Adds the discount of a line such as "2 % Skonto within 10 days" to the bill. Without a date or a
+/// number of days, it lasts until the bill is due. Returns `None` if the line gives no plausible
+/// discount.
 fn add_discount(reading: &mut PaperContent, line: &str, is_month_first: bool) -> Option<()> {
     let (before_percent, _) = line.split_once('%')?;
     let percent = before_percent
@@ -468,6 +482,7 @@ fn add_discount(reading: &mut PaperContent, line: &str, is_month_first: bool) ->
     reading.add_discount(percent, base, until)
 }
 
+/// The first date in a text. An ambiguous one is read in the order that `is_month_first` gives.
 fn first_date(text: &str, is_month_first: bool) -> Option<Date> {
     let WrittenDate {
         day_first,
@@ -481,8 +496,8 @@ fn first_date(text: &str, is_month_first: bool) -> Option<Date> {
     }
 }
 
-/// The word with which a text begins, after signs such as `#` and `n°`, if it has a digit and is no
-/// day or amount.
+/// Parses the invoice number with which a text begins, after signs such as `#` and `n°`. It is the
+/// first word, if that has a digit and is not a date or an amount.
 fn parse_reference(text: &str) -> Option<String> {
     let words = text
         .split([' ', ':', '#', '°'])
@@ -508,13 +523,16 @@ fn parse_reference(text: &str) -> Option<String> {
     Some(parts.join(" "))
 }
 
-/// The name before a legal form, if a part of the text begins with it.
+/// Finds a company's name that ends in a legal form, such as `Acme Ltd`, at the beginning of a text
+/// or after a separator such as `|`.
 fn find_company_name(text: &str) -> Option<String> {
     text.split(['|', '·', '•', ':'])
         .flat_map(|part| part.split(" - "))
         .find_map(leading_company_name)
 }
 
+/// The company name with which a text begins, up to and including its legal form. Returns `None` if
+/// the first few words have no legal form, or look like a sentence.
 fn leading_company_name(text: &str) -> Option<String> {
     let words: Vec<&str> = text.split_whitespace().take(NAME_WORDS_MAX).collect();
     let is_legal_form = |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());

@@ -35,8 +35,8 @@ fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
     })
 }
 
-/// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his
-/// behind the real one.
+/// Joins the texts that are valid IBANs with commas, without duplicates. Returns `None` if there is
+/// none. More than the first is kept, since a fraudster may print an account after the real one.
 pub(super) fn join_valid(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
     let mut seen = HashSet::new();
     let ibans = texts
@@ -94,7 +94,8 @@ fn in_shown_order(text: &str) -> String {
     shown
 }
 
-/// The accounts in one reading of a text. Some may be listed twice.
+/// Finds the IBANs and French RIBs in one rendering of a text, also across gaps and words between
+/// their groups. A RIB is converted to its IBAN. Some accounts may be listed twice.
 fn find_in_reading(text: &str) -> Vec<String> {
     let text: String = text.nfkc().collect();
     let capitals = text.to_ascii_uppercase();
@@ -103,7 +104,7 @@ fn find_in_reading(text: &str) -> Vec<String> {
         .filter(|group| !group.is_empty())
         .collect();
 
-    // "At", "be" and "no" are words too, so a country's code counts only before its two check
+    // "At", "be" and "no" are words too, so a country's code is accepted only before its two check
     // digits.
     let is_country = |index: usize| {
         length_for_country(groups[index]).is_some()
@@ -126,6 +127,8 @@ fn find_in_reading(text: &str) -> Vec<String> {
     found.extend(parse(&text));
     for rib in find_ribs(&groups) {
         let is_known = found.iter().any(|iban| iban.contains(&rib));
+        // The check digits of an IBAN are 98 minus the remainder that it has with `00` in their
+        // place.
         if !is_known && let Some(remainder) = modulo_97(rib.chars().chain("FR00".chars())) {
             found.push(format!("FR{:02}{rib}", 98 - remainder));
         }
@@ -137,7 +140,7 @@ fn has_digit(group: &str) -> bool {
     group.contains(|letter: char| letter.is_ascii_digit())
 }
 
-/// Every IBAN of SEPA has ten digits, and few runs of words do.
+/// Whether a candidate has at least ten digits. Every IBAN of SEPA does, and few runs of words do.
 fn has_enough_digits(candidate: &str) -> bool {
     candidate.bytes().filter(u8::is_ascii_digit).count() >= 10
 }
@@ -178,9 +181,10 @@ fn find_ribs(groups: &[&str]) -> Vec<String> {
     candidates
 }
 
-/// Whether 23 capitals and digits are a multiple of 97. Only the account's number may hold letters.
+/// Whether 23 capitals and digits are a French RIB (account number) with a valid check key: they
+/// are a multiple of 97. Only the account's own number may hold letters.
 fn has_rib_key(rib: &str) -> bool {
-    /// What the letters from A to Z count.
+    /// The digit that replaces each letter from A to Z.
     const DIGITS: &[u8; 26] = b"12345678912345678923456789";
     let digit = |byte: u8| {
         char::from(if byte.is_ascii_digit() {
@@ -231,7 +235,7 @@ pub(super) fn find(line: &str) -> Vec<String> {
 fn leading_iban(groups: &[&str]) -> Option<String> {
     let country = groups[0].get(..2).unwrap_or_default().to_ascii_uppercase();
     let length = length_for_country(&country);
-    // Words pass the check once in 97 times, so small letters count only where the shape rules
+    // Words pass the check once in 97 times, so lower case is accepted only where the shape rules
     // most of them out.
     let allows_lowercase = length.is_some() && groups[0].len() >= 4;
 

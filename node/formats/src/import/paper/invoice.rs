@@ -22,7 +22,7 @@ use crate::import::{
 const CREDIT_NOTES: [&str; 13] = [
     "81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532",
 ];
-/// Those that replace an earlier invoice.
+/// The types of document in UNTDID 1001 that replace an earlier invoice.
 const CORRECTIONS: [&str; 4] = ["384", "471", "472", "473"];
 /// The means of payment in UNTDID 4461 that are direct debits.
 const DIRECT_DEBITS: [&str; 2] = ["49", "59"];
@@ -49,6 +49,7 @@ const SEARCHABLE_ELEMENTS: [&str; 7] = [
     "PaymentReference",
 ];
 
+/// Whether a text that begins like this is a Cross Industry Invoice, or one of ZUGFeRD 1.
 pub(in crate::import) fn is_cii(text: &str) -> bool {
     text.starts_with('<')
         && ["CrossIndustryInvoice", "HeaderExchangedDocument"]
@@ -56,6 +57,7 @@ pub(in crate::import) fn is_cii(text: &str) -> bool {
             .any(|mark| text.contains(mark))
 }
 
+/// Whether a text that begins like this is an invoice or a credit note in UBL 2.
 pub(in crate::import) fn is_ubl(text: &str) -> bool {
     text.starts_with('<')
         && ["xsd:Invoice-2", "xsd:CreditNote-2"]
@@ -63,7 +65,8 @@ pub(in crate::import) fn is_ubl(text: &str) -> bool {
             .any(|mark| text.contains(mark))
 }
 
-/// Returns `None` unless the file is one whole invoice with a total.
+/// Reads an invoice in XML, and returns its format and its values. The amount of a credit note is
+/// negative. Returns `None` unless the file is one whole invoice with a total.
 pub(super) fn read(bytes: &[u8]) -> Option<(Format, PaperContent)> {
     let document = Document::parse(&decode(bytes).0)
         .ok()
@@ -137,6 +140,8 @@ fn searchable_text(root: Tree<'_>) -> String {
     text
 }
 
+/// Extracts the values of a Cross Industry Invoice, or of one in ZUGFeRD 1, from its root element.
+/// The amounts have the signs that the file gives them.
 fn read_cii(root: Tree<'_>) -> PaperContent {
     // Each version begins these names in its own way.
     fn child_ending_with<'d>(tree: Tree<'d>, ending: &str) -> Tree<'d> {
@@ -213,6 +218,8 @@ fn read_cii(root: Tree<'_>) -> PaperContent {
     reading
 }
 
+/// Extracts the values of a UBL invoice or credit note from its root element. The amounts have the
+/// signs that the file gives them.
 fn read_ubl(root: Tree<'_>) -> PaperContent {
     let sums = root.child("LegalMonetaryTotal");
     let currency = root.child("DocumentCurrencyCode");
@@ -276,7 +283,9 @@ fn read_ubl(root: Tree<'_>) -> PaperContent {
     reading
 }
 
-/// Adds the discount that two elements state as a percentage or as an amount.
+/// Adds the discount that `terms` states, in its child `amount_name` as an amount or else in
+/// `percent_name` as a percentage. It lasts until `until`, or else until the bill is due. Returns
+/// `None` if there is no usable discount.
 fn add_stated_discount(
     reading: &mut PaperContent,
     terms: Tree<'_>,
@@ -324,7 +333,9 @@ fn category_of_code(code: Tree<'_>) -> Category {
     }
 }
 
-/// A total and its currency. It may be stated a second time, in the currency of the tax.
+/// Reads the total in the child `name` of `sums`, and returns it with its currency. A total may be
+/// stated a second time in the currency of the tax, so the one in the invoice's `currency` is
+/// preferred.
 fn read_total(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Option<String>) {
     let stated = sums.children().filter(|child| child.name() == name);
     let is_foreign =

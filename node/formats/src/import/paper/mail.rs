@@ -63,7 +63,7 @@ pub static UNWRAP_JOB: Job = Job::new("unwrap", LIMITS, run_in_child);
 pub struct Unwrapped {
     /// The PDFs, and the XML files that may be invoices.
     pub files: Vec<Attachment>,
-    /// What its subject and its text say.
+    /// The values that were guessed from the mail's subject and text.
     pub reading: PaperContent,
     /// A part may hold a paper, and could not be opened.
     pub has_closed_part: bool,
@@ -116,6 +116,8 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stoppe
     })
 }
 
+/// The main function of the sandboxed child. It unwraps the mail, and sends the summary followed by
+/// the bytes of each file.
 fn run_in_child(parent: &Parent) -> io::Result<()> {
     let unwrapped = Unwrapped::parse(&parent.read_whole_file()?);
     parent.send_json(&unwrapped)?;
@@ -133,7 +135,8 @@ enum Nesting {
 }
 
 impl Unwrapped {
-    /// What is known of a mail that can't be parsed.
+    /// The result for a mail that can't be parsed. It has no files, and is marked as having a
+    /// part that could not be opened.
     #[must_use]
     pub fn unparsable() -> Self {
         Self {
@@ -172,6 +175,9 @@ impl Unwrapped {
         unwrapped
     }
 
+    /// Looks for papers in each part of a mail, and in attached mails. `depth` is the number of
+    /// wrappings around this mail. A part that is encrypted or can't be decoded sets
+    /// `has_closed_part`.
     fn open_mail(&mut self, mail: &Message<'_>, nesting: Nesting, depth: usize) {
         let is_enclosed = nesting == Nesting::Enclosed;
         for part in &mail.parts {
@@ -196,7 +202,9 @@ impl Unwrapped {
         }
     }
 
-    /// Adds a file if it is a paper, or else looks for papers inside it.
+    /// Adds a file if it is a paper, or else looks for papers inside it. `depth` is the number of
+    /// wrappings around the file. One that may hold a paper and can't be opened sets
+    /// `has_closed_part`.
     fn open_file(&mut self, file: Attachment, depth: usize) {
         let bytes = &file.bytes[..];
         let name = file.name.to_ascii_lowercase();
@@ -216,6 +224,7 @@ impl Unwrapped {
         } else if bytes.starts_with(b"PK\x03\x04") {
             self.has_closed_part |= self.open_archive(&file, depth).is_none();
         } else if bytes.starts_with(b"\x1F\x8B") {
+            // These two bytes begin a gzip file.
             let name = file.name.trim_end_matches(".gz");
             self.has_closed_part |= self
                 .unpack(GzDecoder::new(bytes), name, &file, depth)
@@ -235,7 +244,7 @@ impl Unwrapped {
             self.open_mail(&mail, Nesting::Enclosed, depth + 1);
         } else {
             // A PDF that is still encoded was uuencoded, or its part has a broken boundary or
-            // header.
+            // header. The two markers are `%PDF-` in Base64 and in uuencoding.
             self.has_closed_part |= name.ends_with(".pdf")
                 || contains("\nJVBERi0")
                 || bytes.starts_with(b"JVBERi0")
@@ -243,7 +252,8 @@ impl Unwrapped {
         }
     }
 
-    /// Returns `None` if some member could not be opened.
+    /// Looks for papers among the members of a ZIP file. Returns `None` if the archive or a member
+    /// could not be opened, or if it has too many members.
     fn open_archive(&mut self, file: &Attachment, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
         // An office document is an archive too, and its parts are no papers.
@@ -309,6 +319,7 @@ impl Unwrapped {
         }
     }
 
+    /// Adds a paper to the result, or sets the flag that says it was too large or one too many.
     fn add_file(&mut self, file: Attachment) {
         if file.bytes.len() > PAPER_MAX_BYTES {
             self.has_large_file = true;

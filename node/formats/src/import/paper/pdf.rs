@@ -18,8 +18,9 @@ use super::{
 };
 use crate::import::limits::{PAGES_MAX, PAPER_TEXT_MAX_BYTES};
 
-/// Calls `on_progress` with the embedded invoice, again after the first page, and again after the
-/// last.
+/// Reads a PDF, and calls `on_progress` with its content so far: for the embedded invoice if there
+/// is one, after the first page, and after the last. Without an embedded invoice the values are
+/// guessed from the text. There is no call if the file is unreadable or needs a password.
 pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
     // A file that opens without a password is decrypted while it is loaded.
     let Ok(Ok(mut document)) = catch_unwind(|| Document::load_mem(bytes)) else {
@@ -49,7 +50,7 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
         }
 
         let mut page = PdfPage::default();
-        // After a fault, the letters that came before it still count.
+        // After a panic, the letters that were extracted before it are still used.
         let _ = catch_unwind(AssertUnwindSafe(|| {
             flatten::flatten(&mut document, id)?;
             output_doc_page(&document, &mut page, number).ok()
@@ -63,8 +64,8 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
     report(&rows);
 }
 
-/// The invoice among the attachments, whatever its name. If several differ, taking the first is a
-/// guess.
+/// The first invoice in XML among the PDF's attachments, whatever its name. If another one has a
+/// different number or amount, the result is marked as not exact.
 fn embedded_invoice(document: &Document) -> Option<PaperContent> {
     let mut invoices = attachments(document).into_iter().filter_map(|file| {
         let stream = file

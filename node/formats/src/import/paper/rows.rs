@@ -77,6 +77,8 @@ impl PdfPage {
 }
 
 impl OutputDev for PdfPage {
+    /// Records one drawn letter with its position, size and rotation. Letters beyond the page's
+    /// limit are dropped.
     fn output_character(
         &mut self,
         transform: &Transform,
@@ -140,6 +142,8 @@ impl OutputDev for PdfPage {
     }
 }
 
+/// Joins the letters of one line into cells, from left to right. A small gap becomes a blank, and a
+/// wide one begins a new cell. A letter that is printed twice to look bold is kept once.
 fn join_into_cells(mut line: Vec<Letter>) -> Row {
     line.sort_by(|a, b| a.cell.left.total_cmp(&b.cell.left));
     let mut row = Row::new();

@@ -51,6 +51,7 @@ pub(super) struct RecordPrefix<'b> {
 }
 
 impl Dictionary {
+    /// Encodes the dictionary as its words in order, each after its length.
     #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
@@ -60,6 +61,8 @@ impl Dictionary {
         bytes
     }
 
+    /// Decodes what [`Self::encode`] wrote. Returns `None` if it is malformed, exceeds the limits
+    /// or has a word twice.
     #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn decode(mut bytes: &[u8]) -> Option<Self> {
         let mut words = Self::default();
@@ -73,7 +76,8 @@ impl Dictionary {
         Some(words)
     }
 
-    /// The number of a word, which is added if it is new and within the limits.
+    /// The number of a word in the dictionary, to which it is added if it is new. Returns `None` if
+    /// the dictionary is full or the word is too long.
     fn intern(&mut self, word: &str) -> Option<usize> {
         if let Some(number) = self.numbers.get(word) {
             return Some(*number);
@@ -88,6 +92,8 @@ impl Dictionary {
         Some(number)
     }
 
+    /// Appends the encoding of a whole record to `to`, and adds the texts that other records may
+    /// repeat to the dictionary.
     pub(super) fn put_item(&mut self, to: &mut Vec<u8>, item: &ImportItem) {
         let ImportItem {
             record,
@@ -114,6 +120,8 @@ impl Dictionary {
         self.put_fields(to, fields);
     }
 
+    /// Appends the number of fields to `to`, and then each field's name and value. The names go
+    /// into the dictionary.
     pub(in crate::import) fn put_fields(
         &mut self,
         to: &mut Vec<u8>,
@@ -134,6 +142,8 @@ impl Dictionary {
         }
     }
 
+    /// Appends a text that many records may repeat: as its number in the dictionary, or spelled out
+    /// if it can't be added there.
     fn put_word(&mut self, to: &mut Vec<u8>, text: &str) {
         let number = if text.contains(DIGEST_PLACEHOLDER) {
             None
@@ -146,7 +156,9 @@ impl Dictionary {
         }
     }
 
-    /// Writes a text that is unique in its file, but perhaps only by a digest.
+    /// Appends an id or a natural key. If it contains a short digest, the text around the digest
+    /// goes into the dictionary, so only a number and the digest's six bytes are written. Any other
+    /// text is spelled out.
     fn put_key(&mut self, to: &mut Vec<u8>, text: &str) {
         let found =
             extract_digest(text).and_then(|(word, digest)| Some((self.intern(&word)?, digest)));
@@ -157,6 +169,8 @@ impl Dictionary {
         to.extend_from_slice(&digest);
     }
 
+    /// Decodes a record's kind, subject and source identifier from the front of `from`. Returns
+    /// `None` if the bytes are malformed.
     pub(super) fn take_prefix<'b>(&'b self, from: &mut &'b [u8]) -> Option<RecordPrefix<'b>> {
         Some(RecordPrefix {
             kind: self.take_text(from)??,
@@ -165,7 +179,8 @@ impl Dictionary {
         })
     }
 
-    /// Reads a record up to its fields, and leaves them in `from`.
+    /// Decodes a record up to its fields, and returns it without them. The encoded fields remain in
+    /// `from`. Returns `None` if the bytes are malformed.
     pub(super) fn take_head<'b>(&'b self, from: &mut &'b [u8]) -> Option<ImportItem> {
         let RecordPrefix {
             kind,
@@ -196,14 +211,15 @@ impl Dictionary {
         })
     }
 
-    /// Reads fields, as long as `check` passes each value on.
+    /// Decodes a list of fields from the front of `from`, and passes each value through `check`.
+    /// Returns `None` if the bytes are malformed, or as soon as `check` does.
     pub(in crate::import) fn take_fields<'b>(
         &'b self,
         from: &mut &'b [u8],
         mut check: impl FnMut(Value) -> Option<Value>,
     ) -> Option<Vec<(FieldName, Value)>> {
         let count = take_varint(from)?;
-        // A row may still get its amount.
+        // The extra slot is for the amount that a table's row gets afterwards.
         let mut fields = Vec::with_capacity(count.min(FIELDS_PER_RECORD_MAX) + 1);
         for _ in 0..count {
             let name = FieldName::parse(&self.take_text(from)??).ok()?;
@@ -212,7 +228,9 @@ impl Dictionary {
         Some(fields)
     }
 
-    /// The inner `None` says that there is no text.
+    /// Decodes an optional text from the front of `from`. It is spelled out, or a word of the
+    /// dictionary, into which a digest may be inserted. Returns `None` if the bytes are malformed,
+    /// and `Some(None)` if the text is absent.
     fn take_text<'b>(&'b self, from: &mut &'b [u8]) -> Option<Option<Cow<'b, str>>> {
         let word = match take_varint(from)? {
             TAG_ABSENT => return Some(None),
@@ -234,8 +252,9 @@ impl Dictionary {
     }
 }
 
-/// Splits a text into its first run of twelve hex digits, and the rest with a
-/// [`DIGEST_PLACEHOLDER`] in its place.
+/// Takes the first run of twelve hex digits out of a text. Returns the text with a
+/// [`DIGEST_PLACEHOLDER`] in their place, and the digits as bytes. Returns `None` if there is no
+/// such run, or if the text already has a placeholder.
 fn extract_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
     let mut run = 0;
     let last = text.bytes().position(|byte| {
@@ -267,6 +286,8 @@ fn extract_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
     ))
 }
 
+/// Decodes one field's value from the front of `from`. Returns `None` if it is malformed or claims
+/// too much memory.
 fn take_value(from: &mut &[u8]) -> Option<Value> {
     // bincode counts a number as its size in memory, which for a list is more than its encoding.
     const CLAIMED_MAX_BYTES: usize = 2 * VALUE_MAX_BYTES;
@@ -296,6 +317,7 @@ fn take_str<'b>(from: &mut &'b [u8]) -> Option<&'b str> {
     str::from_utf8(from.split_off(..length)?).ok()
 }
 
+/// Appends a number in LEB128: seven bits in each byte, the lowest first.
 fn put_varint(to: &mut Vec<u8>, mut number: usize) {
     while number >= 0x80 {
         to.push(number as u8 | 0x80);
@@ -304,7 +326,8 @@ fn put_varint(to: &mut Vec<u8>, mut number: usize) {
     to.push(number as u8);
 }
 
-/// Reads a number of up to five bytes, which is enough for the length of any text in a file.
+/// Takes a number in LEB128 from the front of `from`. It may have up to five bytes, which is enough
+/// for the length of any text in a file.
 fn take_varint(from: &mut &[u8]) -> Option<usize> {
     let mut number = 0_u64;
     for shift in [0, 7, 14, 21, 28] {

@@ -18,8 +18,9 @@ impl Records {
         })
     }
 
-    /// Adds a record that a child sent, if it is one that a reader could have made within this
-    /// budget.
+    /// Adds an encoded record that a sandboxed child sent, and charges it to `budget`. Fails with
+    /// `Stopped::Crashed` if no reader could have made it, and with `Stopped::Output` if it exceeds
+    /// the budget or a limit on size.
     pub(in crate::import) fn push_checked(
         &mut self,
         frame: &[u8],
@@ -57,7 +58,7 @@ impl Records {
         Ok(())
     }
 
-    /// The file's words, and then each record.
+    /// Passes the dictionary to `send` as one frame, and then each encoded record as another.
     pub(in crate::import) fn send_frames<E>(
         &self,
         send: &mut dyn FnMut(&[u8]) -> Result<(), E>,

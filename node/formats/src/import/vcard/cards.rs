@@ -72,7 +72,8 @@ impl<'b> Cards<'b> {
         }
     }
 
-    /// Returns the next line's number, start and end.
+    /// Advances to the next line. Returns its number, and the offsets of its start and its end
+    /// without the line break.
     fn next_line(&mut self) -> Option<(u64, usize, usize)> {
         if self.offset >= self.body.len() {
             return None;
@@ -93,7 +94,9 @@ impl<'b> Cards<'b> {
         Some((self.line_number, start, end))
     }
 
-    /// The rest of the card that begins on line `begin`.
+    /// Reads the properties of the card whose `BEGIN` was on line `begin`, up to its `END`. The
+    /// card is broken if it has too many properties, or if the file ends or another card begins
+    /// first.
     fn read_card(&mut self, begin: u64) -> Piece<'b> {
         let body = self.body;
         let mut lines: Vec<Line<'b>> = Vec::new();
@@ -167,6 +170,7 @@ impl<'b> Cards<'b> {
 impl<'b> Iterator for Cards<'b> {
     type Item = Piece<'b>;
 
+    /// Returns the next card, or a report of a broken card or of lines outside any card.
     fn next(&mut self) -> Option<Piece<'b>> {
         if let Some(begin) = self.begun_at.take() {
             return Some(self.read_card(begin));
@@ -196,7 +200,9 @@ impl<'b> Iterator for Cards<'b> {
 }
 
 impl OpenProperty {
-    /// Whether `line` belongs to this property.
+    /// Whether `line` continues this property, whose offsets refer to `body`. It does if it is
+    /// indented, follows a soft line break of quoted-printable, is bare Base64, or lies within an
+    /// `AGENT`'s card.
     fn is_continued_by(&self, body: &[u8], line: &[u8]) -> bool {
         if self.in_agent || line.starts_with(b" ") || line.starts_with(b"\t") {
             return true;
@@ -212,6 +218,7 @@ impl OpenProperty {
     }
 }
 
+/// Whether a property is an `AGENT:` without a value. In vCard 2.1 a nested card follows it.
 fn is_empty_agent(raw: &[u8]) -> bool {
     let raw = raw.trim_ascii();
     raw.len() >= 6

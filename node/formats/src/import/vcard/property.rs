@@ -72,8 +72,9 @@ struct Charset {
 }
 
 impl Charset {
-    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly
-    /// valid UTF-8 is read as that.
+    /// Decodes a property's bytes to text. A declared multi-byte charset is trusted. Otherwise text
+    /// that is mostly valid UTF-8 is read as that, since version 2.1 sometimes declares the wrong
+    /// charset. The rest is read in the declared charset or the file's.
     fn decode(self, bytes: &[u8]) -> String {
         if let Some(wide) = self.multi_byte() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
@@ -196,7 +197,8 @@ impl Property {
             .map(|parameter| &*parameter.value)
     }
 
-    /// The name with the parameters that no other field keeps.
+    /// The property's name followed by the parameters that no other field keeps, as in
+    /// `EMAIL;LANGUAGE=fr`.
     pub(super) fn remaining_parameters(&self) -> String {
         let mut rest = self.name.clone();
         for Parameter { name, value } in &self.parameters {
@@ -228,6 +230,8 @@ impl Property {
         }
     }
 
+    /// Parses a value that has no transfer encoding, by the rules of this vCard `version`. calcard
+    /// parses only whole cards, so the property is wrapped in one. Returns `None` if calcard fails.
     fn decode_plain(&self, version: &str) -> Option<Content> {
         let value_type = self
             .parameter("VALUE")
@@ -334,6 +338,8 @@ impl Property {
         }
     }
 
+    /// The character between the parts of this property's value, if the value is structured or a
+    /// list.
     fn separator(&self) -> Option<u8> {
         match &*self.name {
             "N" | "ADR" | "ORG" => Some(b';'),
@@ -346,7 +352,8 @@ impl Property {
 /// Apple's parameter for a birthday without a year: `BDAY;X-APPLE-OMIT-YEAR=1604:1604-02-29`.
 pub(super) const OMITTED_YEAR: &str = "X-APPLE-OMIT-YEAR";
 
-/// Parses the group, name and parameters before the colon.
+/// Parses the part of a property before the colon into its group, its name in capitals, and its
+/// parameters. Parameters that name a transfer encoding in full are dropped.
 fn parse_head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter>) {
     let head = charset.decode(head);
     let mut quoted = false;
@@ -385,7 +392,8 @@ fn part_text(value: VCardValue) -> String {
     }
 }
 
-/// The first colon that is not in quotation marks, or the first where a mark never closes.
+/// The offset of the colon that ends a property's name and parameters. It is the first one outside
+/// quotation marks, or else the first of all.
 fn find_colon(property: &[u8]) -> Option<usize> {
     let mut quoted = false;
     let outside = property.iter().position(|byte| {
@@ -395,7 +403,9 @@ fn find_colon(property: &[u8]) -> Option<usize> {
     outside.or_else(|| property.iter().position(|byte| *byte == b':'))
 }
 
-/// Removes line ends, the space after each, and the `=` of soft breaks.
+/// Joins a property's lines. It removes the line ends, the blank that indents a continuation, and
+/// the `=` of quoted-printable's soft breaks. A blank after a soft break is removed only if
+/// `indents_soft_breaks` is set.
 fn unfold(raw: &[u8], encoding: TransferEncoding, indents_soft_breaks: bool) -> Vec<u8> {
     let mut lines = raw
         .split(|byte| *byte == b'\n')

@@ -42,7 +42,7 @@ pub(super) enum Origin {
     Open,
 }
 
-/// How well a listed name has to be set off from what follows it.
+/// How safely a listed name identifies its brand, which decides what may follow it in a label.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Strength {
     /// Only a branch, a town or a legal form may follow.
@@ -66,6 +66,8 @@ pub(super) struct Alias {
 }
 
 impl Alias {
+    /// Builds an alias from one name in a list of brands. The mark before the name (`?` or `~`) and
+    /// the list's `origin` decide its strength. `countries` comes from the section's title.
     fn new(entry: &str, brand: Brand, origin: Origin, countries: &'static str) -> Self {
         let words = spelling::normalise_words(entry);
         let strength = match origin {
@@ -104,8 +106,9 @@ impl Alias {
         self.countries == "all" || self.countries.contains(code)
     }
 
-    /// Whether so many of its first bytes still tell the name: the cut must leave a good part of
-    /// the last word.
+    /// Whether the first `bytes` bytes of this name still identify it, after a bank has cut it
+    /// short. The cut must leave three quarters of the name, and three letters of its last word. A
+    /// weak name is never matched in part.
     pub(super) fn may_be_truncated_to(&self, bytes: usize) -> bool {
         let missing = self.key.len().saturating_sub(bytes);
         let leaves_enough =
@@ -133,6 +136,8 @@ pub(super) struct Lists {
 }
 
 impl Lists {
+    /// Parses both built-in lists of brands, and indexes the brands by web domain. Our own list
+    /// wins, and the domains of mail providers are left out.
     pub(super) fn parse() -> Self {
         let (own, own_domains) = parse_list(OWN_LIST, Origin::Own, &[]);
         let (open, open_domains) = parse_list(OPEN_LIST, Origin::Open, &own);
@@ -152,6 +157,7 @@ impl Lists {
     }
 }
 
+/// Removes a leading word such as `the`, `www` or `sarl`, unless it is the only word.
 pub(super) fn strip_name_prefix(words: &[String]) -> &[String] {
     match words {
         [first, rest @ ..] if !rest.is_empty() && NAME_PREFIXES.contains(&first.as_str()) => rest,
@@ -159,7 +165,9 @@ pub(super) fn strip_name_prefix(words: &[String]) -> &[String] {
     }
 }
 
-/// Reads the names and the domains of a list. What `own` says about a name or a company wins.
+/// Parses a list of brands. Returns its aliases sorted by key, and each web domain with its brand.
+/// A name that `own` already has for the same country is left out, and if it is a company's first
+/// name, the company takes the brand from `own`.
 fn parse_list(
     list: &'static str,
     origin: Origin,

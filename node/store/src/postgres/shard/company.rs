@@ -42,8 +42,8 @@ impl Shard {
         self.update_notice(|notice| notice.company_version = poll.version);
     }
 
-    /// Whether this writer may let in a key or speak to a customer, as far as the shared rows go.
-    /// It does not wait.
+    /// Whether this writer has adopted the company's shared rows within [`CURRENT_FOR`]. Only then
+    /// may it accept an API key or talk to a customer. It does not wait.
     #[must_use]
     pub fn is_current(&self) -> bool {
         self.status()

@@ -178,8 +178,8 @@ impl Shard {
         }
     }
 
-    /// Becomes the shard's writer at position `next`, unless it has changed since `row` was read.
-    /// Returns its vault.
+    /// Becomes the shard's writer at position `next` with this `state`, and returns the bytes of
+    /// its vault. `None` if the shard has changed since `row` was read.
     pub(super) fn take_over(
         &self,
         row: &ShardRow,
@@ -220,8 +220,8 @@ impl Shard {
         Ok(Some(vault))
     }
 
-    /// Commits an empty batch if nothing else was committed for almost a heartbeat, or if the
-    /// notice has changed.
+    /// Renews a writer's lease with an empty commit, if nothing was committed for almost a
+    /// heartbeat, or if its announcement to the other nodes has changed.
     pub(super) fn send_heartbeat(&self) {
         let is_due = |age| age >= self.pace.heartbeat * 3 / 4 || !self.status().is_notice_sent;
         if self.unconfirmed_for().is_some_and(is_due) {
@@ -274,7 +274,8 @@ impl Shard {
         Ok(())
     }
 
-    /// The sealed notice, if it has changed since the last commit.
+    /// Returns this writer's announcement to the other nodes, sealed, if it has changed since the
+    /// last commit. From then on it counts as sent.
     fn take_unsent_notice(&self) -> Option<Vec<u8>> {
         let mut known = self.status();
         if known.is_notice_sent {
@@ -418,7 +419,9 @@ impl Shard {
         ])
     }
 
-    /// Sends a statement that returns one row to the writer, and none to anybody else.
+    /// Sends a statement that returns a row only to the shard's current writer at the expected
+    /// position, and returns that row. Without a row, it ends our use of the shard if we were
+    /// replaced or the database went back, and otherwise reconnects and tries again.
     fn send_fenced(
         &self,
         session: &mut Session,
@@ -439,10 +442,10 @@ impl Shard {
         }
     }
 
-    /// Finds out why a statement of this writer returned no row. `None` means that it should be
-    /// sent again.
+    /// Finds out why a statement of the writer `id` at `position` returned no row, and returns the
+    /// reason to stop writing. `None` means that the statement should be sent again.
     fn explain_fence(&self, id: &str, position: i64) -> Option<ShardEnd> {
-        let row = match self.poll_own_shard() {
+        let row = match self.poll_and_record() {
             Ok(Some((row, _))) => row,
             Ok(None) => return Some(ShardEnd::WentBack),
             Err(DatabaseError::Damaged(column)) => return Some(ShardEnd::Damaged(column)),
@@ -496,6 +499,8 @@ impl Shard {
         }
     }
 
+    /// Sleeps before a retry. If [`Self::give_up`] was called, it ends our use of the shard
+    /// instead.
     fn pause_unless_given_up(&self) -> Result<(), ShardEnd> {
         if self.is_given_up.load(Ordering::SeqCst) {
             return Err(self.end(ShardEnd::Stopped));

@@ -86,8 +86,8 @@ impl TableMaps {
         Self::update(home, |Self { maps, imports }| {
             maps.retain(|shape, map| match imports.get(layout_of_shape(shape)) {
                 Some(imports) => imports.iter().all(|known| known != import),
-                // Earlier versions noted no imports. Their only question was the order of day and
-                // month.
+                // A map without a list of imports can't be traced to one. It is forgotten if it
+                // gives the order of day and month, but no decimal separator or column.
                 None => map.days.is_none() || map.decimal.is_some() || !map.columns.is_empty(),
             });
             imports.retain(|layout, _| maps.contains_key(layout));

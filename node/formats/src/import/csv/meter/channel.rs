@@ -37,7 +37,8 @@ const METER_WORDS: [&str; 5] = [
     "verbruik",
 ];
 
-/// What a reading measures, as far as the table says.
+/// What a reading measures, as far as the table states it: the commodity, the direction and the
+/// unit.
 ///
 /// Readings and their totals are sorted by it. So the variants of each part stay in the order of
 /// their stored texts.
@@ -49,7 +50,7 @@ pub(in crate::import::csv) struct Channel {
 }
 
 impl Channel {
-    /// Finds what a title or a cell says about each part.
+    /// Detects the commodity, the direction and the unit that a title or a cell mentions.
     pub(in crate::import::csv) fn detect(text: &str) -> Self {
         let plain = plain_title(text);
         Self {
@@ -68,7 +69,8 @@ impl Channel {
         }
     }
 
-    /// What sets it apart from electricity that was drawn. It is a part of a reading's identity.
+    /// The commodity and the direction as one text, such as `gas` or `fed in`. Electricity and
+    /// "drawn" are the defaults, and are left out. The text is a part of a reading's identity.
     pub(in crate::import::csv) fn suffix(self) -> String {
         let commodity = self
             .commodity
@@ -81,7 +83,8 @@ impl Channel {
         .concat()
     }
 
-    /// Whether nothing sets it apart from electricity that was drawn.
+    /// Whether this is electricity that was drawn from the grid. An unknown commodity or direction
+    /// is taken to be that.
     pub(in crate::import::csv) fn is_drawn_electricity(self) -> bool {
         matches!(self.commodity, None | Some(Commodity::Electricity))
             && matches!(self.flow, None | Some(Flow::Drawn))
@@ -115,6 +118,7 @@ pub(in crate::import::csv) enum Commodity {
 }
 
 impl Commodity {
+    /// Detects the commodity that a normalised title or cell mentions, in any known language.
     fn detect(plain: &str) -> Option<Self> {
         let words = &WORDS.meters;
         if words.gas.occur_in(plain) {
@@ -149,7 +153,8 @@ pub(in crate::import::csv) enum Flow {
 }
 
 impl Flow {
-    /// Finds the direction that a register's name or OBIS code stands for.
+    /// Detects the direction of energy that a title or a cell mentions, by a word or by an OBIS
+    /// code. Those are the standard register numbers: `1.8.x` is drawn, and `2.8.x` is fed in.
     pub(in crate::import::csv) fn detect(text: &str) -> Option<Self> {
         let words = &WORDS.meters;
         let plain = plain_title(text);
@@ -256,6 +261,9 @@ pub(in crate::import::csv) fn are_meter_titles(titles: &StringRecord) -> bool {
         || titles.iter().filter(|title| is_clock(title)).count() >= HOURS_MIN
 }
 
+/// Whether a column title is typical of a meter's table. It has a unit of energy or volume, a word
+/// for meter readings, or a commodity with a direction. Titles of other figures, such as prices,
+/// are excluded.
 fn is_meter_title(title: &str) -> bool {
     let plain = plain_title(title);
     let channel = Channel::detect(title);

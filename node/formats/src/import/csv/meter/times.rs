@@ -87,8 +87,12 @@ fn parse_unix_time(text: &str) -> Option<Timestamp> {
 }
 
 impl Times {
-    /// Finds the columns, and types those of days so that the order of their parts is decided with
-    /// the table's.
+    /// Finds the columns that hold the start and the end of each interval. Returns `None` if no
+    /// column holds dates.
+    ///
+    /// It gives the date columns the type `Date`, so that the table decides their order of day and
+    /// month later. Times without an offset are read in the zone `zone_name`, unless that is
+    /// unknown or the title says UTC.
     pub(in crate::import::csv) fn find(
         columns: &mut Columns,
         sample: &[StringRecord],
@@ -110,6 +114,7 @@ impl Times {
                 || column.stats.fits_type(Type::Date) && !column.stats.are_numbers()
                 || is_unix && most_are(*index, &|cell| parse_unix_time(cell).is_some())
         };
+        // The day on which the clock goes back has 25 hours.
         let is_hour = |cell: &str| cell.trim().parse::<u8>().is_ok_and(|hour| hour <= 25);
         let is_time = |index: &usize| {
             most_are(*index, &is_clock)
@@ -220,7 +225,8 @@ impl Times {
             .is_ambiguous()
     }
 
-    /// Reads the time that a row covers.
+    /// Reads the interval that a row covers. Returns `None` if its start can't be parsed. The end
+    /// is missing if the row gives none after its start.
     pub(in crate::import::csv) fn read_span(
         &self,
         columns: &Columns,
@@ -232,7 +238,9 @@ impl Times {
             return Some(span);
         };
 
-        // An end may be the last minute or second of its interval, or the midnight of its own day.
+        // The written end may need a correction. It is an hour later if the clock went back within
+        // the interval, and a day later if midnight is written as `00:00` of the same day. An end
+        // such as `00:29:59` or `00:29` is the last second or minute of its interval.
         let hour = SignedDuration::from_hours(1);
         let length = written_end.duration_since(span.from);
         let correction = match length.as_secs() {

@@ -17,7 +17,9 @@ use crate::import::{
 };
 
 impl Table<'_> {
-    /// Finds the parts of the readings. The schema has named the columns that it knows.
+    /// Finds the columns with the times, the numbers and the registers of a meter's table, and
+    /// stores them in `self.meter`. What is missing or guessed is marked as unsure. Columns with
+    /// known titles must already have their fields.
     pub(in crate::import::csv) fn find_meter(&mut self, schema: &Schema) {
         let Some(times) = Times::find(&mut self.columns, &self.sample, &self.map, self.hints.zone)
         else {
@@ -79,7 +81,8 @@ impl Table<'_> {
         });
     }
 
-    /// Whether the cells of a column say what their rows measure.
+    /// Whether the cells of the column at `index` state what each row measures, such as its tariff,
+    /// direction or unit.
     fn is_register_column(&self, index: usize, times: &Times) -> bool {
         let fields = ["commodity", "direction", "unit"];
         if fields
@@ -109,7 +112,9 @@ impl Table<'_> {
             || values.iter().any(|value| is_energy_unit(value))
     }
 
-    /// Returns the quantities that are counted, and the other columns that may hold readings.
+    /// Chooses the columns whose numbers are imported as readings, grouped by what they measure.
+    /// Also returns the indices of the other columns that may hold readings. A doubtful choice
+    /// marks the amount as unsure.
     fn find_quantities(&mut self, times: &Times) -> (Vec<Quantity>, Vec<usize>) {
         let mapped = if self.map.has_column("amount") {
             self.columns.index_of("amount")
@@ -205,7 +210,8 @@ impl Table<'_> {
         column.stats.are_mostly_numbers() && !times.includes(index) && !is_other
     }
 
-    /// `mapped` is the column that the map names for the amount.
+    /// Describes the column at `index` by what its title says about its readings. `mapped` is the
+    /// column that the user's map names for the amount.
     fn describe_candidate(&self, index: usize, mapped: Option<usize>) -> Candidate {
         let column = &self.columns[index];
         // Some tables have the units, or the rest of their titles, in a second line.
@@ -239,12 +245,14 @@ struct Candidate {
 }
 
 impl Candidate {
-    /// Whether the map or its title says that it holds readings.
+    /// Whether the user's map or the column's title shows that the column holds readings.
     fn is_evident(&self) -> bool {
         self.is_mapped || self.channel != Channel::default() || (self.is_part && self.is_counter)
     }
 
-    /// Of several columns for the same thing, those with the lowest rank are counted.
+    /// The sort key among columns that measure the same thing, of which the lowest are imported. It
+    /// prefers the column that the map names, then usage to a counter, then the better unit, and
+    /// then a total to its parts.
     fn rank(&self) -> (bool, bool, usize, bool) {
         (
             !self.is_mapped,

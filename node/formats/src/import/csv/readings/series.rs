@@ -29,7 +29,9 @@ enum IsCounter {
 }
 
 impl Table<'_> {
-    /// Returns what was used in each interval. Rows that give nothing are added to `skipped`.
+    /// Converts a meter's numbers to what was used in each interval. It decides whether they are a
+    /// cumulative counter, whose differences are then taken, and marks a doubtful decision as
+    /// unsure. Rows at which a counter fell are added to `skipped`.
     pub(super) fn convert_to_usage(
         &mut self,
         meter: &Meter,
@@ -90,8 +92,12 @@ impl Table<'_> {
         self.add_up_registers(meter, used)
     }
 
-    /// Joins the registers of one interval, since only one reading counts for it. If nothing
-    /// explains why a time comes twice, one of its rows may be energy that was fed in.
+    /// Adds up the readings that different registers, such as two tariffs, have for the same
+    /// interval, so that the interval has one reading.
+    ///
+    /// If more than a tenth of the readings repeat a time with another amount, and are not known
+    /// parts of a total, some rows may be energy that was fed in. The user is then asked for the
+    /// direction.
     fn add_up_registers(&mut self, meter: &Meter, mut readings: Vec<Reading>) -> Vec<Reading> {
         let key = |reading: &Reading| {
             let supply = Channel {
@@ -129,7 +135,8 @@ impl Table<'_> {
         readings
     }
 
-    /// Guesses which column tells energy drawn from energy fed in, unless the map answers that.
+    /// Guesses which column distinguishes energy drawn from energy fed in, writes the guess into
+    /// the map, and marks it as unsure. Does nothing if the map answers that already.
     fn ask_for_direction(&mut self, meter: &Meter) {
         let may_explain = |index: &usize| {
             let seen = &self.columns[*index].stats;
@@ -165,7 +172,8 @@ impl Table<'_> {
     }
 }
 
-/// A counter never falls, except when it is reset, and is far larger than its steps.
+/// Rates whether a series, which must be sorted by time and not empty, comes from a cumulative
+/// counter. A counter never falls, except when it is reset, and is far larger than its steps.
 fn rate_as_counter(series: &[Reading]) -> IsCounter {
     // A reader that is offline writes zeros.
     let amounts = series
@@ -197,6 +205,8 @@ fn rate_as_counter(series: &[Reading]) -> IsCounter {
     } else {
         first.amount
     };
+    // This tests whether the first value is at least `least`, with Wh and litres scaled to kWh and
+    // m³, and more than `times` the median rise.
     let exceeds = |least: i32, times: i32| {
         size >= least.into() && first.amount > usual * Decimal::from(times)
     };
@@ -213,7 +223,8 @@ fn rate_as_counter(series: &[Reading]) -> IsCounter {
     }
 }
 
-/// What a counter gained from each row to the next.
+/// Converts the values of a cumulative counter, sorted by time, to what was used between each row
+/// and the next. A row at which the counter fell is added to `skipped`.
 fn counter_differences(series: &[Reading], meter: &Meter, skipped: &mut Readings) -> Vec<Reading> {
     let mut used = Vec::new();
     let mut before = &series[0];
@@ -248,13 +259,18 @@ fn counter_differences(series: &[Reading], meter: &Meter, skipped: &mut Readings
     used
 }
 
-/// Gives intervals their start if the table has only their end, and turns mean power into energy.
+/// Normalises a series of interval readings, sorted by time. It gives intervals their start if the
+/// table has only their end, and converts mean power to kWh.
+///
+/// Electricity that was drawn becomes a net value if more than one reading in fifty is negative.
+/// Any other series loses its signs if it has no positive value.
 fn normalise_intervals(series: &mut [Reading], meter: &Meter) {
     let gaps = series
         .windows(2)
         .map(|pair| pair[1].from.duration_since(pair[0].from))
         .filter(|gap| !gap.is_zero());
     let gaps = gaps.sorted().collect_vec();
+    // The length of an interval is the median gap, or else half an hour.
     let step = gaps
         .get(gaps.len().saturating_sub(1) / 2)
         .copied()
@@ -280,6 +296,7 @@ fn normalise_intervals(series: &mut [Reading], meter: &Meter) {
                 .to
                 .map_or(step, |to| to.duration_since(reading.from))
                 .min(24 * HOUR);
+            // A kWh is 3,600,000 watt-seconds.
             reading.amount = (reading.amount * Decimal::from(watts * length.as_secs())
                 / Decimal::from(3_600_000))
             .round_dp(6);

@@ -43,7 +43,8 @@ pub(super) enum Role {
     Buyer,
 }
 
-/// The entries in a text with their byte ranges, from left to right. The longest entry wins.
+/// Finds the labels of `words.toml` in a text, and returns the role and the byte range of each,
+/// from left to right. Of labels that begin at the same word, the longest wins.
 pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
     let words = split_words(text);
     let mut found = Vec::new();
@@ -72,13 +73,15 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
     found
 }
 
-/// German puts any noun before "Rechnung". After a prefix, it means a calculation.
+/// Whether a lowercase word is a German compound for a bill, such as "Stromrechnung". After a
+/// prefix of up to three letters, as in "Berechnung", the word is not taken for one.
 fn is_compound_bill(word: &str) -> bool {
     word.strip_suffix("rechnung")
         .is_some_and(|noun| noun.len() > 3)
 }
 
-/// The runs of letters and those of digits, in small letters without accents.
+/// Splits a text into its runs of letters and its runs of digits. Each is returned in lower case
+/// without accents, with its byte range in `text`.
 pub(super) fn split_words(text: &str) -> Vec<(String, Range<usize>)> {
     let mut words: Vec<(String, Range<usize>)> = Vec::new();
     for (start, letter) in text

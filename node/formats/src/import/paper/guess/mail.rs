@@ -40,7 +40,9 @@ pub fn is_about_money(subject: &str) -> bool {
     category_of_subject(subject).is_some() || is_about_a_price(subject)
 }
 
-/// What a mail says. It is [`Subtype::Unread`] if its subject names a bill and no amount is found.
+/// Guesses a bill or a price notice from a mail's subject and text. If the subject names a bill and
+/// no amount is found, the subtype is [`Subtype::Unread`], unless the mail is a receipt. Any other
+/// mail gives empty content.
 #[cfg_attr(
     target_arch = "wasm32",
     expect(dead_code, reason = "a phone reads no mail")
@@ -126,7 +128,8 @@ fn is_receipt(subject: &str) -> bool {
     has_any_word(subject, PAID) && (!names_bill || names_payment)
 }
 
-/// The parts of a sentence about a direct debit in which its day may stand, the likelier first.
+/// For a sentence that announces a direct debit, returns the text in which to look for its date:
+/// the part after the verb, and then the part before it. Returns `None` for any other sentence.
 fn direct_debit_context(sentence: &str) -> Option<String> {
     let (_, verb) = labels::find(sentence)
         .into_iter()
@@ -144,6 +147,8 @@ pub(super) fn find_billed_amount(text: &str) -> Option<Money> {
         .find_map(|sentence| amount_after_bill_word(&sentence))
 }
 
+/// The first amount with a currency shortly after the sentence's first word for a bill or a credit
+/// note, or else after a word for "amount".
 fn amount_after_bill_word(sentence: &str) -> Option<Money> {
     let bill_label = labels::find(sentence).into_iter().find(|(role, _)| {
         matches!(
@@ -168,7 +173,8 @@ fn amount_after_bill_word(sentence: &str) -> Option<Money> {
     find_prices(&following).into_iter().next()
 }
 
-/// The amounts that have a currency. The year in "4 Nov 2025 CAD 7.50" is none.
+/// The amounts in a text that have a currency. Dates are removed first, so that the year in "4 Nov
+/// 2025 CAD 7.50" is not taken for one.
 fn find_prices(text: &str) -> Vec<Money> {
     let mut without_dates = text.to_owned();
     for day in values::find_dates(text).into_iter().rev() {
@@ -180,12 +186,15 @@ fn find_prices(text: &str) -> Vec<Money> {
     amounts
 }
 
+/// Whether a mail's subject names a bill or a credit note. Returns `None` if it names neither, or
+/// looks like advertising.
 fn category_of_subject(subject: &str) -> Option<Category> {
     if has_any_word(subject, ADVERTISING) {
         return None;
     }
 
     let category_of = |(role, range): (Role, std::ops::Range<usize>)| match role {
+        // The French "avoir" also means "to have", so it needs "votre" to be a credit note.
         Role::CreditNote
             if !subject[range.clone()].eq_ignore_ascii_case("avoir")
                 || has_any_word(subject, "votre") =>
@@ -202,6 +211,7 @@ fn category_of_subject(subject: &str) -> Option<Category> {
     labels::find(subject).into_iter().find_map(category_of)
 }
 
+/// Whether a subject announces that a price or a contract changes, and is not advertising.
 fn is_about_a_price(subject: &str) -> bool {
     let changes = has_any_word(subject, RISES) || has_any_word(subject, CHANGES);
     changes
@@ -209,7 +219,9 @@ fn is_about_a_price(subject: &str) -> bool {
         && !has_any_word(subject, ADVERTISING)
 }
 
-/// A price that goes up. Two amounts in one sentence are the old and the new one.
+/// Finds the announcement of a price rise in a mail, and returns its date and its old and new
+/// price, as far as the mail gives them. Two amounts in one sentence are taken for the old and the
+/// new price. Returns `None` if there is no sign of a rise.
 fn find_price_notice(subject: &str, text: &str) -> Option<PaperContent> {
     let announces_change = |sentence: &String| {
         has_any_word(sentence, RISES)
@@ -266,8 +278,8 @@ fn find_price_notice(subject: &str, text: &str) -> Option<PaperContent> {
     })
 }
 
-/// Tells the former price from the new one, given the first two amounts of a sentence. Returns
-/// `None` unless the price goes up.
+/// Decides which of the first two amounts of a sentence is the former price, and returns it with
+/// the new one. Returns `None` unless the price goes up.
 fn former_and_new_price(sentence: &str, first: Money, second: Money) -> Option<(Decimal, Money)> {
     let millionths = |money: Money| money.amount.millionths();
 
@@ -318,7 +330,8 @@ fn split_sentences(paragraph: &str) -> Vec<String> {
     sentences
 }
 
-/// Whether a text has one of the words of `list`, which blanks separate.
+/// Whether a text has one of the words in `list`, regardless of case and accents. Blanks separate
+/// the list's words, and one that ends in `*` matches any word that begins so.
 fn has_any_word(text: &str, list: &str) -> bool {
     let is_listed = |word: &str| {
         list.split_whitespace()

@@ -26,7 +26,8 @@ pub(super) struct WrittenDate {
     pub(super) month_first: Option<Date>,
 }
 
-/// The numbers that have cents or a currency, and no other unit.
+/// Finds the amounts of money in a text: the numbers that have cents or a currency, and no other
+/// unit.
 pub(super) fn find_amounts(text: &str) -> Vec<Money> {
     let mut found = Vec::new();
     let mut from = 0;
@@ -108,8 +109,9 @@ fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
     Some(Money { amount, currency })
 }
 
-/// The code of a currency. Of those that share a sign, it is the one that the text names, or the
-/// American dollar.
+/// The code of the currency that is `written` beside an amount, or without one, of a common
+/// currency that `text` mentions. For a sign that several currencies share, it is the code that
+/// `text` names. A `$` defaults to `USD`.
 pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option<&'static str> {
     let words = text.split(|letter: char| {
         letter.is_whitespace() || letter.is_ascii_digit() || "():,".contains(letter)
@@ -206,6 +208,7 @@ fn parse_day_or_month(number: &str) -> Option<u8> {
     number.parse().ok()
 }
 
+/// Builds a date if its year is from 1990 to 2099. A year of two digits is in the 2000s.
 fn plausible_date(year: &str, month: u8, day: u8) -> Option<Date> {
     let number = year.parse::<i16>().ok()?;
     let year = if year.len() == 2 {

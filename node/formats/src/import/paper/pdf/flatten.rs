@@ -18,7 +18,8 @@ const TEXT_OPERATORS: [&str; 16] = [
     "BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ",
 ];
 
-/// Replaces a page's content and resources. Returns `None` if they can't be read.
+/// Replaces a page's content by one stream that only draws its text, including that of its forms,
+/// and its resources by the fonts for that. Returns `None` if the page can't be read.
 pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
     let parents = iter::successors(document.get_dictionary(page).ok(), |node| {
         child_dictionary(document, node, b"Parent")
@@ -63,11 +64,15 @@ struct Flattener<'d> {
 }
 
 impl<'d> Flattener<'d> {
+    /// Appends the text operations of a content stream, whose fonts and forms are in `resources`.
+    /// `depth` is the number of forms around it.
     fn append_content(&mut self, content: &[u8], resources: &'d Dictionary, depth: usize) {
         let Ok(content) = Content::decode(content) else {
             return;
         };
         for Operation { operator, operands } in content.operations {
+            // `Tf` selects a font, and `Do` draws an XObject. `'` and `"` move to the next line and
+            // show a text, as `T*` and `Tj` do.
             match (operator.as_str(), &operands[..]) {
                 ("Tf", [name, size]) => {
                     if let Some(name) = self.register_font(resources, name) {
@@ -119,6 +124,7 @@ impl<'d> Flattener<'d> {
         }
         let content = form.get_plain_content().ok()?;
 
+        // `q` and `Q` save and restore the graphics state, and `cm` applies the form's position.
         self.push("q", Vec::new());
         if let Ok(matrix) = form
             .dict
