@@ -13,7 +13,7 @@ FLAGS = [
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
     "--disable-features=RenderDocument,BackForwardCache", "--window-size=1280,900",
 ]
-BUTTON = "main .actions button"
+BUTTON = "main .actions button:not(.decide .second, .quiet, .more *)"
 
 
 class Browser:
@@ -66,7 +66,10 @@ class Browser:
         self.order(self.find(selector) + "/value", {"text": text})
 
     def click(self, selector):
-        self.order(self.find(selector) + "/click", {})
+        element = self.find(selector)
+        # The buttons of a decision ignore the pointer until their animation has ended.
+        self.run("document.getAnimations().forEach(animation => animation.finish())")
+        self.order(element + "/click", {})
 
     def follow(self, selector=BUTTON):
         self.find(selector)

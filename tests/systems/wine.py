@@ -58,6 +58,7 @@ def first_visit(browser):
     for number in [label.split()[-1] for label in browser.texts("label")]:
         browser.fill(f"#w{number}", words[int(number) - 1])
     browser.follow()
+    browser.follow("main a[href='/first/details']")
     for field, text in [("street", "3 rue Mégevand"), ("postcode", "25000"), ("city", "Besançon")]:
         browser.fill(f"#{field}", text)
     browser.follow()
@@ -77,8 +78,8 @@ def lend_on_the_page(browser, shop, launcher):
     assert json.loads(waiting.communicate()[0].splitlines()[-1])["words"] == words
     shop.does("ask", NAME, CITY, "--purpose", "delivery", "--reason", "To bring you your lamp.")
     browser.follow("a.brand")
-    browser.follow(".needs .button")
-    browser.follow("button.counts")
+    browser.follow("#todo .button")
+    browser.follow("#lend")
     eventually("the loan", lambda: shop.get(CITY, NAME) == "Besançon")
     browser.go("/companies/shop")
     browser.follow("a[href$=city]")

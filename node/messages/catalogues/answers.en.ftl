@@ -41,7 +41,7 @@ answers-asked-once = A computed answer is lent once, so you get this month’s v
 answers-own-loan = The computed answers are a separate loan, which isn’t updated. To take it back: allod take-back { $grant }
 
 answers-unproven-label = { $label } (computed, not proven)
-answers-mention = the computed answer “{ $label }”
+answers-mention = a short answer ({ $label })
 answers-label-age-over-18 = Age check
 answers-label-age-band = Age group
 answers-label-home-area = Home area
@@ -73,30 +73,23 @@ answers-monthly-most = { $has-currency ->
        *[no] About { $number } a month or more, in an unknown currency
     }
 
-answers-from-age-over-18 = Based on your date of birth. It says whether you were 18 or older on the first of the month.
-answers-from-age-band = Based on your date of birth.
-answers-from-home-area = Based on your country and the first two characters of your postcode.
-answers-from-energy-yearly = Based on your electricity readings scaled to a year, or else the yearly usage you entered. Rounded to the nearest 500 kWh.
-answers-from-energy-night-share = Based on your hourly readings, rounded to the nearest 10%.
-answers-from-spend-monthly = Based on your bank statements, excluding refunds and transfers to yourself, rounded to the nearest 250.
-answers-from-income-monthly = Based on all money coming in, excluding refunds and transfers from yourself, rounded to the nearest 500.
+answers-from-age-band = From your date of birth
+answers-from-home-area = From your country and postcode
+answers-from-energy-yearly = From your readings, or the usage you entered
+answers-from-energy-night-share = From your hourly readings
+answers-from-spend-monthly = From your bank statements
 
-answers-place = Computed answers
-answers-page-title = Lend a computed answer instead of your data
-answers-page-lead = Often a company only needs an answer, such as “18 or over”. It never sees the data behind it.
-answers-page-fixed = It’s been sent this month, so it can’t change until next month.
-answers-page-delicate = This one is sensitive, so you always have to approve it separately.
-answers-page-holder = { $peer } has the answer you lent in { $month }.
-answers-page-lacks = For this, Allod needs { $missing ->
-        [birthday] your date of birth, including the year.
-        [address] your postcode and country (its name or two-letter code).
-        [readings] electricity readings for 90 days in the last 12 full months.
-        [hourly_readings] hourly (or more frequent) electricity readings for 90 days in the last 12 full months.
-       *[statements] bank statements for three of the last 12 full months.
+answers-place = Short answers
+answers-page-lead = Lend “18 or over” instead of your date of birth.
+answers-page-holder = Lent to { $peer } in { $month }
+answers-page-lacks = Needs { $missing ->
+        [birthday] your date of birth, with the year
+        [address] your postcode and country
+        [readings] 90 days of electricity readings from the last 12 full months
+        [hourly_readings] 90 days of hourly readings from the last 12 full months
+       *[statements] bank statements for three of the last 12 full months
     }
-answers-page-fill = Fill in your details
-answers-page-import = Import a file
+answers-page-fill = Fill in
 answers-ask-missing = Allod doesn’t have the data for { $things }.
 answers-ask-see = See what’s missing
-answers-asking = Ask for a computed answer instead of the data
-answers-asking-how = Often “18 or over” is enough, and you don’t need a date of birth. Their own Allod computes it as of the first of the month, and it isn’t proven. An answer doesn’t change once it’s lent. Other details are still kept up to date.
+answers-asking = Ask for a short answer instead

@@ -41,7 +41,7 @@ answers-asked-once = Une réponse calculée se prête une fois : vous la recevre
 answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod take-back { $grant }
 
 answers-unproven-label = { $label } (calculé, sans preuve)
-answers-mention = la réponse calculée « { $label } »
+answers-mention = une réponse courte ({ $label })
 answers-label-age-over-18 = Majorité
 answers-label-age-band = Tranche d’âge
 answers-label-home-area = Zone du domicile
@@ -73,30 +73,23 @@ answers-monthly-most = { $has-currency ->
        *[no] Environ { $number } par mois ou plus, dans une monnaie inconnue
     }
 
-answers-from-age-over-18 = D’après votre date de naissance. Elle dit si vous aviez 18 ans ou plus le premier du mois.
-answers-from-age-band = D’après votre date de naissance.
-answers-from-home-area = D’après votre pays et les deux premiers caractères de votre code postal.
-answers-from-energy-yearly = D’après vos relevés d’électricité ramenés à un an, ou à défaut la consommation annuelle que vous avez indiquée. Arrondi à 500 kWh.
-answers-from-energy-night-share = D’après vos relevés horaires, arrondis à 10 %.
-answers-from-spend-monthly = D’après vos relevés bancaires, sans les remboursements ni les virements à vous-même, arrondis à 250.
-answers-from-income-monthly = D’après tout l’argent reçu, sans les remboursements ni vos propres virements, arrondi à 500.
+answers-from-age-band = D’après votre date de naissance
+answers-from-home-area = D’après votre pays et votre code postal
+answers-from-energy-yearly = D’après vos relevés, ou la consommation saisie
+answers-from-energy-night-share = D’après vos relevés horaires
+answers-from-spend-monthly = D’après vos relevés bancaires
 
-answers-place = Réponses calculées
-answers-page-title = Des réponses à la place de vos données
-answers-page-lead = Une entreprise n’a souvent besoin que d’une réponse, comme « 18 ans ou plus ». Elle ne voit jamais ce qui a servi au calcul.
-answers-page-fixed = Elle est partie ce mois-ci et ne changera donc pas avant le prochain.
-answers-page-delicate = Celle-ci est sensible : vous devez toujours l’accepter séparément.
-answers-page-holder = { $peer } a la réponse que vous avez prêtée en { $month }.
-answers-page-lacks = Pour cela, il faut à Allod { $missing ->
-        [birthday] votre date de naissance, avec l’année.
-        [address] votre code postal, et votre pays, par son nom ou ses deux lettres.
-        [readings] des relevés d’électricité sur 90 jours des douze mois qui précèdent celui-ci.
-        [hourly_readings] des relevés d’électricité à l’heure ou plus fins, sur 90 jours des douze mois qui précèdent celui-ci.
-       *[statements] des relevés bancaires pour trois des douze mois qui précèdent celui-ci.
+answers-place = Réponses courtes
+answers-page-lead = Prêtez « 18 ans ou plus » plutôt que votre date de naissance.
+answers-page-holder = Prêté à { $peer } en { $month }
+answers-page-lacks = Il manque { $missing ->
+        [birthday] votre date de naissance, avec l’année
+        [address] votre code postal ou votre pays
+        [readings] 90 jours de relevés d’électricité sur les 12 derniers mois complets
+        [hourly_readings] 90 jours de relevés horaires sur les 12 derniers mois complets
+       *[statements] des relevés bancaires pour trois des 12 derniers mois complets
     }
-answers-page-fill = Compléter vos coordonnées
-answers-page-import = Importer un fichier
+answers-page-fill = Compléter
 answers-ask-missing = Il manque des données à Allod pour { $things }.
 answers-ask-see = Voir ce qui manque
-answers-asking = Demander une réponse à la place des données
-answers-asking-how = « 18 ans ou plus » suffit souvent, à la place d’une date de naissance. C’est l’Allod du client qui calcule la réponse, au premier du mois, et personne ne l’a prouvée. Une réponse reste telle qu’elle a été prêtée. Les autres informations suivent les changements.
+answers-asking = Demander plutôt une réponse courte

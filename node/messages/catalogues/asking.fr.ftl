@@ -1,25 +1,22 @@
 
 # Le formulaire par lequel une entreprise demande quelque chose à ses clients.
 
-page-asking-what = Que demandez-vous ?
-page-asking-what-how = Ne demandez que ce qui vous servira. Le client décide pour chaque information, même nécessaire.
-page-asking-is-no = Non
+page-asking-what-how = Les clients peuvent tout refuser.
+page-asking-answers = Une simple réponse, comme « 18 ans ou plus »
+page-asking-answers-how = L’Allod du client la calcule au premier du mois. Elle n’est ni prouvée ni mise à jour.
 page-asking-is-needed = Nécessaire
 page-asking-is-optional = Facultatif
-page-asking-own = Demander autre chose, comme un code de porte
-page-asking-own-how = Chaque client saisit sa réponse pour vous et personne d’autre. Un nom qui n’est pas suggéré perd ses accents.
+page-asking-own = Autre chose, comme un digicode
 page-asking-own-name = Nom de l’information { $number }
 page-asking-own-unnamed = Nommez votre information en quelques mots, comme « Code de porte ».
-page-ask-only-for = { $things } : Allod ne prête qu’à { $peer } ce que vous saisissez ici. Si une autre entreprise demande la même chose, sa case sera vide.
 page-kind-only_for = Informations pour une seule entreprise
 page-label-only_for-door_code = Code de porte
 page-label-only_for-floor = Étage
 page-label-only_for-delivery_instructions = Consignes de livraison
 page-asking-purpose = Pour quoi faire ?
-page-asking-purpose-how = Vous pourrez vous en servir pour cela, et pour rien d’autre.
+page-asking-purpose-how = (seul usage permis)
 page-asking-purpose-choose = Choisissez une finalité
-page-asking-reason = Pourquoi, avec vos mots
-page-asking-reason-how = C’est facultatif. Le client le lit avant de répondre.
+page-asking-reason = Motif montré au client (facultatif)
 page-asking-days = Pour combien de temps ?
 page-asking-days-30 = 30 jours
 page-asking-days-365 = Un an

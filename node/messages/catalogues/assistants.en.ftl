@@ -58,40 +58,31 @@ agent-status = An assistant is connected, so most commands ask for your passphra
 agent-yours = Your assistant
 agent-my = My assistant
 agent-connect = Connect an assistant
-agent-connect-lead = It can then ask you for details, just like a company. It only sees what you lend it, for an hour unless you allow longer (up to 24 hours). You can see every time it reads something.
+agent-connect-lead = It asks like a company, and only sees what you lend.
 agent-not-yet = You can’t connect an assistant yet
-agent-name = What do you want to call it?
 agent-where = Where does it run?
 agent-here = On this computer
 agent-here-means = What it reads stays here, unless it sends it on.
 agent-there = At a company
 agent-there-means = What it reads goes to that company. Most assistants work this way.
 agent-whose = Which company?
-agent-whose-why = Allod shows this name whenever the assistant asks for details.
-agent-more-often = Allod will now ask for your passphrase more often
-agent-more-often-when = It will ask when you open this page, before you lend to your assistant, and before another program on this computer gets access. That way, no program can say yes for you.
+agent-more-often = Allod will ask for your passphrase more often, so that no program can say yes for you.
 agent-wrong = That isn’t your passphrase. Is Caps Lock on?
 agent-door = Enter your passphrase
 agent-door-why = An assistant is connected, so Allod needs to check it’s really you.
 agent-keyring-means = Assistants can’t connect while this is on.
 agent-lines = Copy these lines into your assistant
-agent-lines-lead = They tell it where to find Allod. They don’t contain a password.
-agent-lines-file = In its settings file
+agent-lines-lead = They go in its settings file, and hold no password.
 agent-lines-where = Where is that file?
 agent-lines-where-is = In Claude Desktop, open Settings, Developer, Edit Config. In LM Studio, open Program, Install, Edit mcp.json. For Cursor, it’s .cursor/mcp.json in your home folder. If the file isn’t empty, only add the 4 lines starting at “allod”, with a comma between the entries.
 agent-lines-typed = If it runs in a terminal
-agent-lines-again = Show the setup lines
-agent-ready = Allod is ready
+agent-lines-again = Setup lines
 agent-waiting = Waiting for { $peer }
 agent-connected = Connected
 agent-connected-then = Ask it something, and it will ask you for the details it needs.
-agent-asks = { $peer } asks for { $count } { $count ->
-        [one] detail
-       *[other] details
-    }, for { $minutes ->
-        [60] an hour
-        [1] a minute
-       *[other] { $minutes } minutes
+agent-asks-for = Asks for { $count ->
+        [one] 1 detail
+       *[other] { $count } details
     }
 agent-label-regular = Regular payments
 agent-label-months = Spending and income by month
@@ -112,57 +103,45 @@ agent-summary-monthly = “{ $name }” { $amount } { $every ->
         [12] a year
        *[other] every { $every } months
     }, next { $day }
-agent-exactly = Exactly what it would get
-agent-stays = <b>Stays with you.</b> The assistant won’t get it.
-agent-missing = You haven’t saved this, so the assistant won’t get it.
-agent-back = What it’s asking for
-agent-why = Why it’s asking
-agent-how-long = For how long?
+agent-missing = Not saved, so not sent
+agent-why = It says
+agent-passphrase = Passphrase (only to lend)
 agent-hour = { $minutes ->
         [60] An hour
         [1] A minute
        *[other] { $minutes } minutes
     }, until { $until }
-agent-hour-then = Then it ends automatically.
 agent-tonight = Until tonight
 agent-as-asked = Until { $until }, as requested
 agent-tomorrow = { $clock } tomorrow
-agent-longer-then = Allod will ask you to confirm first.
-agent-longer-do = Yes, lend for that long
-agent-any-time = You can take it back at any time.
 agent-keeps-here = It may keep what it has read.
 agent-keeps-there = { $company } may keep what it has read.
-agent-passphrase-why = This shows that it’s you saying yes, not a program. You don’t need it to say no.
 agent-go-on = You’ve lent it. Tell your assistant to continue.
-agent-read = { $peer } read { $count ->
-        [0] nothing
+agent-read = { $count ->
+        [0] Nothing
         [one] 1 detail
        *[other] { $count } details
-    } in the last 7 days
+    } read in 7 days
 agent-has = { $count ->
-        [0] It has nothing right now.
-        [one] It has 1 detail until { $until }.
-       *[other] It has { $count } details until { $until }.
+        [0] Nothing lent
+        [one] 1 detail until { $until }
+       *[other] { $count } details until { $until } at the latest
     }
-agent-read-at = { $count ->
-        [0] Not read yet
-        [one] Read once: { $when }
-       *[other] Read { $count } times, most recently: { $when }
+agent-read-count = { $count ->
+        [0] Not read
+        [one] Read once
+       *[other] Read { $count } times
     }
-agent-take-back = { $count ->
-        [one] Take it back now
-        [2] Take both back now
-       *[other] Take back all { $count } now
-    }
+agent-holdings = What it has
 agent-taken-back = You took everything back.
-agent-days = The last 7 days
+agent-days = Activity
 agent-did-read = It read { $things } ({ $count ->
         [one] once
        *[other] { $count } reads
     }).
 agent-was-refused = It asked for { $things }. You said no.
-agent-end = Disconnect { $peer }
-agent-end-means = It won’t be able to ask for anything again, and its loans will end immediately. Your chats with it aren’t affected.
+agent-end = Disconnect { $peer }?
+agent-end-means = Its loans end now, and it can’t ask again.
 agent-end-do = Disconnect
 
 ## Help.

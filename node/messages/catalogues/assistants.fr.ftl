@@ -58,40 +58,31 @@ agent-status = Un assistant est connecté : la plupart des commandes demandent v
 agent-yours = Votre assistant
 agent-my = Mon assistant
 agent-connect = Connecter un assistant
-agent-connect-lead = Il pourra vous demander des informations, comme une entreprise. Il ne voit que ce que vous lui prêtez, pour une heure, sauf si vous accordez plus (24 heures au maximum). Vous voyez chacune de ses lectures.
+agent-connect-lead = Il demande comme une entreprise, et ne voit que ce que vous prêtez.
 agent-not-yet = Vous ne pouvez pas encore connecter d’assistant
-agent-name = Comment l’appelez-vous ?
 agent-where = Où tourne-t-il ?
 agent-here = Sur cet ordinateur
 agent-here-means = Ce qu’il lit reste ici, sauf s’il l’envoie ailleurs.
 agent-there = Chez une entreprise
 agent-there-means = Ce qu’il lit part chez cette entreprise. C’est le cas de la plupart des assistants.
 agent-whose = Quelle entreprise ?
-agent-whose-why = Allod vous le rappelle à chaque demande de l’assistant.
-agent-more-often = Désormais, Allod demande plus souvent votre phrase de passe
-agent-more-often-when = À l’ouverture de cette page, avant de prêter à votre assistant, et avant qu’un autre programme de cet ordinateur puisse regarder. Ainsi, aucun programme ne dit oui à votre place.
+agent-more-often = Allod demandera plus souvent votre phrase de passe, pour qu’aucun programme ne dise oui à votre place.
 agent-wrong = Ce n’est pas votre phrase de passe. Les majuscules sont-elles verrouillées ?
 agent-door = Tapez votre phrase de passe
 agent-door-why = Un assistant est connecté : Allod vérifie donc que c’est bien vous qui ouvrez cette page.
 agent-keyring-means = Tant que cette case est cochée, aucun assistant ne peut se connecter.
 agent-lines = Copiez ces lignes dans votre assistant
-agent-lines-lead = Elles lui disent où trouver Allod. Elles ne contiennent aucun mot de passe.
-agent-lines-file = Dans son fichier de réglages
+agent-lines-lead = Elles vont dans son fichier de réglages, et ne contiennent aucun mot de passe.
 agent-lines-where = Où est ce fichier ?
 agent-lines-where-is = Dans Claude Desktop, ouvrez Paramètres, Développeur, Modifier la configuration. Dans LM Studio, ouvrez Program, Install, Edit mcp.json. Pour Cursor, c’est .cursor/mcp.json dans votre dossier personnel. S’il contient déjà quelque chose, ajoutez seulement les 4 lignes à partir de « allod », avec une virgule entre les entrées.
 agent-lines-typed = Il tourne dans un terminal
-agent-lines-again = Voir les lignes pour ses réglages
-agent-ready = Allod est prêt
+agent-lines-again = Lignes de réglage
 agent-waiting = Allod attend { $peer }
 agent-connected = Connecté
 agent-connected-then = Posez-lui une question : il vous demandera ce qu’il lui faut.
-agent-asks = { $peer } vous demande { $count } { $count ->
-        [one] information
-       *[other] informations
-    }, pour { $minutes ->
-        [60] une heure
-        [1] une minute
-       *[other] { $minutes } minutes
+agent-asks-for = Demande { $count ->
+        [one] { $count } information
+       *[other] { $count } informations
     }
 agent-label-regular = Paiements réguliers
 agent-label-months = Dépenses et revenus par mois
@@ -112,56 +103,45 @@ agent-summary-monthly = « { $name } » { $amount } { $every ->
         [12] par an
        *[other] tous les { $every } mois
     }, prochain le { $day }
-agent-exactly = Voici exactement ce qui partirait
-agent-stays = <b>Reste chez vous.</b> Il devra s’en passer.
-agent-missing = Vous ne l’avez pas enregistré. Il devra s’en passer.
-agent-back = Ce qu’il demande
-agent-why = Pourquoi il les demande
-agent-how-long = Pour combien de temps ?
+agent-missing = Non renseigné, donc non envoyé
+agent-why = Il dit
+agent-passphrase = Phrase de passe (seulement pour prêter)
 agent-hour = { $minutes ->
         [60] Une heure
         [1] Une minute
        *[other] { $minutes } minutes
     }, jusqu’à { $until }
-agent-hour-then = Ensuite, le prêt s’arrête automatiquement.
 agent-tonight = Jusqu’à ce soir
 agent-as-asked = Jusqu’à { $until }, comme il le souhaite
 agent-tomorrow = demain { $clock }
-agent-longer-then = Allod vous demandera d’abord de confirmer.
-agent-longer-do = Oui, prêter pour cette durée
-agent-any-time = Vous pouvez tout reprendre à tout moment.
 agent-keeps-here = Il peut garder ce qu’il a lu.
 agent-keeps-there = { $company } peut garder ce qu’il a lu.
-agent-passphrase-why = Pour que ce soit vous qui disiez oui, et non un programme. Pour dire non, elle n’est pas nécessaire.
 agent-go-on = C’est prêté. Dites à votre assistant de continuer.
-agent-read = { $peer } { $count ->
-        [0] n’a rien lu
-        [one] a lu 1 information
-       *[other] a lu { $count } informations
+agent-read = { $count ->
+        [0] Rien de lu
+        [one] 1 information lue
+       *[other] { $count } informations lues
     } en 7 jours
 agent-has = { $count ->
-        [0] Il n’a rien pour l’instant.
-        [one] Il a 1 information jusqu’à { $until }.
-       *[other] Il a { $count } informations jusqu’à { $until }.
+        [0] Rien de prêté
+        [one] 1 information jusqu’à { $until }
+       *[other] { $count } informations jusqu’à { $until } au plus tard
     }
-agent-read-at = { $count ->
+agent-read-count = { $count ->
         [0] Aucune lecture
-        [one] Une lecture : { $when }
-       *[other] { $count } lectures, la dernière : { $when }
+        [one] 1 lecture
+       *[other] { $count } lectures
     }
-agent-take-back = { $count ->
-        [one] La reprendre maintenant
-       *[other] Reprendre les { $count } maintenant
-    }
+agent-holdings = Ce qu’il a
 agent-taken-back = Vous avez tout repris.
-agent-days = Les 7 derniers jours
+agent-days = Activité
 agent-did-read = Il a lu { $things } ({ $count ->
         [one] une fois
        *[other] { $count } lectures
     }).
 agent-was-refused = Il a demandé { $things }. Vous avez dit non.
-agent-end = Déconnecter { $peer }
-agent-end-means = Il ne pourra plus rien demander, et ses prêts s’arrêtent aussitôt. Vos conversations restent où elles sont.
+agent-end = Déconnecter { $peer } ?
+agent-end-means = Ses prêts prennent fin, et il ne pourra plus rien demander.
 agent-end-do = Déconnecter
 
 ## Help.

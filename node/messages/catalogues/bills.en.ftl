@@ -35,7 +35,6 @@ help-bills-join-other = The other document’s id
 documents-label-id = Id
 documents-label-what = Document
 documents-label-category = Type
-documents-label-company = Company
 documents-label-author = Seller shown
 documents-label-sender = Sent from
 documents-label-received = Received
@@ -43,7 +42,6 @@ documents-label-amount = Amount
 documents-label-payable = Left to pay
 documents-label-vat = VAT
 documents-label-papers = Documents and payments
-documents-label-currency = Currency
 documents-label-date = Date
 documents-label-due = Due
 documents-label-reference = Number
@@ -70,47 +68,22 @@ documents-category-announcement = Bill by email
 documents-category-price_notice = Price change
 documents-category-unread = Not read
 documents-refund = Refund
-documents-direct_debit-false = No
 documents-direct_debit-true = Yes
 documents-no-seller = an unknown seller
 documents-guessed = { $value } (guessed)
-documents-from = { $sort ->
-        [credit_note] Credit note from { $name }
-        [reminder] Reminder from { $name }
-        [correction] Corrected bill from { $name }
-       *[other] Bill from { $name }
-    }
 page-kind-waiting_document = Waiting documents
 page-label-document-received_at = Received
 
 ## Where a bill stands.
 
-documents-due = Due on { $due }.
-documents-was-due = It was due on { $due }, and Allod can’t tell whether it was paid.
-documents-debited = { $guesses ->
-        [0] The bill says it will be taken by direct debit, due on { $due }.
-       *[other] It looks like it will be taken by direct debit, due on { $due }.
-    }
-documents-open-debited = { $guesses ->
-        [0] The bill says it’s collected by direct debit.
-       *[other] It looks like it’s collected by direct debit.
-    }
-documents-was-debited = { $guesses ->
-        [0] The bill says it was due to be taken by direct debit.
-       *[other] It looks like it was due to be taken by direct debit.
-    }
 documents-not-due-unconfirmed = It isn’t shown as due because its sender isn’t confirmed. Confirm the bill, or enter its due date yourself.
 documents-not-due-no-amount = It isn’t shown as due because it has no amount.
 documents-not-due-old = It’s no longer shown as due because its due date was too long ago.
-documents-open = Allod can’t tell whether it’s been paid.
-documents-left = Left to pay: { $left }.
-documents-left-of = { $left } left to pay, on a bill of { $amount }
-documents-due-back = { $left } is due back to you, unless it’s been taken off another bill.
-documents-settled = Nothing is left to pay or to get back.
-documents-cancelled = A credit note cancelled it.
-documents-discount = With the early payment discount, it’s { $discounted } until { $day }.
+documents-settled = Nothing left to pay or get back
+documents-cancelled = Cancelled by a credit note
+documents-discount = { $discounted } until { $day }
 documents-reminded = A reminder came after that, on { $day }. Check that the payment arrived.
-documents-maybe-part = It may be about a bill you already have: { $other }, { $other_day }, { $other_amount }.
+documents-maybe-part = You already have: { $other }, { $other_day }, { $other_amount }.
 documents-price-notice = { $prices ->
         [0] This email seems to announce a higher price.
         [1] It looks like the price is going up to { $amount }.
@@ -121,12 +94,11 @@ documents-price-notice = { $prices ->
     }
 documents-unread-mail = This email may contain a bill, but Allod couldn’t read one. Look for it in your mailbox.
 documents-unread-file = This file may be a bill, but Allod couldn’t read its amount. You can enter it yourself.
-documents-is-part = Yes, it’s the same bill
-documents-is-not-part = No, it’s a separate bill
-documents-see-other = See the other bill
-documents-part-of = This document belongs to a bill.
+documents-is-part = Yes, the same
+documents-is-not-part = No, another
+documents-part-of = Part of another bill
 documents-see-bill = See the bill
-documents-separate = It’s about a different bill
+documents-separate = Separate it
 documents-joined = They’re now shown as one bill.
 documents-separated = It’s shown as a separate bill.
 documents-join-next = It may be the same bill as { $other }. If so: allod bills join { $id } { $other }. If not: allod bills join { $id }
@@ -134,12 +106,12 @@ node-documents-not-joined = Only two different bills, reminders or credit notes 
     .try = allod bills correct ID --category bill
 documents-mark-settled = Mark as settled
 documents-not-its-payment = Not for this bill
-documents-its-text = What the document says
-documents-no-text = Allod found no text in it. It may be a scan.
+documents-its-text = Document text
+documents-no-text = No text to show. Download it to read it.
 documents-text-cut = The rest is in the original.
-documents-paid-on = Paid on { $paid }.
-documents-paid-marked = You marked it as paid.
-documents-paid-itself = The bill says it’s been paid. Left to pay: { $payable }.
+documents-paid-on = Paid on { $paid }
+documents-paid-marked = Marked as paid by you
+documents-paid-itself = The bill says it’s paid
 documents-maybe-paid = { $payees ->
         [0] A payment of { $payment } on { $paid } may have settled it.
        *[other] A payment of { $payment } to { $payee } on { $paid } may have settled it.
@@ -148,8 +120,8 @@ documents-noted-paid = The bill from { $name } is marked as paid.
 documents-noted-unpaid = Noted: the bill from { $name } wasn’t paid that way.
 documents-mark-paid = Mark as paid
 documents-mark-unpaid = Mark as unpaid
-documents-is-payment = That’s the payment
-documents-is-not-payment = That’s a different payment
+documents-is-payment = Yes, it’s paid
+documents-is-not-payment = No, it isn’t
 documents-see-payment = See the payment
 
 ## Warnings.
@@ -170,6 +142,17 @@ documents-short-no-account = bank account missing
 documents-short-unknown-account = unknown bank account
 documents-short-look-alike = looks like another company
 documents-warning-advice = Before you pay, check with the company using contact details you already have. Do not use any phone number or link on this bill.
+documents-advice = Ask the company before you pay. Don’t use a number or link from this bill.
+documents-scam-title = Possible scam. Don’t pay yet.
+documents-scam-genuine = Think it’s genuine?
+documents-imitates = Uses the name of { $name }, which writes from { $usual }
+documents-other-account = Not the usual bank account of { $name }
+documents-new-senders = New senders
+documents-new-senders-hint = Not counted until you confirm
+documents-ask-known = Do you know { $sender }?
+documents-ask-belongs = Does { $sender } belong to { $name }?
+documents-ask-really = Is this really from “{ $name }”?
+documents-ask-account = Is the bank account right?
 documents-short-unconfirmed = sender not confirmed
 documents-short-never-paid = new payee
 documents-short-unknown-sender = unknown sender
@@ -192,13 +175,13 @@ documents-unconfirmed = You’ve undone your confirmation of { $sender }.
 
 ## Documents that wait.
 
-documents-waiting-why = While you’re lending all your documents, anything that arrives by email isn’t passed to anyone until you add it.
+documents-waiting-why = No company gets this document until you add it.
+documents-waiting-title = Add these documents?
 documents-waiting-who = { $count ->
         [one] { $peers } will then get the details you lend it from each document.
        *[other] { $peers } will then get the details you lend them from each document.
     }
-documents-accept = Add these to my documents
-documents-accept-not = Not now
+documents-accept = Add them
 documents-accept-ask = Add these to your documents, so that anyone you lend all your documents to gets them too?
 documents-accepted = { $count ->
         [0] No documents are waiting.
@@ -223,80 +206,97 @@ documents-no-file = { $path } has no original file.
 ## The page.
 
 documents-place = Bills
-documents-title = { $count ->
-        [0] No bills yet
-        [one] One bill or document
-       *[other] { $count } bills and documents
+documents-add = Add a bill
+documents-not-from-emails = For a bill, choose its PDF. A saved email (.eml) adds no bill.
+documents-tab-unpaid = Unpaid
+documents-tab-paid = Paid
+documents-tab-older = Older
+documents-tab-other = Other documents
+documents-column-from = From
+documents-count = { $count ->
+        [one] 1 bill
+       *[other] { $count } bills
     }
-documents-title-due = { $count ->
-        [0] Allod doesn’t know of any bills due
-        [one] One bill is due
-       *[other] { $count } bills are due
+documents-by-debit = By direct debit
+documents-total = Total to pay
+documents-without-debits = Without direct debits
+documents-of-total = of { $amount }
+documents-not-counted = not counted
+documents-uncounted = { $count ->
+        [one] 1 bill not counted yet
+       *[other] { $count } bills not counted yet
     }
-documents-title-found = { $count ->
-        [0] No documents with “{ $words }”
-        [one] One document with “{ $words }”
-       *[other] { $count } documents with “{ $words }”
+documents-uncounted-more = { $count ->
+        [one] 1 more not counted yet
+       *[other] { $count } more not counted yet
     }
-documents-empty = Connect your mailbox, and the bills companies send you will appear here automatically.
-documents-connect = Connect a mailbox
-documents-search = Search your bills and documents
-documents-search-example = A company, a number or any word
-documents-see = See your bills and documents
-documents-see-all = All bills and documents
+documents-unchecked = unchecked
+documents-may-be-paid = may be paid already
+documents-as = as “{ $name }”
+documents-due-on = due { $day }
+documents-first-due = first due { $day }
+documents-latest = latest { $day }
+documents-days-late = { $count ->
+        [one] 1 day late
+       *[other] { $count } days late
+    }
+documents-unknown-sender = Unknown sender
+documents-connected-company = A connected company
+documents-nothing-to-pay = Allod knows of no bill to pay.
+documents-only-new = Only bills from new senders are waiting.
+documents-nothing-here = Nothing here yet.
+documents-only-claimed = { $count ->
+        [one] 1 more in this name, from an unconfirmed sender
+       *[other] { $count } more in this name, from unconfirmed senders
+    }
+documents-review = Review
+documents-tag-scam = Possible scam
+documents-tag-to-pay = To pay
+documents-tag-check = To check
+documents-tag-new-sender = New sender
+documents-tag-no-amount = No amount
+documents-tag-no-due = No due date
+documents-tag-credit = Owed to you
+documents-tag-paid = Paid
+documents-tag-settled = Settled
+documents-tag-no-payment = No payment found
+documents-claims = Claims to be
+documents-asks-for = Asks for
+documents-usually = Usually { $usual }
+documents-no-payment = None found in your statements
+documents-lent-to = Details lent to
+documents-ask-paid = Is this its payment?
+documents-ask-same = Is this the same bill?
+documents-empty = Bills from your mailbox appear here.
 documents-of-company = Bills and documents
-documents-all-of-company = See all { $count }
-documents-download = Download the original
-documents-record = All its details and who has them
-documents-look = View
-documents-correct = Correct the details
-documents-correct-guessed = Allod guessed these details from the text. Check them against the original and change anything that’s wrong.
-documents-correct-do = These details are correct
+documents-correct = Edit details
+documents-correct-guessed = Read from the text. Check before you pay.
+documents-correct-do = Looks right
 documents-corrected = The details have been saved.
 
 ## Today.
 
-documents-news-new = { $sort ->
-        [credit_note] New credit note from { $name }
-        [reminder] Reminder from { $name }
-        [correction] Corrected bill from { $name }
-       *[other] New bill from { $name }
+documents-news-price = { $prices ->
+        [0] Seems to announce a higher price
+        [1] Price may go up to { $amount }
+       *[other] Price may go up from { $former } to { $amount }
     }
-documents-news-due = A bill from { $name } is due
-documents-news-check = Check a bill from { $sender }
-documents-news-price = { $name } may be raising its price
-documents-news-unread = An email from { $name } may contain a bill
-documents-news-back = { $name } owes you money
-documents-news-reminded = { $name } sent a reminder for a bill that looks paid
-documents-news-sent-by = Sent by { $sender }.
-documents-news-more-due = { $count ->
-        [one] One more bill is due
-       *[other] { $count } more bills are due
+documents-news-unread = May contain a bill: “{ $title }”
+documents-news-back = Owes you { $left }
+documents-news-reminded = Sent a reminder for a bill that looks paid
+documents-news-left = { $amount } left to pay
+documents-news-debit = { $guesses ->
+        [0] { $amount } by direct debit
+       *[other] { $amount }, probably by direct debit
     }
-documents-news-old = { $count ->
-        [one] An older bill may still be unpaid
-       *[other] { $count } older bills may still be unpaid
+documents-news-more = { $count ->
+        [one] One more bill
+       *[other] { $count } more bills
     }
-documents-news-more-new = { $count ->
-        [one] One more bill arrived
-       *[other] { $count } more bills arrived
+documents-news-senders = { $count ->
+        [one] 1 new sender
+       *[other] { $count } new senders
     }
-documents-news-see = The list shows each amount and any warnings.
-documents-week = Bills due within 7 days
-documents-week-pay = { $amount } for { $count ->
-        [one] one bill
-       *[other] { $count } bills
-    }.
-documents-week-late = This includes { $count ->
-        [one] one bill
-       *[other] { $count } bills
-    } that may be overdue.
-documents-week-debited = { $amount } by direct debit.
-documents-week-check = { $count ->
-        [one] One bill needs checking first, so it isn’t counted.
-       *[other] { $count } bills need checking first, so they aren’t counted.
-    }
-documents-week-none = None that Allod knows of.
 documents-news-waiting = { $count ->
         [one] One document is waiting for your approval
        *[other] { $count } documents are waiting for your approval

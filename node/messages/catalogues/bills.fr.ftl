@@ -35,7 +35,6 @@ help-bills-join-other = L’identifiant de l’autre document
 documents-label-id = Id
 documents-label-what = Document
 documents-label-category = Type
-documents-label-company = Entreprise
 documents-label-author = Vendeur indiqué
 documents-label-sender = Envoyé par
 documents-label-received = Reçu le
@@ -43,7 +42,6 @@ documents-label-amount = Montant
 documents-label-payable = Reste à payer
 documents-label-vat = TVA
 documents-label-papers = Documents et paiements
-documents-label-currency = Devise
 documents-label-date = Date
 documents-label-due = Échéance
 documents-label-reference = Numéro
@@ -70,47 +68,22 @@ documents-category-announcement = Facture annoncée par e-mail
 documents-category-price_notice = Changement de prix
 documents-category-unread = Non lu
 documents-refund = Remboursement
-documents-direct_debit-false = Non
 documents-direct_debit-true = Oui
 documents-no-seller = Vendeur inconnu
 documents-guessed = { $value } (deviné)
-documents-from = { $sort ->
-        [credit_note] { $name } : avoir
-        [reminder] { $name } : relance
-        [correction] { $name } : facture rectificative
-       *[other] { $name } : facture
-    }
 page-kind-waiting_document = Documents en attente
 page-label-document-received_at = Reçu le
 
 ## Where a bill stands.
 
-documents-due = À payer pour le { $due }.
-documents-was-due = Elle était à payer pour le { $due }, et Allod ne sait pas si elle l’a été.
-documents-debited = { $guesses ->
-        [0] Elle annonce un prélèvement, à l’échéance du { $due }.
-       *[other] Il semble qu’elle sera prélevée, à l’échéance du { $due }.
-    }
-documents-open-debited = { $guesses ->
-        [0] Elle annonce un prélèvement.
-       *[other] Elle semble payable par prélèvement.
-    }
-documents-was-debited = { $guesses ->
-        [0] Elle annonçait un prélèvement.
-       *[other] Il semble qu’elle devait être prélevée.
-    }
 documents-not-due-unconfirmed = Elle n’est pas affichée comme à payer, car son expéditeur n’est pas confirmé. Confirmez la facture, ou saisissez vous-même son échéance.
 documents-not-due-no-amount = Elle n’est pas affichée comme à payer, car elle n’a pas de montant.
 documents-not-due-old = Elle n’est plus affichée comme à payer, car son échéance est trop ancienne.
-documents-open = Allod ne sait pas si elle est payée.
-documents-left = Reste à payer : { $left }.
-documents-left-of = { $left } à payer, sur une facture de { $amount }
-documents-due-back = Il vous revient { $left }, sauf si cette somme a été déduite d’une autre facture.
-documents-settled = Il ne reste rien à payer ni à récupérer.
-documents-cancelled = Un avoir l’a annulée.
-documents-discount = Avec l’escompte, elle est de { $discounted } jusqu’au { $day }.
+documents-settled = Plus rien à payer ni à recevoir
+documents-cancelled = Annulée par un avoir
+documents-discount = { $discounted } jusqu’au { $day }
 documents-reminded = Une relance est arrivée ensuite, le { $day }. Vérifiez que le paiement a bien été reçu.
-documents-maybe-part = Ce document concerne peut-être une facture que vous avez déjà : { $other }, { $other_day }, { $other_amount }.
+documents-maybe-part = Vous avez déjà : { $other }, { $other_day }, { $other_amount }.
 documents-price-notice = { $prices ->
         [0] Cet e-mail semble annoncer une hausse de prix.
         [1] Le prix semble passer à { $amount }.
@@ -119,14 +92,13 @@ documents-price-notice = { $prices ->
         [0] {""}
        *[other] {" "}À partir du { $start }.
     }
-documents-unread-mail = Cet e-mail contient peut-être une facture, mais Allod n’a pas pu la lire. Cherchez-le dans votre boîte mail.
+documents-unread-mail = Cet e-mail contient peut-être une facture, mais Allod n’a pas pu la lire. Ouvrez-le dans votre boîte mail.
 documents-unread-file = Ce fichier est peut-être une facture, mais Allod n’a pas pu en lire le montant. Vous pouvez le saisir.
-documents-is-part = Oui, c’est la même facture
-documents-is-not-part = Non, c’est une autre facture
-documents-see-other = Voir l’autre facture
-documents-part-of = Ce document fait partie d’une facture.
+documents-is-part = Oui, la même
+documents-is-not-part = Non, une autre
+documents-part-of = Rattaché à une facture
 documents-see-bill = Voir la facture
-documents-separate = Il concerne une autre facture
+documents-separate = Le séparer
 documents-joined = Ils forment désormais une seule facture.
 documents-separated = Ce document est une facture à part.
 documents-join-next = C’est peut-être la même facture que { $other }. Si oui : allod bills join { $id } { $other }. Sinon : allod bills join { $id }
@@ -134,12 +106,12 @@ node-documents-not-joined = Seuls deux factures, relances ou avoirs distincts, d
     .try = allod bills correct ID --category bill
 documents-mark-settled = Marquer comme réglé
 documents-not-its-payment = Pas pour cette facture
-documents-its-text = Le texte du document
-documents-no-text = Allod n’y a trouvé aucun texte. C’est peut-être un document numérisé.
+documents-its-text = Texte du document
+documents-no-text = Aucun texte à afficher. Téléchargez-le pour le lire.
 documents-text-cut = La suite est dans l’original.
-documents-paid-on = Payée le { $paid }.
-documents-paid-marked = Vous l’avez marquée comme payée.
-documents-paid-itself = Elle porte la mention « payée ». Reste à payer : { $payable }.
+documents-paid-on = Payée le { $paid }
+documents-paid-marked = Marquée comme payée par vous
+documents-paid-itself = Payée, d’après la facture
 documents-maybe-paid = { $payees ->
         [0] Un paiement de { $payment }, le { $paid }, l’a peut-être réglée.
        *[other] Un paiement de { $payment } à { $payee }, le { $paid }, l’a peut-être réglée.
@@ -148,8 +120,8 @@ documents-noted-paid = { $name } : la facture est marquée comme payée.
 documents-noted-unpaid = { $name } : c’est noté, la facture n’a pas été payée ainsi.
 documents-mark-paid = Marquer comme payée
 documents-mark-unpaid = Marquer comme non payée
-documents-is-payment = C’est bien son paiement
-documents-is-not-payment = C’est un autre paiement
+documents-is-payment = Oui, elle est payée
+documents-is-not-payment = Non, c’en est un autre
 documents-see-payment = Voir le paiement
 
 ## Warnings.
@@ -170,6 +142,17 @@ documents-short-no-account = compte bancaire absent
 documents-short-unknown-account = compte bancaire inconnu
 documents-short-look-alike = ressemble à une autre entreprise
 documents-warning-advice = Avant de payer, vérifiez auprès de l’entreprise par un moyen que vous connaissez déjà. N’utilisez aucun numéro de téléphone ni lien figurant sur cette facture.
+documents-advice = Contactez l’entreprise avant de payer, sans utiliser un numéro ou un lien de cette facture.
+documents-scam-title = Arnaque possible. Ne payez pas encore.
+documents-scam-genuine = Vous la croyez authentique ?
+documents-imitates = Utilise le nom de { $name }, qui écrit depuis { $usual }
+documents-other-account = Ce n’est pas le compte habituel de { $name }
+documents-new-senders = Nouveaux expéditeurs
+documents-new-senders-hint = Hors total avant votre confirmation
+documents-ask-known = Connaissez-vous { $sender } ?
+documents-ask-belongs = Est-ce que { $sender } appartient à { $name } ?
+documents-ask-really = Cela vient-il bien de « { $name } » ?
+documents-ask-account = Le compte bancaire est-il le bon ?
 documents-short-unconfirmed = expéditeur non confirmé
 documents-short-never-paid = bénéficiaire inconnu
 documents-short-unknown-sender = expéditeur inconnu
@@ -192,13 +175,13 @@ documents-unconfirmed = Votre confirmation pour { $sender } est annulée.
 
 ## Documents that wait.
 
-documents-waiting-why = Ce qui arrive par e-mail pendant que vous prêtez tous vos documents n’est transmis à personne tant que vous ne l’ajoutez pas.
+documents-waiting-why = Aucune entreprise ne reçoit ce document avant que vous l’ajoutiez.
+documents-waiting-title = Ajouter ces documents ?
 documents-waiting-who = { $count ->
         [one] { $peers } en recevra alors ce que vous lui prêtez.
        *[other] { $peers } en recevront alors ce que vous leur prêtez.
     }
-documents-accept = Les ajouter à mes documents
-documents-accept-not = Pas maintenant
+documents-accept = Les ajouter
 documents-accept-ask = Les ajouter à vos documents, pour que ceux à qui vous prêtez tous vos documents les reçoivent aussi ?
 documents-accepted = { $count ->
         [0] Aucun document n’est en attente.
@@ -223,80 +206,97 @@ documents-no-file = { $path } n’a pas de fichier d’origine.
 ## The page.
 
 documents-place = Factures
-documents-title = { $count ->
-        [0] Pas encore de facture
-        [one] Une facture ou un document
-       *[other] { $count } factures et documents
+documents-add = Ajouter une facture
+documents-not-from-emails = Pour une facture, choisissez son PDF. Un e-mail enregistré (.eml) n’en ajoute aucune.
+documents-tab-unpaid = À régler
+documents-tab-paid = Payées
+documents-tab-older = Anciennes
+documents-tab-other = Autres documents
+documents-column-from = De
+documents-count = { $count ->
+        [one] 1 facture
+       *[other] { $count } factures
     }
-documents-title-due = { $count ->
-        [0] Allod ne connaît aucune facture à payer
-        [one] Une facture à payer
-       *[other] { $count } factures à payer
+documents-by-debit = Par prélèvement
+documents-total = Total à payer
+documents-without-debits = Hors prélèvements
+documents-of-total = sur { $amount }
+documents-not-counted = non compté
+documents-uncounted = { $count ->
+        [one] 1 facture pas encore comptée
+       *[other] { $count } factures pas encore comptées
     }
-documents-title-found = { $count ->
-        [0] Aucun document avec « { $words } »
-        [one] Un document avec « { $words } »
-       *[other] { $count } documents avec « { $words } »
+documents-uncounted-more = { $count ->
+        [one] 1 autre pas encore comptée
+       *[other] { $count } autres pas encore comptées
     }
-documents-empty = Reliez votre boîte mail, et les factures que les entreprises vous envoient arriveront ici automatiquement.
-documents-connect = Relier une boîte mail
-documents-search = Chercher dans vos factures et documents
-documents-search-example = Une entreprise, un numéro, un mot
-documents-see = Voir vos factures et documents
-documents-see-all = Toutes les factures et tous les documents
+documents-unchecked = à vérifier
+documents-may-be-paid = peut-être déjà payée
+documents-as = au nom de « { $name } »
+documents-due-on = échéance le { $day }
+documents-first-due = première échéance le { $day }
+documents-latest = la dernière le { $day }
+documents-days-late = { $count ->
+        [one] 1 jour de retard
+       *[other] { $count } jours de retard
+    }
+documents-unknown-sender = Expéditeur inconnu
+documents-connected-company = Une entreprise reliée
+documents-nothing-to-pay = Allod ne connaît aucune facture à payer.
+documents-only-new = Seules des factures de nouveaux expéditeurs sont en attente.
+documents-nothing-here = Rien ici pour l’instant.
+documents-only-claimed = { $count ->
+        [one] 1 autre à ce nom, d’un expéditeur non confirmé
+       *[other] { $count } autres à ce nom, d’expéditeurs non confirmés
+    }
+documents-review = Vérifier
+documents-tag-scam = Arnaque possible
+documents-tag-to-pay = À payer
+documents-tag-check = À contrôler
+documents-tag-new-sender = Nouvel expéditeur
+documents-tag-no-amount = Sans montant
+documents-tag-no-due = Sans échéance
+documents-tag-credit = On vous doit
+documents-tag-paid = Payée
+documents-tag-settled = Soldée
+documents-tag-no-payment = Paiement introuvable
+documents-claims = Se présente comme
+documents-asks-for = Demande
+documents-usually = D’habitude { $usual }
+documents-no-payment = Aucun dans vos relevés
+documents-lent-to = Informations prêtées à
+documents-ask-paid = Est-ce son paiement ?
+documents-ask-same = Est-ce la même facture ?
+documents-empty = Les factures de votre boîte mail arrivent ici.
 documents-of-company = Factures et documents
-documents-all-of-company = Voir les { $count }
-documents-download = Télécharger l’original
-documents-record = Toutes ses informations, et qui les a
-documents-look = Voir le document
-documents-correct = Corriger les informations
-documents-correct-guessed = Allod a deviné ces informations d’après le texte. Comparez-les à l’original, et changez ce qui est faux.
-documents-correct-do = Ces informations sont exactes
+documents-correct = Modifier les détails
+documents-correct-guessed = Lu dans le texte. Vérifiez avant de payer.
+documents-correct-do = C’est exact
 documents-corrected = Les informations sont enregistrées.
 
 ## Today.
 
-documents-news-new = { $sort ->
-        [credit_note] { $name } : nouvel avoir
-        [reminder] { $name } : relance
-        [correction] { $name } : facture rectificative
-       *[other] { $name } : nouvelle facture
+documents-news-price = { $prices ->
+        [0] Semble annoncer une hausse
+        [1] Le prix passerait à { $amount }
+       *[other] Le prix passerait de { $former } à { $amount }
     }
-documents-news-due = { $name } : une facture est à payer
-documents-news-check = { $sender } : une facture est à vérifier
-documents-news-price = { $name } : le prix va peut-être augmenter
-documents-news-unread = { $name } : un e-mail contient peut-être une facture
-documents-news-back = { $name } vous doit de l’argent
-documents-news-reminded = { $name } : une relance pour une facture qui semble payée
-documents-news-sent-by = Envoyé par { $sender }.
-documents-news-more-due = { $count ->
-        [one] Une autre facture est à payer
-       *[other] { $count } autres factures sont à payer
+documents-news-unread = Contient peut-être une facture : « { $title } »
+documents-news-back = Vous doit { $left }
+documents-news-reminded = Relance une facture qui semble payée
+documents-news-left = Reste { $amount } à payer
+documents-news-debit = { $guesses ->
+        [0] { $amount } par prélèvement
+       *[other] { $amount }, sans doute par prélèvement
     }
-documents-news-old = { $count ->
-        [one] Une ancienne facture est peut-être impayée
-       *[other] { $count } anciennes factures sont peut-être impayées
+documents-news-more = { $count ->
+        [one] Une autre facture
+       *[other] { $count } autres factures
     }
-documents-news-more-new = { $count ->
-        [one] Une autre facture est arrivée
-       *[other] { $count } autres factures sont arrivées
+documents-news-senders = { $count ->
+        [one] 1 nouvel expéditeur
+       *[other] { $count } nouveaux expéditeurs
     }
-documents-news-see = La liste montre chaque montant, et les avertissements.
-documents-week = Factures à régler sous 7 jours
-documents-week-pay = { $amount } pour { $count ->
-        [one] une facture
-       *[other] { $count } factures
-    }.
-documents-week-late = Ce total comprend { $count ->
-        [one] une facture échue
-       *[other] { $count } factures échues
-    }.
-documents-week-debited = { $amount } par prélèvement.
-documents-week-check = { $count ->
-        [one] Une facture reste à vérifier et n’est pas comptée.
-       *[other] { $count } factures restent à vérifier et ne sont pas comptées.
-    }
-documents-week-none = Aucune à la connaissance d’Allod.
 documents-news-waiting = { $count ->
         [one] Un document attend votre accord
        *[other] { $count } documents attendent votre accord

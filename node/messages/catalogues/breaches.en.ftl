@@ -43,20 +43,20 @@ event-breach = { $peer } has reported a data leak. To see what you can do: allod
 ## The page.
 
 page-leak-title = { $peer } has reported a data leak
+page-leak-ask = Ask
+page-leak-report = Its report
+page-leak-tag = Data leak
 page-leak-see = See what you can do
-page-leak-wrote = Its report arrived on { $day }:
 page-leak-loans = Loans affected
 page-leak-loan = Lent on { $day }, { $purpose }
 page-leak-do = What you can do
-page-leak-take-back = Take these details back.
-page-leak-stays = { $peer } won’t get anything new after that. You can’t take back what has already leaked.
-page-leak-access = Ask { $peer } what data it holds on you.
-page-leak-erase = Ask { $peer } to delete it.
+page-leak-stays = Stop lending these details. What has leaked can’t be taken back.
+page-leak-access = See what it holds on you.
+page-leak-erase = Ask it to delete your data.
 page-leak-done = I’ve dealt with it
 page-why = Ask { $peer } why
 page-why-text = Your question
-page-why-how = This is sent with a request to see the data the company holds on you. The company has one month to reply.
-page-why-send = Send question
+page-why-how = Sent with a request to see your data. The company has a month to reply.
 
 ## Help.
 

@@ -43,20 +43,20 @@ event-breach = { $peer } signale une fuite de données. Pour savoir que faire :
 ## The page.
 
 page-leak-title = { $peer } signale une fuite de données
+page-leak-ask = Demander
+page-leak-report = Son signalement
+page-leak-tag = Fuite de données
 page-leak-see = Voir ce que vous pouvez faire
-page-leak-wrote = Son signalement est arrivé le { $day } :
 page-leak-loans = Les prêts concernés
 page-leak-loan = Prêt du { $day }, { $purpose }
 page-leak-do = Ce que vous pouvez faire
-page-leak-take-back = Reprenez ces informations.
-page-leak-stays = { $peer } ne recevra plus rien de nouveau. Ce qui a fuité ne peut pas être repris.
-page-leak-access = Demandez à { $peer } ce qu’elle a sur vous.
-page-leak-erase = Demandez à { $peer } de l’effacer.
+page-leak-stays = Cessez de prêter ces informations. Ce qui a fuité ne peut pas être repris.
+page-leak-access = Découvrez ce qu’elle sait de vous.
+page-leak-erase = Faites supprimer vos données.
 page-leak-done = C’est réglé
 page-why = Demander pourquoi à { $peer }
 page-why-text = Votre question
-page-why-how = Elle accompagne une demande d’accès à vos données. L’entreprise a un mois pour répondre.
-page-why-send = Envoyer la question
+page-why-how = Envoyée avec une demande d’accès à vos données. L’entreprise a un mois pour répondre.
 
 ## Help.
 

@@ -29,7 +29,7 @@ code-how = Print this code. Anyone can use it to connect with you, and you don�
     It works until you withdraw it: allod code remove { $id }
 code-reach-internet = It contains a public address. Allod hasn’t checked that this leads to you, so test the code from another network before you print it.
 code-reach-market = It works from any network through your market, as long as the market is online and your Allod is running and unlocked.
-page-code-reach-market = It works from any network through your market, as long as the market is online and your Allod is running and unlocked. Customers are asked before the market is contacted.
+page-code-reach-market = Any network
 code-from-market = through a market
 code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod market add URL, or after allod reach.
 code-reach-computer = It only works on this computer. Run allod doctor to see how to let others reach you, then create a new code.
@@ -79,55 +79,43 @@ help-code-svg = Write the QR code to this SVG file
 
 ## The page.
 
-page-code-title = Customers connect with your code
-page-code-lead = Put it on the counter or in a letter. You don’t need to confirm each customer, but Allod must be running and unlocked.
+page-code-lead = Your code works while Allod is running and unlocked.
 page-code-made = Created { $day }
 page-code-picture = Code for customers to scan
-page-code-as-text = As text, for an email or website
-page-code-print = Print it
-page-code-withdraw = Withdraw this code
-page-code-another = Create another code
-page-code-accounts = Anyone who connects with a code has no account with you yet, and can use any name. Compare the six words on their page before you link an account.
-page-code-reach-internet = It contains a public address. Allod hasn’t checked that this leads to you, so test the code from another network before you print it.
-page-code-reach-network = <b>This code only works on your own network,</b> such as the shop’s Wi-Fi. From anywhere else, customers can’t connect or tell you when they take something back. <a href="/settings/reach">Choose how customers reach you</a>, then create a new code.
-page-code-reach-computer = <b>This code only works on this computer.</b> Add a market in Settings, or have Allod set up so that others can reach it. Then create a new code.
-page-code-reach-nowhere = <b>Allod no longer gives out the address in this code,</b> so it may not work any more. Create a new one and replace any you’ve printed.
-page-code-asks-nothing = It doesn’t ask for anything.
-page-code-needed = Required
-page-code-optional = Optional
-page-code-purpose = Purpose
-page-code-lasts = How long for
+page-code-as-text = Show as text
+page-code-print = Print sign
+page-code-another = New code
+page-code-reach-internet = Test it from another network before you print it.
+page-code-reach-network = It only works on your own network. Elsewhere, customers can’t connect or take details back. <a href="/settings/reach">Set up access</a>, then create a new code.
+page-code-reach-computer = It only works on this computer. <a href="/settings/reach">Set up access</a>, then create a new code.
+page-code-reach-nowhere = Its address is no longer in use, so it may not work. Create and print a new code.
+page-code-lasts = Lasts
 page-code-days = { $count ->
     [one] One day
    *[other] { $count } days
  }
-page-code-no-end = Until they take it back
-page-code-new-title = Create a code for your counter
-page-code-new-lead = You only need to print it once. Each customer who scans it connects with you, gets this request for details and decides what to lend.
 page-code-make = Create code
 page-code-added = Your code is ready.
-page-code-print-title = Print your code
-page-code-print-how = Print this page from your browser with Ctrl+P. Only the sheet below will be printed. Check it from time to time, as someone could stick another code over it.
+page-code-print-how = Print with Ctrl+P. Check now and then that no one has stuck another code over it.
 page-code-link = Tell customers where to get Allod
-page-code-app = Web address where they get Allod (optional)
-page-code-app-hint = It’s printed on your sheet, and a phone’s camera opens Allod there. Choose a site you trust, and not your own or your market’s: whoever provides the app could read what your customers keep in it.
-page-code-sheet-title = Connect with { $name } in Allod
-page-code-sheet-what = Allod is a free program that keeps your details on your own phone or computer. You lend us only what you choose, instead of filling in a form.
-page-code-sheet-get = Don’t have it yet? Get it at <b>{ $app }</b>. Point your phone’s camera at this code to go there.
-page-code-sheet-ask = Don’t have it yet? Ask us where to get it.
-page-code-sheet-how = In Allod, choose “Connect a company” and scan this code. You can also take a photo and do this at home.
-page-code-sheet-yours = You’ll see what we’re asking for, and why, before you lend anything. You can take it back at any time.
+page-code-app = Web address (optional)
+page-code-app-hint = Choose a site you trust, not your own or your market’s: whoever provides the app could read what customers keep in it.
+page-code-sheet-title = Scan to connect with { $name }
+page-code-sheet-what = Lend us only the details you choose. Take them back at any time.
+page-code-sheet-get = Scan with the free Allod app. Get it at <b>{ $app }</b>
+page-code-sheet-ask = Scan with the free Allod app. Ask us where to get it.
 page-code-withdraw-title = Withdraw this code?
-page-code-withdraw-how = Anyone who scans it from now on will be told it’s been withdrawn, wherever it’s printed. This can’t be undone. Customers who already used it stay connected.
-page-code-keep = Keep it
+page-code-withdraw-how = Every printed copy stops working, for good. Customers who used it stay connected.
 page-code-withdrawn = The code has been withdrawn.
+page-code-risk-down = No one can connect with this code right now: every customer group it leads to is down.
+page-code-risk-one-group = This code leads to one customer group only, and may not work while that group’s computer is down. A new code would lead to several.
+page-code-risk-market = Through the market, this code only works while the customer group that made it is running.
 page-code-replace = Replace all codes
 page-code-replace-title = Replace all codes?
-page-code-replace-why = Do this if someone may have one of your backups and your 24 words. They could pose as you to anyone who scans an old code.
+page-code-replace-why = If someone has a backup and your 24 words, they could pose as you with an old code.
 page-code-replace-how = Each code gets a replacement that asks for the same details. Printed codes stop working, and so do open invitations through a market. Customers stay connected.
-page-code-keep-all = Keep them
 page-code-replaced = Your codes have been replaced. Take down the old ones, and print these.
-page-code-replaced-publish = Your codes have been replaced. Take down the old ones, and print these. Then download allod.json again under Settings, and upload it to your website.
+page-code-replaced-publish = Then download allod.json again in Settings, and upload it to your website.
 page-code-dead-now = Phones can no longer use the counter code you created on { $day }. Print a new one.
 page-code-words = Your six words
-page-code-words-how = You connected by using a counter code or choosing an offer. Before { $peer } links you to your account, it will compare these words with you. If it sees different words, you’re connected with someone else.
+page-code-words-how = { $peer } may ask you for them. If it sees different words, you’re connected with someone else.

@@ -29,7 +29,7 @@ code-how = Imprimez ce code. Tout le monde peut s’en servir pour se relier à 
     Il est valable jusqu’à ce que vous le retiriez : allod code remove { $id }
 code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
 code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé.
-page-code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé. Vos clients donnent leur accord avant qu’il soit contacté.
+page-code-reach-market = Tout réseau
 code-from-market = par un marché
 code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une lettre, refaites-en un après allod market add URL, ou après allod reach.
 code-reach-computer = Il ne fonctionne que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
@@ -79,55 +79,43 @@ help-code-svg = Écrire le code QR dans ce fichier SVG
 
 ## La page.
 
-page-code-title = Vos clients se relient par votre code
-page-code-lead = Posez-le sur le comptoir ou mettez-le dans une lettre. Vous n’avez rien à confirmer, mais Allod doit être en marche et déverrouillé.
+page-code-lead = Votre code fonctionne tant qu’Allod est lancé et déverrouillé.
 page-code-made = Création : { $day }
 page-code-picture = Code à scanner par les clients
-page-code-as-text = Son texte, pour un e-mail ou un site
-page-code-print = L’imprimer
-page-code-withdraw = Retirer ce code
-page-code-another = Créer un autre code
-page-code-accounts = Une personne reliée par un code n’a pas encore de compte chez vous, et peut se donner n’importe quel nom. Comparez les six mots de sa page avant de lui en rattacher un.
-page-code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
-page-code-reach-network = <b>Ce code ne fonctionne que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. <a href="/settings/reach">Choisissez comment vos clients vous joignent</a>, puis créez un nouveau code.
-page-code-reach-computer = <b>Ce code ne fonctionne que sur cet ordinateur.</b> Ajoutez un marché dans les réglages, ou faites régler Allod pour que d’autres puissent le joindre. Créez ensuite un nouveau code.
-page-code-reach-nowhere = <b>L’adresse de ce code n’est plus celle que donne Allod :</b> il ne fonctionne peut-être plus. Créez-en un nouveau, et remplacez ce que vous avez imprimé.
-page-code-asks-nothing = Il ne demande rien.
-page-code-needed = Nécessaire
-page-code-optional = Facultatif
-page-code-purpose = Pour quoi
-page-code-lasts = Pour combien de temps
+page-code-as-text = Afficher en texte
+page-code-print = Imprimer l’affiche
+page-code-another = Nouveau code
+page-code-reach-internet = Testez-le depuis un autre réseau avant de l’imprimer.
+page-code-reach-network = Il ne marche que sur votre réseau. Ailleurs, vos clients ne peuvent ni se relier ni rien reprendre. <a href="/settings/reach">Réglez l’accès</a>, puis créez un nouveau code.
+page-code-reach-computer = Il ne marche que sur cet ordinateur. <a href="/settings/reach">Réglez l’accès</a>, puis créez un nouveau code.
+page-code-reach-nowhere = Son adresse n’est plus utilisée : il risque de ne plus marcher. Créez et imprimez un nouveau code.
+page-code-lasts = Durée
 page-code-days = { $count ->
     [one] Un jour
    *[other] { $count } jours
  }
-page-code-no-end = Jusqu’à la reprise
-page-code-new-title = Créez un code pour votre comptoir
-page-code-new-lead = Vous l’imprimez une fois. Chaque personne qui le scanne se relie à vous, reçoit cette demande d’informations et décide de ce qu’elle prête.
 page-code-make = Créer le code
 page-code-added = Votre code est prêt.
-page-code-print-title = Imprimez votre code
-page-code-print-how = Imprimez cette page depuis votre navigateur, avec Ctrl+P. Seule la feuille ci-dessous sera imprimée. Jetez-y un œil de temps en temps : quelqu’un pourrait coller un autre code par-dessus.
+page-code-print-how = Imprimez avec Ctrl+P. Vérifiez de temps en temps que personne n’a collé un autre code dessus.
 page-code-link = Indiquer à vos clients où trouver Allod
-page-code-app = Adresse web où trouver Allod (facultatif)
-page-code-app-hint = Elle figure sur votre affiche, et l’appareil photo d’un téléphone y ouvre Allod. Choisissez un site de confiance, ni le vôtre ni celui de votre marché : qui fournit l’application pourrait lire ce que vos clients y gardent.
-page-code-sheet-title = Reliez-vous à { $name } avec Allod
-page-code-sheet-what = Allod est un logiciel gratuit qui garde vos informations sur votre téléphone ou votre ordinateur. Au lieu de remplir un formulaire, vous ne nous prêtez que ce que vous choisissez.
-page-code-sheet-get = Vous ne l’avez pas encore ? Il se trouve sur <b>{ $app }</b>. Visez ce code avec l’appareil photo de votre téléphone pour y aller.
-page-code-sheet-ask = Vous ne l’avez pas encore ? Demandez-nous où le trouver.
-page-code-sheet-how = Dans Allod, choisissez « Relier une entreprise », puis scannez ce code. Vous pouvez aussi le prendre en photo pour le faire chez vous.
-page-code-sheet-yours = Vous voyez ce que nous demandons, et pourquoi, avant de prêter quoi que ce soit. Vous pouvez le reprendre à tout moment.
+page-code-app = Adresse web (facultatif)
+page-code-app-hint = Choisissez un site de confiance, ni le vôtre ni celui de votre marché : qui fournit l’application pourrait lire ce que vos clients y gardent.
+page-code-sheet-title = Scannez pour vous relier à { $name }
+page-code-sheet-what = Prêtez-nous seulement ce que vous voulez. Reprenez-le à tout moment.
+page-code-sheet-get = Scannez avec l’application gratuite Allod, disponible sur <b>{ $app }</b>
+page-code-sheet-ask = Scannez avec l’application gratuite Allod. Demandez-nous où la trouver.
 page-code-withdraw-title = Retirer ce code ?
-page-code-withdraw-how = Toute personne qui le scannera ensuite apprendra qu’il est retiré, où qu’il soit imprimé. C’est définitif. Les clients venus par ce code restent reliés.
-page-code-keep = Le garder
+page-code-withdraw-how = Tous ses exemplaires cessent de marcher, pour de bon. Les clients qui l’ont utilisé restent reliés.
 page-code-withdrawn = Le code est retiré.
+page-code-risk-down = Personne ne peut se relier par ce code en ce moment : tous les groupes de clients où il mène sont arrêtés.
+page-code-risk-one-group = Ce code ne mène qu’à un groupe de clients, et peut ne pas marcher tant que son ordinateur est arrêté. Un nouveau code mène à plusieurs.
+page-code-risk-market = Par le marché, ce code ne marche que si le groupe de clients qui l’a créé est en service.
 page-code-replace = Remplacer tous les codes
 page-code-replace-title = Remplacer tous les codes ?
-page-code-replace-why = À faire si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots. Il pourrait se faire passer pour vous auprès de qui scanne un ancien code.
+page-code-replace-why = Avec une sauvegarde et vos 24 mots, quelqu’un pourrait se faire passer pour vous grâce à un ancien code.
 page-code-replace-how = Chaque nouveau code demande les mêmes informations. Les codes imprimés cessent de fonctionner, comme les invitations en cours par un marché. Vos clients restent reliés.
-page-code-keep-all = Les garder
 page-code-replaced = Vos codes sont remplacés. Retirez les anciens, et imprimez ceux-ci.
-page-code-replaced-publish = Vos codes sont remplacés. Retirez les anciens, et imprimez ceux-ci. Téléchargez ensuite allod.json dans les Réglages, et déposez-le de nouveau sur votre site.
+page-code-replaced-publish = Téléchargez ensuite allod.json dans les réglages, et déposez-le sur votre site.
 page-code-dead-now = Les téléphones ne peuvent plus utiliser le code de comptoir créé le { $day }. Imprimez-en un nouveau.
 page-code-words = Vos six mots
-page-code-words-how = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si l’entreprise en voit d’autres, vous êtes en relation avec quelqu’un d’autre.
+page-code-words-how = { $peer } peut vous les demander. Si ses mots sont différents, votre lien est avec quelqu’un d’autre.

@@ -34,25 +34,30 @@ collect-records = Records
 
 ## The page.
 
-page-collect-title = Let Allod read a folder
-page-collect-lead = Statements, emails, contacts, calendars and readings are then imported automatically. Allod leaves other files alone, and no company gets anything this way.
+page-collect-title = Folders
+page-collect-lead = Allod imports and believes the statements and bills that arrive here. Websites can put files in Downloads.
 page-collect-add = Add a folder
-page-collect-downloads = Read my downloads
+page-collect-unreadable = Not available
+page-collect-empty = Allod can import new files from a folder automatically.
+folders-up = Up one folder
+folders-all = Drives and places
+folders-mail = Your email program
+folders-documents = Documents
+folders-home = Home folder
+folders-drive = Drive
 page-collect-mail = Read my email program’s folder
-page-collect-which = Which folder? <span class="hint">For example, Documents/Bank</span>
+page-collect-which = Which folder should Allod read?
 page-collect-do = Read this folder
-page-collect-stop = Stop reading
 page-collect-brought = { $count ->
-    [0] Nothing has been imported from it yet.
-    [one] One record was imported from it on { $day }.
-   *[other] { $count } records were imported from it, the latest on { $day }.
+    [0] Nothing imported yet
+    [one] One item imported, { $day }
+   *[other] { $count } items imported, the latest { $day }
  }
-page-collect-by-hand = To import it, choose it at the top of this page. Otherwise, move it out of the folder.
-page-collect-given-up = Allod won’t try again automatically. If you don’t recognise this file, move it out of the folder.
-page-collect-retry = Try again
+page-collect-by-hand = Import it yourself, or move it out of the folder.
+page-collect-given-up = If you don’t recognise it, move it out of the folder.
 page-collect-waits = { $count ->
-    [one] A file in your folder needs your attention
-   *[other] { $count } files in your folders need your attention
+    [one] A file not imported
+   *[other] { $count } files not imported
  }
 
 ## Help.

@@ -34,25 +34,30 @@ collect-records = Fiches
 
 ## The page.
 
-page-collect-title = Laisser Allod lire un dossier
-page-collect-lead = Relevés, e-mails, contacts et agendas sont alors importés automatiquement. Allod ignore les autres fichiers, et aucune entreprise ne reçoit quoi que ce soit par ce biais.
+page-collect-title = Dossiers
+page-collect-lead = Allod importe et croit les relevés et factures qui arrivent ici. Un site web peut déposer des fichiers dans Téléchargements.
 page-collect-add = Ajouter un dossier
-page-collect-downloads = Lire mes téléchargements
+page-collect-unreadable = Indisponible
+page-collect-empty = Allod peut importer automatiquement les nouveaux fichiers d’un dossier.
+folders-up = Dossier parent
+folders-all = Disques et emplacements
+folders-mail = Votre logiciel de messagerie
+folders-documents = Documents
+folders-home = Dossier personnel
+folders-drive = Disque
 page-collect-mail = Lire le dossier de ma messagerie
-page-collect-which = Quel dossier ? <span class="hint">Par exemple Documents/Banque</span>
+page-collect-which = Quel dossier Allod doit-il lire ?
 page-collect-do = Lire ce dossier
-page-collect-stop = Ne plus lire
 page-collect-brought = { $count ->
-    [0] Rien n’a encore été importé.
-    [one] Une fiche importée, le { $day }.
-   *[other] { $count } fiches importées, la dernière le { $day }.
+    [0] Rien d’importé pour l’instant
+    [one] Un élément importé, { $day }
+   *[other] { $count } éléments importés, le dernier { $day }
  }
-page-collect-by-hand = Pour l’importer, choisissez-le en haut de cette page. Sinon, retirez-le du dossier.
-page-collect-given-up = Allod ne réessaiera pas automatiquement. Si ce fichier ne vous dit rien, retirez-le du dossier.
-page-collect-retry = Réessayer
+page-collect-by-hand = Importez-le vous-même, ou sortez-le du dossier.
+page-collect-given-up = Si vous ne le reconnaissez pas, sortez-le du dossier.
 page-collect-waits = { $count ->
-    [one] Un fichier de votre dossier vous attend
-   *[other] { $count } fichiers de vos dossiers vous attendent
+    [one] Un fichier non importé
+   *[other] { $count } fichiers non importés
  }
 
 ## Help.

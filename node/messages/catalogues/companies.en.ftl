@@ -108,9 +108,7 @@ companies-by-bank = { $count } { $count ->
  }
 companies-by-typed = your note
 companies-by-peer = Allod
-companies-thing-name = Name
 companies-thing-email = Email
-companies-thing-phone = Phone
 companies-thing-address = Address
 companies-thing-birthday = Date of birth
 companies-thing-bank_account = Bank account
@@ -163,178 +161,87 @@ help-companies-discover-file = An mbox file, a ZIP archive that contains one, or
 ## The page.
 
 page-kind-company = Companies
-page-register-count = { $count ->
-    [one] One company is on your list
-   *[other] { $count } companies are on your list
+page-register-title = Not connected
+page-directory-general = Contact addresses, kept by an association
+page-directory-whole = Downloaded whole, so your search stays private
+page-directory-title = Public list of companies
+page-register-remove-title = Remove { $name } from your list?
+page-register-where-title = Contact for { $name }
+page-register-unknown = Allod doesn’t know what it has.
+page-register-due = Must reply by { $day }
+page-register-late = Reply overdue
+page-register-besides = It also has
+page-register-mails = { $count ->
+    [one] 1 email from { $sender }
+   *[other] { $count } emails from { $sender }
  }
-page-register-title = Companies without Allod
-page-register-lead = Keep a note of what they have, and write to them. Allod prepares the letter.
-page-register-who-address = Who has my address?
-page-register-empty = Most companies don’t use Allod yet
-page-register-empty-how = They still have data about you. Your emails and payments show which ones, and Allod prepares letters that they must reply to.
-page-register-find = Find companies that have your data
-page-register-find-others = Find more in your emails and payments
-page-register-add = Add a company without Allod
-page-register-due = must reply by <b>{ $day }</b>
-page-register-late = was due to reply by <b>{ $day }</b>
-page-register-since = since <b>{ $month }</b>
-page-register-has = It has { $things }.
-page-register-may-have = It may have { $things }.
-page-register-one = { $name } has { $count ->
-    [one] one
-   *[other] { $count }
- } of your details{ $more ->
-    [0] {""}
-    [one] , and maybe one more
-   *[other] , and maybe { $more } more
- }
-page-register-one-noted = You noted { $count ->
-    [one] one detail
-   *[other] { $count } details
- } that { $name } has
-page-register-one-unknown = { $name } may have some of your details
-page-register-one-lead = It isn’t connected through Allod, so you can’t take anything back here. You can write to it about your data, and under the GDPR it must reply.
-page-register-besides = What it has from other sources
-page-register-other-thing = In your own words
-page-register-mails = { $count } { $count ->
-    [one] email
-   *[other] emails
- } from { $sender }{ $bills ->
-    [0] .
-    [one] { $count ->
-        [one] , about a bill or an order.
-       *[other] , one about a bill or an order.
-    }
-   *[other] , { $bills } about bills or orders.
- }
-page-register-last = The latest was on { $day }.
-page-register-unproven = Your email provider didn’t confirm the sender.
-page-register-you-noted = You noted this.
-page-register-maybe = It may have this.
+page-register-unproven = sender not verified
+page-register-you-noted = You noted this
 page-register-yes = Yes, it has this
 page-register-no = It doesn’t have this
-page-register-note = Add another detail
-page-register-note-what = What does { $name } have?
-page-register-note-do = Save note
-page-register-write = Write to { $name }
-page-register-access = What data do you have about me?
-page-register-access-how = Under the GDPR it must tell you, normally for free.
-page-register-rectify = Correct something
-page-register-rectify-how = A new address, for example.
-page-register-erase = Delete what you no longer need
-page-register-erase-how = It keeps what your contract and the law require, such as bills.
-page-register-other = Stop its ads, cancel a contract, or something else
-page-register-where = Where should your letter go?
-page-register-where-how = You only need one of these. Look for “privacy” at the bottom of its website.
-page-register-guessed = Allod guessed this. Check it before you write.
-page-register-nowhere = Allod doesn’t know yet.
-page-register-confirm = Confirm or correct it
-page-register-say-where = Enter an address
-page-register-not-mine = Not one of your companies?
-page-register-remove-how = Your notes about it will be removed too. It stays off your list until you add it again.
-page-register-hide-how = Its payments still count. It stays off your list until you undo this or add it again.
-page-register-remove = Remove from your list
-page-register-add-title = Which company has your data?
+page-register-write = Write a letter
+page-register-other = Another request
+page-register-where = Contact
+page-register-where-how = One is enough. Look for “privacy” on its website.
+page-register-confirm = Check the address
+page-register-remove-how = Your notes about it are removed too. It isn’t told, and keeps the data it has.
+page-register-hide-how = Its payments still count. It isn’t told, and keeps the data it has.
+page-register-remove = Remove from list
 page-register-add-name = Company name
 page-register-add-has = What does it have?
-page-register-add-has-how = One detail per line. If you don’t know, leave it blank and ask the company.
+page-register-add-has-how = One detail per line
 page-register-add-web = A form on its website
-page-register-add-do = Add company
-page-register-new = { $name } is new to your list of companies
-page-register-news = { $count ->
-    [one] A new company has your data
-   *[other] { $count } new companies have your data
- }
-page-having-title = { $count ->
-    [one] One company has
-   *[other] { $count } companies have
- } { $thing }
-page-having-maybe-title = { $count ->
-    [0] Allod doesn’t know of any company that has
-    [one] One company may have
-   *[other] { $count } companies may have
- } { $thing }
+page-register-add-do = Add a company
+page-having-title = Who has { $thing }
 page-having-may = { $count ->
     [one] 1 company may have this
    *[other] { $count } companies may have this
  }
-page-having-see = See all companies that have or may have it
-page-having-other = Who has what
-page-having-others = Besides companies, you lend it to { $names }.
 page-having-sure = Definitely
 page-having-maybe = Maybe
-page-having-maybe-how = There’s no proof of this. Open a company to say yes or no, or to ask it.
-page-find-title = Which companies have your data?
-page-find-lead = Your emails and payments can tell you. Allod looks through them, and nothing leaves this computer.
+page-find-title = Find your companies
 page-find-mail = Your emails, as a file
-page-find-only = Allod only reads the headers, such as the sender, date and subject, never the message itself.
+page-find-only = Allod only reads headers, such as sender and subject. Nothing leaves this computer.
 page-find-how = How to get this file
-page-find-payments = Allod also looks through { $count ->
-    [one] the payment that is
-   *[other] the { $count } payments that are
- } already here.
-page-find-no-payments = Import a bank statement too
+page-find-payments = { $count } already imported
 page-find-do = Find companies
 page-find-by-name = Search by name
 page-find-no-mail = Allod didn’t find any emails in this file. Nothing has changed.
-page-found-see = See which companies have your data
 page-found-companies = { $count ->
-    [0] Allod hasn’t found any companies yet
-    [one] One company has your data
-   *[other] { $count } companies have your data
+    [0] No companies found
+    [one] One company found
+   *[other] { $count } companies found
  }
-page-found-companies-lead = This comes from your emails and payments. No company is told that you looked.
-page-found-paid = Found in your payments
-page-found-writing = Likely: only found in your emails
+page-found-paid = In your payments
+page-found-writing = Only in your emails
 page-found-untick = Untick any that aren’t companies.
-page-found-keep = Keep these companies
+page-found-keep = Keep ticked
 page-found-keep-none = Keep none
-page-found-kept = { $count ->
-    [0] You kept none of them.
-    [one] You kept one of them.
-   *[other] You kept { $count } of them.
+page-found-people = { $count ->
+    [one] One person left out
+   *[other] { $count } people left out
  }
-page-found-people = Not a company: { $count } { $count ->
-    [one] person
-   *[other] people
- }
-page-found-people-why = Their emails look personal, so Allod leaves them out.
-page-found-people-add = One of them is a company
-page-directory-search = Search the public list of companies
-page-directory-known = <b>on your list</b>
-page-directory-unknown = not on your list
-page-directory-none = The association datenanfragen.de keeps a free list of company contact addresses. Allod downloads the whole list, so no one finds out who you’re looking for.
-page-directory-fetch = Download the list
-page-directory-newest = Download the latest
-page-directory-country = Allod only suggests addresses that cover that country.
-page-directory-cnil = Few French companies are on that list. The CNIL publishes contact addresses for every organisation that has a data protection officer. Allod downloads the whole list (about 30 MB) from data.gouv.fr.
-page-directory-cnil-fetch = Download the CNIL list
-page-directory-cnil-newest = Update the CNIL list
-page-directory-lost = The public list of companies is missing
-page-directory-lost-why = Backups don’t include the public list. The addresses you confirmed are still here, and the ones Allod guessed will come back when you download the list again.
-page-directory-by-hand = Not here? Add it manually
+page-directory-search = Search the public list
+page-directory-known = On your list
+page-directory-newest = Update
+page-directory-country = (to suggest the right addresses)
+page-directory-cnil = French organisations. About 30 MB, from data.gouv.fr
+page-directory-lost = Not in your backup: download it again
+page-directory-by-hand = Add manually
 page-register-peer = { $name } (connected through Allod)
-page-register-writes-most = Who emails you most
-page-register-ads = { $count } of its emails look like ads.
-page-register-stop-ads = Tell it to stop
-page-register-unused = Companies you may no longer use
-page-register-unpaid-since = Your statements show no payments since { $month }.
-page-register-silent-since = It hasn’t emailed you since { $month }.
-page-register-ask-to-delete = Ask it to delete your data
-page-register-more = { $count } more
-page-register-contracts = Contracts
-page-register-others = Others
+page-register-writes-most = Sending you ads
+page-register-ads = { $count } emails look like ads
+page-register-unused = Maybe no longer used
+page-register-unpaid-since = No payments since { $month }
+page-register-silent-since = No emails since { $month }
 page-register-shops = { $count ->
     [one] One shop
    *[other] { $count } shops
  } where you only paid by card
-page-register-shops-why = Paying by card at a till doesn’t give a shop your bank account or your address.
-page-register-one-shop = There’s no sign that { $name } has any of your details
-page-register-shop-lead = You’ve only paid there by card. At a till, that doesn’t give a shop your bank account or your address.
-page-register-debit = It takes direct debits from your account.
-page-register-salary = It pays your salary into your account.
-page-register-unproven-by-bank = It may have this. Your payments don’t prove it.
-page-register-former = You’ve changed it since.
+page-register-shop-lead = Nothing known. You only paid there by card.
+page-register-debit = It takes direct debits
+page-register-salary = It pays your salary
+page-register-former = Changed since
 page-register-country = The country you live in
 page-register-country-why = The public list only has an address for some countries, and Allod doesn’t know yours.
 page-register-country-link = Set your country
@@ -342,36 +249,22 @@ page-having-earlier = { $count ->
     [one] 1 company may have an old one
    *[other] { $count } companies may have an old one
  }
-page-guess-check = Allod can’t tell what’s right. Check a bill or the { $name } website before you choose an address. Until then, Allod won’t write any letters with your details.
-page-guess-claims = <b>Several senders use the name { $name }:</b> { $senders }. Anyone can use that name, so Allod doesn’t favour any of them.
-page-guess-listed = Guessed from the public list’s entry for { $name }.
-page-guess-mail = Guessed from your emails.
-page-guess-do = I’ve checked: use this address
-page-guess-done = Your letters will go to the address you chose.
-page-guess-none = You didn’t choose an address, so nothing has changed.
+page-guess-check = Check a bill or its website before you choose.
+page-guess-claims = <b>Several senders use the name { $name }:</b> { $senders }.
+page-guess-listed = From the public list: { $name }
+page-guess-mail = From your emails
 page-which-title = Which { $name } do you mean?
-page-which-lead = Anyone who connects can use a company’s name, so Allod doesn’t assume they’re the same.
-page-same-namesake = Another entry is also called { $name }. A connection chooses its own name, so Allod keeps them separate.
-page-same-see-other = See the other one
-page-same-they-are = They’re the same company
-page-same-twice = On your list twice?
-page-same-one = You said these are the same company
-page-same-parts = You merged { $names }.
+page-which-lead = Anyone can use a company’s name.
+page-same-namesake = Another entry is also called { $name }. Anyone can use a company’s name.
 page-same-link = Same as…
-page-same-part = Separate them
+page-same-part = Undo merge
 page-same-apart = The entries are separate again.
 page-same-title = Which company is the same as { $name }?
-page-same-lead = You’ll see what this means before anything changes.
-page-same-nobody = Allod can’t find any other companies.
-page-same-ask = Are these the same company?
-page-same-connected = Connected through Allod on { $day }.
-page-same-was-connected = Connected through Allod on { $day }, but since disconnected.
-page-same-typed = You added it yourself.
-page-same-senders = It emails you from { $senders }.
-page-same-follows = If you say yes
-page-same-undo = Nothing is lent or sent now. You can separate them again on the company’s page.
-page-same-do = Yes, they’re the same
-page-same-not = No, keep them separate
+page-same-connected = Connected on { $day }
+page-same-was-connected = Connected on { $day }, since disconnected
+page-same-typed = Added by you
+page-same-do = Merge
+page-same-not = Keep separate
 
 ## Newsletters.
 
@@ -388,9 +281,9 @@ unsubscribe-changed = Nothing was sent: a newer email from { $name } points to a
 unsubscribe-not-offered = Emails from { $name } have no unsubscribe button that Allod can trust. You can object to its advertising by letter.
 unsubscribe-next-object = To write that letter: allod rights request "{ $who }" object
 unsubscribe-since = You unsubscribed from { $sender } on { $day }.
-unsubscribe-goes-on = { $name } is still emailing you
+unsubscribe-goes-on = You unsubscribed, but it’s still emailing you
 unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. An email that looks like advertising arrived on { $last }.
-unsubscribe-object = Object to its advertising
+unsubscribe-object = Stop ads
 unsubscribe-notice = A company is still emailing you after you unsubscribed.
 node-not-unsubscribed = { $host } didn’t confirm that you are unsubscribed: { $fault ->
     [status] it refused the request.

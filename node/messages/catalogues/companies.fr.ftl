@@ -108,9 +108,7 @@ companies-by-bank = { $count } { $count ->
  }
 companies-by-typed = votre note
 companies-by-peer = Allod
-companies-thing-name = Nom
 companies-thing-email = E-mail
-companies-thing-phone = Téléphone
 companies-thing-address = Adresse
 companies-thing-birthday = Date de naissance
 companies-thing-bank_account = Compte bancaire
@@ -163,178 +161,90 @@ help-companies-discover-file = Un fichier mbox, une archive ZIP qui en contient 
 ## The page.
 
 page-kind-company = Entreprises
-page-register-count = { $count ->
-    [one] Une entreprise est sur votre liste
-   *[other] { $count } entreprises sont sur votre liste
+page-register-title = Sans Allod
+page-directory-general = Adresses de contact, tenues par une association
+page-directory-whole = Téléchargées en entier : votre recherche reste privée
+page-directory-title = Liste publique des entreprises
+page-register-remove-title = Retirer { $name } de votre liste ?
+page-register-where-title = Contact de { $name }
+page-register-unknown = Allod ne sait pas ce qu’elle a.
+page-register-due = Doit répondre d’ici le { $day }
+page-register-late = Réponse en retard
+page-register-besides = Elle a aussi
+page-register-mails = { $count ->
+    [one] 1 e-mail de { $sender }
+   *[other] { $count } e-mails de { $sender }
  }
-page-register-title = Entreprises sans Allod
-page-register-lead = Vous notez ce qu’elles ont et vous leur écrivez. Allod prépare la lettre.
-page-register-who-address = Qui a mon adresse ?
-page-register-empty = La plupart des entreprises n’utilisent pas encore Allod
-page-register-empty-how = Elles ont quand même des informations sur vous. Vos e-mails et vos paiements montrent lesquelles, et Allod prépare les lettres auxquelles elles doivent répondre.
-page-register-find = Trouver les entreprises qui ont vos données
-page-register-find-others = En trouver d’autres dans vos e-mails et vos paiements
-page-register-add = Ajouter une entreprise sans Allod
-page-register-due = doit répondre d’ici le <b>{ $day }</b>
-page-register-late = devait répondre au plus tard le <b>{ $day }</b>
-page-register-since = depuis <b>{ $month }</b>
-page-register-has = Elle a { $things }.
-page-register-may-have = Elle a peut-être { $things }.
-page-register-one = { $name } a { $count ->
-    [one] une information
-   *[other] { $count } informations
- } sur vous{ $more ->
-    [0] {""}
-    [one] , et peut-être une autre
-   *[other] , et peut-être { $more } autres
- }
-page-register-one-noted = D’après vos notes, { $name } a { $count ->
-    [one] une information
-   *[other] { $count } informations
- } sur vous
-page-register-one-unknown = { $name } a peut-être des informations sur vous
-page-register-one-lead = Cette entreprise n’est pas reliée par Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire au sujet de vos données, et le RGPD l’oblige à répondre.
-page-register-besides = Ce qu’elle a par ailleurs
-page-register-other-thing = Avec vos mots
-page-register-mails = { $count } { $count ->
-    [one] e-mail
-   *[other] e-mails
- } de l’expéditeur { $sender }{ $bills ->
-    [0] .
-    [one] { $count ->
-        [one] , sur une facture ou une commande.
-       *[other] , dont un sur une facture ou une commande.
-    }
-   *[other] , dont { $bills } sur des factures ou des commandes.
- }
-page-register-last = Le dernier date du { $day }.
-page-register-unproven = Votre messagerie n’a pas confirmé l’expéditeur.
-page-register-you-noted = Vous l’avez noté.
-page-register-maybe = Elle l’a peut-être.
+page-register-unproven = expéditeur non vérifié
+page-register-you-noted = Noté par vous
 page-register-yes = Oui, elle l’a
 page-register-no = Elle ne l’a pas
-page-register-note = Noter une autre information
-page-register-note-what = Que sait { $name } de vous ?
-page-register-note-do = Noter
-page-register-write = Écrire à { $name }
-page-register-access = Quelles données avez-vous sur moi ?
-page-register-access-how = Selon le RGPD, elle doit vous le dire, en principe gratuitement.
-page-register-rectify = Corrigez une information
-page-register-rectify-how = Une nouvelle adresse, par exemple.
-page-register-erase = Supprimez ce dont vous n’avez plus besoin
-page-register-erase-how = Elle garde ce qu’exigent votre contrat et la loi, comme les factures.
-page-register-other = Refuser sa publicité, résilier un contrat, ou autre chose
-page-register-where = Où envoyer votre lettre ?
-page-register-where-how = Une seule adresse suffit. Cherchez « données personnelles » en bas de son site.
-page-register-guessed = Allod l’a deviné. Vérifiez avant d’écrire.
-page-register-nowhere = Allod ne le sait pas encore.
-page-register-confirm = Confirmer ou corriger
-page-register-say-where = Saisir une adresse
-page-register-not-mine = Ce n’est pas une de vos entreprises ?
-page-register-remove-how = Vos notes à son sujet disparaissent aussi. Elle ne revient sur votre liste que si vous l’y remettez.
-page-register-hide-how = Ses paiements comptent toujours. Elle ne revient sur votre liste que si vous annulez ce choix ou l’y remettez.
-page-register-remove = La retirer de votre liste
-page-register-add-title = Quelle entreprise a des informations sur vous ?
-page-register-add-name = Son nom
+page-register-write = Écrire une lettre
+page-register-other = Autre demande
+page-register-where = Contact
+page-register-where-how = Un seul suffit. Cherchez « confidentialité » sur son site.
+page-register-confirm = Vérifier l’adresse
+page-register-remove-how = Vos notes à son sujet sont aussi retirées. Elle n’en sait rien et garde vos données.
+page-register-hide-how = Ses paiements comptent toujours. Elle n’en sait rien et garde vos données.
+page-register-remove = Retirer de la liste
+page-register-add-name = Nom de l’entreprise
 page-register-add-has = Quelles informations a-t-elle ?
-page-register-add-has-how = Une information par ligne. Si vous ne savez pas, laissez vide et demandez-le-lui.
+page-register-add-has-how = Une information par ligne
 page-register-add-web = Un formulaire sur son site
-page-register-add-do = L’ajouter
-page-register-new = Une nouvelle entreprise vous connaît : { $name }
-page-register-news = { $count ->
-    [one] Une nouvelle entreprise vous connaît
-   *[other] { $count } nouvelles entreprises vous connaissent
- }
-page-having-title = { $count ->
-    [one] Une entreprise a
-   *[other] { $count } entreprises ont
- } { $thing }
-page-having-maybe-title = { $count ->
-    [0] Allod ne connaît aucune entreprise qui ait
-    [one] Une entreprise a peut-être
-   *[other] { $count } entreprises ont peut-être
- } { $thing }
+page-register-add-do = Ajouter une entreprise
+page-having-title = Qui a { $thing }
 page-having-may = { $count ->
     [one] 1 entreprise l’a peut-être
    *[other] { $count } entreprises l’ont peut-être
  }
-page-having-see = Voir toutes les entreprises qui l’ont ou l’ont peut-être
-page-having-other = Qui a quoi
-page-having-others = En dehors des entreprises, vous prêtez cette information à { $names }.
 page-having-sure = C’est certain
 page-having-maybe = C’est possible
-page-having-maybe-how = Rien ne le prouve. Ouvrez une entreprise pour dire oui ou non, ou pour le lui demander.
-page-find-title = Quelles entreprises ont vos données ?
-page-find-lead = Vos e-mails et vos paiements peuvent le révéler. Allod les parcourt, et rien ne quitte cet ordinateur.
+page-find-title = Trouver vos entreprises
 page-find-mail = Vos e-mails, dans un fichier
-page-find-only = Allod ne lit que les en-têtes, comme l’expéditeur, la date et l’objet. Jamais le message lui-même.
+page-find-only = Allod ne lit que les en-têtes, comme l’expéditeur et l’objet. Rien ne quitte cet ordinateur.
 page-find-how = Comment obtenir ce fichier
-page-find-payments = Allod cherche aussi dans { $count ->
-    [one] le paiement qui est
-   *[other] les { $count } paiements qui sont
- } déjà ici.
-page-find-no-payments = Importer aussi un relevé bancaire
+page-find-payments = { $count ->
+    [one] { $count } déjà importé
+   *[other] { $count } déjà importés
+ }
 page-find-do = Les trouver
 page-find-by-name = En chercher une par son nom
 page-find-no-mail = Allod n’a trouvé aucun e-mail dans ce fichier. Rien n’a changé.
-page-found-see = Voir quelles entreprises vous connaissent
 page-found-companies = { $count ->
-    [0] Allod n’a encore trouvé aucune entreprise
-    [one] Une entreprise vous connaît
-   *[other] { $count } entreprises vous connaissent
+    [0] Aucune entreprise trouvée
+    [one] Une entreprise trouvée
+   *[other] { $count } entreprises trouvées
  }
-page-found-companies-lead = Vos e-mails et vos paiements le montrent. Aucune entreprise ne sait que vous avez cherché.
-page-found-paid = Trouvées dans vos paiements
-page-found-writing = Probables : trouvées seulement dans vos e-mails
+page-found-paid = Dans vos paiements
+page-found-writing = Seulement dans vos e-mails
 page-found-untick = Décochez ce qui n’est pas une entreprise.
-page-found-keep = Garder ces entreprises
+page-found-keep = Garder les cochées
 page-found-keep-none = N’en garder aucune
-page-found-kept = { $count ->
-    [0] Vous n’en avez gardé aucune.
-    [one] Vous en avez gardé une.
-   *[other] Vous en avez gardé { $count }.
+page-found-people = { $count ->
+    [one] Une personne écartée
+   *[other] { $count } personnes écartées
  }
-page-found-people = Pas une entreprise : { $count } { $count ->
-    [one] personne
-   *[other] personnes
- }
-page-found-people-why = Ces e-mails ressemblent à ceux de particuliers : Allod les laisse de côté.
-page-found-people-add = Il y a une entreprise parmi ces noms
-page-directory-search = Chercher dans la liste publique des entreprises
-page-directory-known = <b>sur votre liste</b>
-page-directory-unknown = pas sur votre liste
-page-directory-none = L’association datenanfragen.de tient une liste libre des adresses où écrire aux entreprises. Allod la télécharge en entier : personne ne sait qui vous cherchez.
-page-directory-fetch = Télécharger la liste
-page-directory-newest = Télécharger la plus récente
-page-directory-country = Allod ne propose que des adresses valables pour ce pays.
-page-directory-cnil = Cette liste compte peu d’entreprises françaises. La CNIL publie où écrire à chaque organisme doté d’un délégué à la protection des données. Allod télécharge le tout sur data.gouv.fr, soit environ 30 Mo.
-page-directory-cnil-fetch = Télécharger la liste de la CNIL
-page-directory-cnil-newest = Mettre à jour la liste de la CNIL
-page-directory-lost = La liste publique des entreprises n’est plus là
-page-directory-lost-why = Une sauvegarde ne contient pas la liste publique. Les adresses que vous avez confirmées sont toujours là. Celles qu’Allod avait devinées reviendront quand vous téléchargerez de nouveau la liste.
-page-directory-by-hand = Elle n’y est pas ? Ajoutez-la à la main
+page-directory-search = Chercher dans la liste publique
+page-directory-known = Sur votre liste
+page-directory-newest = Mettre à jour
+page-directory-country = (pour proposer les bonnes adresses)
+page-directory-cnil = Organismes français. Environ 30 Mo, depuis data.gouv.fr
+page-directory-lost = Absente de la sauvegarde : à télécharger de nouveau
+page-directory-by-hand = Ajouter à la main
 page-register-peer = { $name } (reliée par Allod)
-page-register-writes-most = Qui vous écrit le plus
-page-register-ads = { $count } de ses e-mails ressemblent à de la publicité.
-page-register-stop-ads = Lui demander d’arrêter
-page-register-unused = Celles dont vous ne vous servez peut-être plus
-page-register-unpaid-since = Vos relevés ne montrent aucun paiement depuis { $month }.
-page-register-silent-since = Elle ne vous a pas écrit depuis { $month }.
-page-register-ask-to-delete = Lui demander de supprimer vos données
-page-register-more = { $count } de plus
-page-register-contracts = Contrats
-page-register-others = Autres
+page-register-writes-most = Vous envoient de la publicité
+page-register-ads = { $count } e-mails ressemblent à de la publicité
+page-register-unused = Peut-être plus utilisées
+page-register-unpaid-since = Aucun paiement depuis { $month }
+page-register-silent-since = Aucun e-mail depuis { $month }
 page-register-shops = { $count ->
     [one] Un commerce
    *[other] { $count } commerces
  } où vous n’avez payé que par carte
-page-register-shops-why = Payer par carte en caisse ne révèle ni votre compte bancaire ni votre adresse.
-page-register-one-shop = { $name } ne semble pas avoir d’informations sur vous
-page-register-shop-lead = Vous n’y avez payé que par carte. En caisse, cela ne révèle ni votre compte bancaire ni votre adresse.
-page-register-debit = Elle fait des prélèvements sur votre compte.
-page-register-salary = Elle verse votre salaire sur votre compte.
-page-register-unproven-by-bank = Elle l’a peut-être. Vos paiements ne le prouvent pas.
-page-register-former = C’est l’information de l’époque. Vous l’avez changée depuis.
+page-register-shop-lead = Rien de connu. Vous n’y avez payé que par carte.
+page-register-debit = Elle fait des prélèvements
+page-register-salary = Elle verse votre salaire
+page-register-former = Modifié depuis
 page-register-country = Le pays où vous vivez
 page-register-country-why = La liste publique n’a d’adresse que pour certains pays, et Allod ne connaît pas le vôtre.
 page-register-country-link = Indiquer votre pays
@@ -342,36 +252,22 @@ page-having-earlier = { $count ->
     [one] 1 entreprise en a peut-être une ancienne version
    *[other] { $count } entreprises en ont peut-être une ancienne version
  }
-page-guess-check = Allod n’a aucune certitude. Vérifiez sur une facture ou sur le site de l’entreprise { $name } avant de choisir une adresse. D’ici là, Allod n’écrit aucune lettre contenant vos informations.
-page-guess-claims = <b>Plusieurs expéditeurs signent { $name } :</b> { $senders }. N’importe qui peut utiliser ce nom : Allod n’en préfère aucun.
-page-guess-listed = Une supposition, d’après « { $name } » dans la liste publique.
-page-guess-mail = Une supposition, d’après vos e-mails.
-page-guess-do = J’ai vérifié : écrire à cette adresse
-page-guess-done = Vos lettres iront à l’adresse que vous avez choisie.
-page-guess-none = Vous n’avez choisi aucune adresse : rien n’a changé.
+page-guess-check = Vérifiez sur une facture ou sur son site avant de choisir.
+page-guess-claims = <b>Plusieurs expéditeurs utilisent le nom { $name } :</b> { $senders }.
+page-guess-listed = D’après la liste publique : { $name }
+page-guess-mail = D’après vos e-mails
 page-which-title = De quelle entreprise « { $name } » s’agit-il ?
-page-which-lead = En se reliant à vous, n’importe qui peut prendre le nom d’une entreprise. Allod ne prend donc pas l’une pour l’autre.
-page-same-namesake = Une autre entrée s’appelle aussi { $name }. Une relation choisit elle-même son nom : Allod les garde séparées.
-page-same-see-other = Voir l’autre
-page-same-they-are = C’est la même entreprise
-page-same-twice = En double sur votre liste ?
-page-same-one = Une seule entreprise, d’après vous
-page-same-parts = Vous avez réuni { $names }.
+page-which-lead = N’importe qui peut prendre le nom d’une entreprise.
+page-same-namesake = Une autre entrée s’appelle aussi { $name }. N’importe qui peut prendre le nom d’une entreprise.
 page-same-link = La même que…
-page-same-part = Les séparer de nouveau
+page-same-part = Annuler la fusion
 page-same-apart = Les entrées sont de nouveau séparées.
 page-same-title = Avec quelle entreprise réunir { $name } ?
-page-same-lead = Vous verrez ce que cela change avant de décider.
-page-same-nobody = Allod ne trouve aucune autre entreprise.
-page-same-ask = Est-ce bien la même entreprise ?
-page-same-connected = Reliée par Allod le { $day }.
-page-same-was-connected = Reliée par Allod le { $day }. Cette relation a pris fin.
-page-same-typed = Vous l’avez ajoutée vous-même.
-page-same-senders = Elle écrit depuis { $senders }.
-page-same-follows = Si vous dites oui
-page-same-undo = Rien n’est prêté ni envoyé maintenant. Vous pourrez les séparer sur la page de l’entreprise.
-page-same-do = Oui, c’est la même
-page-same-not = Non, les garder séparées
+page-same-connected = Reliée le { $day }
+page-same-was-connected = Reliée le { $day }, ne l’est plus
+page-same-typed = Ajoutée par vous
+page-same-do = Réunir
+page-same-not = Laisser séparées
 
 ## Newsletters.
 
@@ -388,9 +284,9 @@ unsubscribe-changed = Rien n’a été envoyé : un e-mail plus récent envoyé 
 unsubscribe-not-offered = Les e-mails envoyés par { $name } n’ont pas de bouton de désabonnement auquel Allod puisse se fier. Vous pouvez vous opposer à sa publicité par lettre.
 unsubscribe-next-object = Pour écrire cette lettre : allod rights request "{ $who }" object
 unsubscribe-since = Votre désabonnement chez { $sender } date du { $day }.
-unsubscribe-goes-on = { $name } vous écrit encore
+unsubscribe-goes-on = Vous écrit encore malgré votre désinscription
 unsubscribe-goes-on-why = Votre désabonnement chez { $sender } date du { $day }. Un e-mail qui ressemble à de la publicité est arrivé le { $last }.
-unsubscribe-object = M’opposer à sa publicité
+unsubscribe-object = Refuser la pub
 unsubscribe-notice = Une entreprise vous écrit encore après votre désabonnement.
 node-not-unsubscribed = { $host } n’a pas confirmé votre désabonnement : { $fault ->
     [status] il a refusé la demande.

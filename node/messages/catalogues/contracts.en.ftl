@@ -1,34 +1,55 @@
 ## Contracts
 
 contracts-place = Contracts
-contracts-renewing = Next to renew
-contracts-coming = Next payments
-contracts-frequent = Other regular payments
+contracts-one = Contract
+contracts-count = { $count ->
+        [one] 1 contract
+       *[other] { $count } contracts
+    }
+contracts-each-month = Each month
+contracts-a-month = a month
+contracts-a-year = a year
+contracts-rises = Price rises
+contracts-rise = +{ $amount } a year
+contracts-column-next = Next payment
+contracts-column-changes = Changes
+contracts-column-month = A month
+contracts-column-end = End
+contracts-price = Price
+contracts-before = Before { $day }
+contracts-ended = Ended
 contracts-cancelled = Cancelled
 contracts-by-price = { $amount } contract
-contracts-renews = Renews around <b>{ $day }</b>.
-contracts-next = Next payment around <b>{ $day }</b>.
-contracts-missed = A payment was expected on { $day }. It isn’t in the statements you’ve imported.
-contracts-switched = You’ve switched supplier. There may still be a final bill. Your new contract will appear here after a few payments.
+contracts-renews = Renewal
+contracts-next = Around { $day }
+contracts-missed = Was expected { $day }
+contracts-estimated = Estimated from your payments. Check each contract for its notice period.
+contracts-with-others = { $count ->
+        [one] With 1 more
+       *[other] With { $count } more
+    }
+contracts-compare = Compare offers
+contracts-see-choice = See your choice
+contracts-switched = Switched
+contracts-final-bill = A final bill may follow
+contracts-ends = { $sure ->
+        [1] Ends { $day }
+       *[other] Ends around { $day }
+    }
+contracts-notice-given = Notice given on { $day }
+contracts-charged-after = Charged { $amount } on { $day }, after you cancelled
 contracts-switched-short = switched
-contracts-yearly = About { $amount } a year.
-contracts-name = A name for this contract
-contracts-name-hint = For example, “Car” or “Sam’s phone”. Only you see it. Leave it blank to reset it.
+contracts-name-hint = such as “Car”; only you see it
 contracts-named = This contract is now called { $name }.
 
 ## A company’s page
 
-company-page-see = More about { $name }
 company-page-has = What it has
-company-page-sent = Your letters and requests
-company-page-offers = Offers
-company-page-asked = You asked it for a quote.
+company-page-income = See what it paid you
+company-page-paid = Paid
+company-page-asked = Quote requested
 company-page-offered = { $count ->
-        [one] You have one offer from it
-       *[other] You have { $count } offers from it
-    }.
-company-page-chosen = You chose its offer.
-company-page-unconfirmed = { $count ->
-        [one] One document uses this name, but its sender isn’t confirmed
-       *[other] { $count } documents use this name, but their senders aren’t confirmed
-    }
+    [one] One offer
+   *[other] { $count } offers
+ }
+company-page-chosen = You chose its offer

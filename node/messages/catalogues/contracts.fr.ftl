@@ -1,34 +1,55 @@
 ## Contracts
 
 contracts-place = Contrats
-contracts-renewing = Prochains renouvellements
-contracts-coming = Prochains paiements
-contracts-frequent = Autres paiements réguliers
-contracts-cancelled = Résiliés
+contracts-one = Contrat
+contracts-count = { $count ->
+        [one] 1 contrat
+       *[other] { $count } contrats
+    }
+contracts-each-month = Chaque mois
+contracts-a-month = par mois
+contracts-a-year = par an
+contracts-rises = Hausses de prix
+contracts-rise = +{ $amount } par an
+contracts-column-next = Prochain paiement
+contracts-column-changes = Évolution
+contracts-column-month = Par mois
+contracts-column-end = Fin
+contracts-price = Prix
+contracts-before = Avant le { $day }
+contracts-ended = Terminés
+contracts-cancelled = Résilié
 contracts-by-price = Contrat à { $amount }
-contracts-renews = Se renouvelle vers le <b>{ $day }</b>.
-contracts-next = Prochain paiement vers le <b>{ $day }</b>.
-contracts-missed = Un paiement était attendu le { $day }. Il ne figure pas dans les relevés importés.
-contracts-switched = Vous avez changé de fournisseur. Il reste peut-être une dernière facture. Le nouveau contrat apparaîtra ici après quelques paiements.
+contracts-renews = Renouvellement
+contracts-next = Vers le { $day }
+contracts-missed = Était attendu le { $day }
+contracts-estimated = Estimé d’après vos paiements. Vérifiez le préavis dans chaque contrat.
+contracts-with-others = { $count ->
+        [one] Avec 1 autre
+       *[other] Avec { $count } autres
+    }
+contracts-compare = Comparer
+contracts-see-choice = Voir votre choix
+contracts-switched = Remplacé
+contracts-final-bill = Une dernière facture peut suivre
+contracts-ends = { $sure ->
+        [1] Fin le { $day }
+       *[other] Fin vers le { $day }
+    }
+contracts-notice-given = Résiliation du { $day }
+contracts-charged-after = A prélevé { $amount } le { $day }, après votre résiliation
 contracts-switched-short = remplacé
-contracts-yearly = Environ { $amount } par an.
-contracts-name = Un nom pour ce contrat
-contracts-name-hint = Par exemple « Voiture » ou « Portable de Léa ». Personne d’autre ne le voit. Laissez vide pour rétablir le nom d’origine.
+contracts-name-hint = par exemple « Voiture » ; visible par vous seulement
 contracts-named = Ce contrat s’appelle désormais { $name }.
 
 ## A company’s page
 
-company-page-see = Voir la page de { $name }
 company-page-has = Ce qu’elle sait de vous
-company-page-sent = Vos lettres et demandes
-company-page-offers = Offres
-company-page-asked = Vous lui avez demandé un devis.
+company-page-income = Voir ce qu’elle vous a versé
+company-page-paid = Payé
+company-page-asked = Devis demandé
 company-page-offered = { $count ->
-        [one] Vous avez une offre de sa part
-       *[other] Vous avez { $count } offres de sa part
-    }.
-company-page-chosen = Vous avez choisi son offre.
-company-page-unconfirmed = { $count ->
-        [one] Un document porte ce nom, mais son expéditeur n’est pas confirmé
-       *[other] { $count } documents portent ce nom, sans expéditeur confirmé
-    }
+    [one] Une offre
+   *[other] { $count } offres
+ }
+company-page-chosen = Vous avez choisi son offre

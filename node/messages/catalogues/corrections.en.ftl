@@ -33,8 +33,6 @@ corrections-id = Id
 corrections-day = Made on
 corrections-what = Correction
 corrections-category = Category
-corrections-guess = { $category } (a guess)
-corrections-guess-mark = a guess
 corrections-own = My own account
 
 ## Help.
@@ -53,60 +51,32 @@ help-companies-undo-id = Its id, as shown by allod companies corrections
 
 ## The page.
 
-corrections-link = Correct
+corrections-change = Change category
 corrections-choose = Choose a category
-corrections-category-of = Category for all payments to { $name }
 corrections-no-contract = Not a contract
 corrections-is-contract = This is a contract
-corrections-undo = Undo
-corrections-unchanged = You didn’t choose anything new, so nothing has changed.
+corrections-unchanged = Nothing was changed.
 corrections-title = Your corrections
-corrections-lead = These override Allod’s guesses, including in files you import later.
-corrections-back = Back
-corrections-one-title = Correct { $name }
-corrections-one-lead = Your changes apply to past and future payments, emails and letters. You can undo them.
-corrections-more = Rename it, or correct something else
-corrections-name = Name
-corrections-rename = Rename
-corrections-contract = Contract
-corrections-contract-guessed = Allod thinks this is a contract.
-corrections-contract-said = You said this is a contract.
-corrections-contract-none = Allod doesn’t count this as a contract.
-corrections-company = Company
-corrections-not-listed = It isn’t on your list of companies.
+corrections-one-lead = Applies to past and future payments. You can undo it.
+corrections-not-listed = Not on your list
 corrections-is-company = Add to your list
-corrections-payee = Paid to
-corrections-payer = Paid by
-corrections-payment-category = Category for this payment
-corrections-credit = Type of incoming payment
 corrections-refund = Refund: { $category }
 corrections-refund-of = A refund for
 corrections-from-own = From my own account
 corrections-for-all = Save for all its payments
 corrections-for-one = Only for this payment
-corrections-unknown-title = { $count ->
-    [one] What do you pay this payee for?
-   *[other] What do you pay these { $count } payees for?
+corrections-unknown-title = Missing categories
+corrections-unknown-share = { $count } { $count ->
+    [one] payee
+   *[other] payees
+ }{ $share ->
+    [0] {""}
+   *[other] , { $share }% of your spending
  }
-corrections-unknown-share = { $share ->
-    [0] Allod has no category for { $count ->
-        [one] it
-       *[other] them
-     }.
-   *[other] Allod has no category for { $count ->
-        [one] it, and it makes up
-       *[other] them, and they make up
-     } { $share }% of your spending.
- }
-corrections-unknown-do = Choose categories
-corrections-unknown-lead = Your choices also apply to future payments. Skip any you’re not sure about.
-corrections-unknown-paid = { $count ->
-    [one] One payment of { $amount }, on { $day }
-   *[other] { $count } payments, { $amount } in total, the latest on { $day }
- }
+corrections-unknown-lead = Also applies to future payments.
 corrections-unknown-leave = Skip and don’t ask again
 corrections-unknown-saved = { $count ->
     [one] Your choice is saved.
    *[other] Your { $count } choices are saved.
  }
-corrections-unknown-none = Allod has no questions about your payees
+corrections-unknown-none = Nothing to sort.

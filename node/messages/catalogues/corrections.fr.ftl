@@ -33,8 +33,6 @@ corrections-id = Identifiant
 corrections-day = Faite le
 corrections-what = Correction
 corrections-category = Catégorie
-corrections-guess = { $category } (supposition)
-corrections-guess-mark = supposition
 corrections-own = Un compte à moi
 
 ## Aide.
@@ -53,60 +51,32 @@ help-companies-undo-id = Son identifiant, tel que l’affiche allod companies co
 
 ## La page.
 
-corrections-link = Corriger
+corrections-change = Changer de catégorie
 corrections-choose = Choisir une catégorie
-corrections-category-of = Catégorie de tous les paiements à { $name }
 corrections-no-contract = Pas un contrat
 corrections-is-contract = C’est un contrat
-corrections-undo = Annuler
-corrections-unchanged = Vous n’avez rien choisi de nouveau, rien n’a donc changé.
+corrections-unchanged = Rien n’a été modifié.
 corrections-title = Vos corrections
-corrections-lead = Elles l’emportent sur les suppositions d’Allod, y compris dans les fichiers que vous importerez.
-corrections-back = Retour
-corrections-one-title = Corriger { $name }
-corrections-one-lead = Ce que vous dites ici vaut pour les paiements, e-mails et lettres passés et à venir. Vous pourrez l’annuler.
-corrections-more = Renommer, ou corriger autre chose
-corrections-name = Nom
-corrections-rename = Renommer
-corrections-contract = Contrat
-corrections-contract-guessed = Allod suppose que c’est un contrat.
-corrections-contract-said = Vous avez dit que c’est un contrat.
-corrections-contract-none = Allod ne le compte pas comme un contrat.
-corrections-company = Entreprise
-corrections-not-listed = Ce nom n’est pas sur votre liste d’entreprises.
+corrections-one-lead = Vaut pour les paiements passés et à venir. Vous pouvez annuler.
+corrections-not-listed = Hors de votre liste
 corrections-is-company = Le mettre sur votre liste
-corrections-payee = Payé à
-corrections-payer = Payé par
-corrections-payment-category = Catégorie de ce paiement
-corrections-credit = Nature de cette somme
 corrections-refund = Remboursement : { $category }
 corrections-refund-of = Un remboursement de
 corrections-from-own = Venu d’un compte à moi
 corrections-for-all = Enregistrer pour tous ses paiements
 corrections-for-one = Pour ce paiement seulement
-corrections-unknown-title = { $count ->
-    [one] Que payez-vous à ce bénéficiaire ?
-   *[other] Que payez-vous à ces { $count } bénéficiaires ?
+corrections-unknown-title = Catégories manquantes
+corrections-unknown-share = { $count } { $count ->
+    [one] bénéficiaire
+   *[other] bénéficiaires
+ }{ $share ->
+    [0] {""}
+   *[other] , { $share } % de vos dépenses
  }
-corrections-unknown-share = { $share ->
-    [0] Allod n’a pas de catégorie pour { $count ->
-        [one] lui
-       *[other] eux
-     }.
-   *[other] Allod n’a pas de catégorie pour { $count ->
-        [one] lui, et il représente
-       *[other] eux, et ils représentent
-     } { $share } % de vos dépenses.
- }
-corrections-unknown-do = Choisir les catégories
-corrections-unknown-lead = Vos choix valent aussi pour les prochains paiements. Passez ceux que vous ne reconnaissez pas.
-corrections-unknown-paid = { $count ->
-    [one] Un paiement de { $amount }, le { $day }
-   *[other] { $count } paiements, { $amount } en tout, le dernier le { $day }
- }
+corrections-unknown-lead = Vaut aussi pour les paiements à venir.
 corrections-unknown-leave = Passer et ne plus demander
 corrections-unknown-saved = { $count ->
     [one] Votre choix est enregistré.
    *[other] Vos { $count } choix sont enregistrés.
  }
-corrections-unknown-none = Allod n’a pas de question sur vos bénéficiaires
+corrections-unknown-none = Rien à classer.

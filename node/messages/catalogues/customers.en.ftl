@@ -41,23 +41,19 @@ customers-found = { $count ->
         [one] One customer matches “{ $words }”
        *[other] { $count } customers match “{ $words }”
     }
-customers-none-how = Put your code on the counter or in a letter. Anyone who scans it will appear here.
-customers-search = Name, number or city
-customers-purpose = Show values for this purpose
-customers-no-purpose = Don’t show values
-customers-show = Show
-customers-name-a-purpose = Names, customer numbers and your own records were searched. To search what customers lend, choose what you need it for.
+customers-none-how = Anyone who scans your code appears here.
+customers-purpose = Show details lent for
+customers-name-a-purpose = No match in names, numbers or your records. Choose a purpose to search lent details too.
 customers-whole-words = Lent details only match on whole words: “Lyon”, but not “Ly”.
-customers-counted = Marked details are lent to you. Showing them counts as one use, and each of these customers is told.
-customers-uncounted = No lent values are shown, so nothing counts as a use.
+customers-counted = Showing counts as a use, and each customer is told.
 customers-quoted = “{ $name }”
-customers-quoted-means = A name in quotation marks is what a customer calls themselves. Nobody has checked it.
-customers-self-named = name they gave
 customers-number = No. { $number }
 customers-closed = no longer connected
-customers-frozen = nothing can be shared at the moment
+customers-frozen = Blocked
+customers-search-records = Search your own records
+customers-disconnected = Disconnected
+customers-on-pause = Paused since restore
 customers-paused = paused since your restore
-customers-nothing = nothing lent
 customers-more = others
 
 customers-did-joined = connected with you
@@ -68,47 +64,31 @@ customers-did-removed = removed their { $things }
 customers-did-took-back = took back their { $things }
 customers-did-left = is no longer connected
 customers-deeds = Customer activity
-customers-deeds-kept = The last 200 updates. Similar updates from the same customer may be shown as one.
-customers-deeds-more = See earlier activity
+customers-deeds-kept = The last 200 updates
 
-customers-today = { $count ->
-        [0] Nothing needs your attention.
-        [one] One item needs your attention.
-       *[other] { $count } items need your attention.
-    }
-customers-welcome = Welcome, { $name }. Now let your customers connect.
-customers-welcome-lead = They lend you what you need and keep it up to date. Leave this computer on so they can reach it.
+customers-welcome-lead = Leave this computer on, so that customers can reach it.
 customers-way-code = Create your counter code
-customers-way-code-how = Print it for the counter or a letter. Anyone who scans it is connected and asked for what you need.
+customers-way-code-how = Customers scan it to lend you their details.
 customers-way-list = Import your customer list
-customers-way-list-how = It stays on this computer. Each row is linked to the customer you give its number to.
-customers-counts = { $count ->
-        [one] One customer is connected.
-       *[other] { $count } customers are connected.
-    } { $lending ->
-        [0] No one is lending you anything.
-        [one] One is lending you details.
-       *[other] { $lending } are lending you details.
-    }
+customers-way-list-how = It stays on this computer.
 customers-see = See your customers
-customers-unreachable = Only this computer can reach your Allod, so customers can’t connect from anywhere else. Check its network settings.
-customers-request = { $who } is waiting for your reply
-customers-request-due = A request about their data. Reply by { $day }.
-customers-request-late = A request about their data. Your reply was due on { $day }.
+customers-unreachable = Customers can’t connect: only this computer can reach your Allod.
+customers-request-due = Request about their data, due { $day }
 customers-request-notice = A customer is waiting for your reply
 customers-request-new = A customer has sent a request about their data
 customers-request-new-how = You can see the deadline for replying on the Today page.
 customers-requests-all = See all { $count } requests
+customers-today-others = { $count } more will appear as you deal with these.
+customers-today-requests = Open requests
+customers-today-lending = Lending you details
 customers-propose = { $count ->
-        [one] One customer has proposed
-       *[other] { $count } customers have proposed
-    } terms
-customers-propose-how = Read them and say whether you accept them.
+    [one] One customer proposed terms
+   *[other] { $count } customers proposed terms
+}
 customers-held = { $count ->
-        [one] One customer is waiting
-       *[other] { $count } customers are waiting
-    } to hear that you’ve removed their data
-customers-held-why = Allod has removed its own copy and has been waiting { $since } for: { $systems }. If this continues, ask whoever looks after your systems.
+    [one] Deletion for one customer unconfirmed { $since }
+   *[other] Deletion for { $count } customers unconfirmed { $since }
+}
 customers-held-notice = One of your systems hasn’t confirmed that it removed what was taken back
 customers-held-notice-why = Until it does, customers won’t be told that their data has been removed.
 
@@ -131,32 +111,19 @@ downloads-column-file = File
 downloads-forgotten = Noted. That file is no longer listed.
 downloads-forgotten-partly = Noted. Some customers can’t be reached right now, so that file may be listed again later. If it is, confirm again that it’s gone.
 downloads-form = Download for a spreadsheet
-downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it will see that you downloaded their data. If any of them takes it back, you must delete the file. The Today page will show you which one.
+downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it is told. If one takes their details back, you must delete the file.
 downloads-zeros = If you open the file with a double-click, a spreadsheet drops the first 0 of a postcode and the + of a phone number. Import it instead, with those columns as text.
-downloads-form-names = The file contains names and customer numbers, but no lent values. To include values, choose a purpose above. If you erase one of these customers, the Today page will show you which file to delete.
+downloads-form-names = It has names and numbers, but no lent details. If you erase one of these customers, you must delete the file.
 downloads-form-do = { $count ->
         [one] Download this customer (CSV)
        *[other] Download these { $count } customers (CSV)
     }
-downloads-title = { $due ->
-        [0] { $count ->
-            [0] No downloads to keep track of
-            [one] You can keep your download
-           *[other] You can keep your { $count } downloads
-        }
-        [one] Delete one file
-       *[other] Delete { $due } files
-    }
-downloads-lead = Allod can’t change a file you’ve downloaded. It tells you here and on the Today page when you need to delete one.
-downloads-holds = { $count ->
-        [one] One customer
-       *[other] { $count } customers
-    }, on { $day }.
-downloads-no-values = No lent values.
-downloads-due = Delete it.
-downloads-delete = Delete the file { $file }
-downloads-why = You downloaded it on { $day }. It contains data about { $people } that you’re no longer allowed to keep. Delete any copies and printouts too.
-downloads-say-gone = I’ve removed the file
+downloads-lead = Files you download are listed here, so you know when to delete one.
+downloads-no-values = No lent details
+downloads-due = To delete
+downloads-keep = Can be kept
+downloads-why = Delete it and any copies: it has details of { $people }
+downloads-say-gone = I’ve removed it
 downloads-notice = Delete a file you downloaded
 downloads-notice-why = It contains customer data that you’re no longer allowed to keep.
 
@@ -179,11 +146,11 @@ ask-everybody-shards-missing = Customers on { $count ->
        *[other] shards
     } { $shards } may not have been asked, because there was no response.
     .try = run the same command again once all shards are up; anyone who already lends it or still has the request open won’t be asked twice
-page-shards-missing = Some customers can’t be shown right now, so they’re missing from the lists and counts here.
+page-shards-missing = Some customers are missing here
 page-shards-operator = If this continues, tell whoever runs your Allod that { $count ->
         [0] the database isn’t responding.
-        [one] shard { $shards } isn’t responding.
-       *[other] shards { $shards } aren’t responding.
+        [one] group { $shards } isn’t responding.
+       *[other] groups { $shards } aren’t responding.
     }
 page-shards-incomplete = Some information can’t be shown right now
 page-shards-away = This can’t be shown right now
@@ -193,10 +160,10 @@ page-shards-groups = Customer groups
 page-shards-group = Group { $shard }
 page-shards-records = Your customers are kept in several groups, and each group has its own records. These are the records for group { $shard }.
 page-shards-import = Anything you import here is kept with customer group { $shard }, and can only be linked to customers in that group. For another group, import it on that group’s computer.
-page-shards-asks = This only shows what customers in group { $shard } are asking for. The Today page counts all groups.
+page-shards-asks = Only group { $shard } is listed here.
 page-shards-copy = This only covers group { $shard } of your customers. Every other group has its own, on that group’s computer.
 page-shards-request = This customer is in group { $shard }, and Allod has only checked that group’s records. If you imported records about them into another group, you’ll need to deal with those yourself.
 page-shards-not-asked = Some customers weren’t asked this time. To include them, ask again when all customers can be shown.
 page-shards-leak-title = Some customers haven’t been told yet
-page-shards-leak-again = They can’t be reached right now, and Allod won’t try again automatically. Keep this screen open and send the report again. Anyone who still has it open won’t get it twice.
+page-shards-leak-again = Allod won’t try again by itself. Keep this screen open and send it again.
 page-shards-leak-do = Send it again

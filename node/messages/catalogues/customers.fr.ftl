@@ -41,23 +41,19 @@ customers-found = { $count ->
         [one] Un client avec « { $words } »
        *[other] { $count } clients avec « { $words } »
     }
-customers-none-how = Posez votre code sur le comptoir ou mettez-le dans un courrier. Toute personne qui le scanne apparaît ici.
-customers-search = Nom, numéro ou ville
-customers-purpose = Voir ce qui est prêté pour
-customers-no-purpose = Ne montrer aucune valeur
-customers-show = Afficher
-customers-name-a-purpose = Les noms, les numéros de client et vos fiches ont été parcourus. Pour chercher dans ce qui est prêté, choisissez pour quoi vous en avez besoin.
+customers-none-how = Toute personne qui scanne votre code apparaît ici.
+customers-purpose = Afficher ce qui est prêté pour
+customers-name-a-purpose = Rien dans les noms, les numéros ni vos fiches. Choisissez un usage pour chercher aussi dans ce qui est prêté.
 customers-whole-words = Dans ce qui est prêté, seuls les mots entiers sont trouvés : « Lyon », mais pas « Ly ».
-customers-counted = Ce qui est surligné vous est prêté. L’afficher compte comme une utilisation, et chacun de ces clients en est informé.
-customers-uncounted = Aucune valeur prêtée n’est affichée : rien ne compte comme une utilisation.
+customers-counted = Afficher compte comme une utilisation, et chaque client le saura.
 customers-quoted = « { $name } »
-customers-quoted-means = Un nom entre guillemets est celui que le client se donne. Personne ne l’a vérifié.
-customers-self-named = se présente sous ce nom
 customers-number = n° { $number }
 customers-closed = n’a plus de lien avec vous
-customers-frozen = rien ne peut être partagé pour le moment
+customers-frozen = Bloqué
+customers-search-records = Chercher dans vos fiches
+customers-disconnected = Plus relié
+customers-on-pause = En pause (restauration)
 customers-paused = en pause depuis votre restauration
-customers-nothing = ne prête rien
 customers-more = d’autres
 
 customers-did-joined = a rejoint vos clients
@@ -68,48 +64,31 @@ customers-did-removed = a retiré : { $things }
 customers-did-took-back = a repris : { $things }
 customers-did-left = n’a plus de lien avec vous
 customers-deeds = Activité des clients
-customers-deeds-kept = Les 200 derniers événements. Plusieurs événements semblables d’un même client peuvent tenir en une ligne.
-customers-deeds-more = Voir les précédents
+customers-deeds-kept = Les 200 dernières nouvelles
 
-customers-today = { $count ->
-        [0] Rien ne demande votre attention.
-        [one] Un point demande votre attention.
-       *[other] { $count } points demandent votre attention.
-    }
-customers-welcome = Bienvenue, { $name }. Reliez vos premiers clients.
-customers-welcome-lead = Ils vous prêtent ce dont vous avez besoin et le tiennent à jour. Laissez cet ordinateur allumé pour qu’ils puissent le joindre.
+customers-welcome-lead = Laissez cet ordinateur allumé pour que vos clients puissent le joindre.
 customers-way-code = Créer le code du comptoir
-customers-way-code-how = Imprimez-le pour le comptoir ou un courrier. Toute personne qui le scanne se relie à vous et reçoit votre demande d’informations.
+customers-way-code-how = Vos clients le scannent pour vous prêter leurs informations.
 customers-way-list = Importer votre fichier clients
-customers-way-list-how = Il reste sur cet ordinateur. Chaque ligne est rattachée au client à qui vous donnez son numéro.
-customers-counts = { $count ->
-        [0] Aucun client n’est relié.
-        [one] Un client est relié.
-       *[other] { $count } clients sont reliés.
-    } { $lending ->
-        [0] Personne ne vous prête rien.
-        [one] Un client vous prête quelque chose.
-       *[other] { $lending } vous prêtent quelque chose.
-    }
+customers-way-list-how = Il reste sur cet ordinateur.
 customers-see = Voir vos clients
-customers-unreachable = Seul cet ordinateur peut joindre votre Allod : aucun client ne peut se relier depuis un autre appareil. Vérifiez son réseau.
-customers-request = { $who } attend votre réponse
-customers-request-due = Une demande sur ses données. Répondez d’ici le { $day }.
-customers-request-late = Une demande sur ses données. Il fallait répondre au plus tard le { $day }.
+customers-unreachable = Vos clients ne peuvent pas se relier : seul cet ordinateur peut joindre votre Allod.
+customers-request-due = Demande sur ses données, à traiter d’ici le { $day }
 customers-request-notice = Un client attend votre réponse
 customers-request-new = Un client a envoyé une demande sur ses données
 customers-request-new-how = La page Aujourd’hui indique votre délai de réponse.
 customers-requests-all = Voir les { $count } demandes
+customers-today-others = { $count } de plus à suivre, une fois ceux-ci traités.
+customers-today-requests = Demandes en attente
+customers-today-lending = Vous prêtent des informations
 customers-propose = { $count ->
-        [one] Un client vous propose
-       *[other] { $count } clients vous proposent
-    } des conditions
-customers-propose-how = Lisez-les, et dites si vous les acceptez.
+    [one] Un client propose ses conditions
+   *[other] { $count } clients proposent leurs conditions
+}
 customers-held = { $count ->
-        [one] Un client attend
-       *[other] { $count } clients attendent
-    } que vous confirmiez la suppression d’une copie
-customers-held-why = Allod n’a plus sa propre copie et attend { $since } la confirmation de : { $systems }. Si cela dure, prévenez la personne qui s’occupe de vos logiciels.
+    [one] Suppression non confirmée pour un client { $since }
+   *[other] Suppression non confirmée pour { $count } clients { $since }
+}
 customers-held-notice = Un de vos logiciels n’a pas confirmé une suppression
 customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confirmation qu’ils attendent.
 
@@ -132,32 +111,19 @@ downloads-column-file = Fichier
 downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
 downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
 downloads-form = Télécharger pour un tableur
-downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure verra que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
+downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client concerné le saura. Si l’un d’eux reprend ses informations, vous devrez supprimer le fichier.
 downloads-zeros = Si vous ouvrez le fichier d’un double clic, le tableur retire le premier 0 des codes postaux et le + des numéros de téléphone. Importez-le plutôt, avec ces colonnes au format texte.
-downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui indique le fichier à supprimer.
+downloads-form-names = Il contient les noms et les numéros, mais rien de prêté. Si vous effacez l’un de ces clients, vous devrez supprimer le fichier.
 downloads-form-do = { $count ->
         [one] Télécharger ce client (CSV)
        *[other] Télécharger ces { $count } clients (CSV)
     }
-downloads-title = { $due ->
-        [0] { $count ->
-            [0] Aucun téléchargement à suivre
-            [one] Votre téléchargement peut rester
-           *[other] Vos { $count } téléchargements peuvent rester
-        }
-        [one] Supprimez un fichier
-       *[other] Supprimez { $due } fichiers
-    }
-downloads-lead = Allod ne peut rien changer à un fichier téléchargé. Il vous dit ici, et sur la page Aujourd’hui, quand il faut en supprimer un.
-downloads-holds = { $count ->
-        [one] { $count } client
-       *[other] { $count } clients
-    }, le { $day }.
-downloads-no-values = Aucune valeur prêtée.
-downloads-due = Supprimez-le.
-downloads-delete = Supprimez le fichier { $file }
-downloads-why = Vous l’avez téléchargé le { $day }. Il contient des données que vous n’avez plus le droit de garder, concernant { $people }. Supprimez aussi ses copies et ses impressions.
-downloads-say-gone = Le fichier n’existe plus
+downloads-lead = Vos fichiers téléchargés apparaissent ici, pour savoir quand en supprimer un.
+downloads-no-values = Rien de prêté
+downloads-due = À supprimer
+downloads-keep = Peut être gardé
+downloads-why = À supprimer avec ses copies : contient des informations sur { $people }
+downloads-say-gone = Fichier détruit
 downloads-notice = Supprimez un fichier que vous avez téléchargé
 downloads-notice-why = Il contient des données client que vous n’avez plus le droit de garder.
 
@@ -180,11 +146,11 @@ ask-everybody-shards-missing = Les clients { $count ->
        *[other] des partitions
     } { $shards } n’ont peut-être pas reçu la demande, faute de réponse.
     .try = relancez la même commande quand toutes les partitions répondent ; ceux qui prêtent déjà ou ont encore la demande ne la recevront pas deux fois
-page-shards-missing = Certains clients ne peuvent pas être affichés pour l’instant. Ils manquent ici dans les listes et les totaux.
+page-shards-missing = Il manque des clients ici
 page-shards-operator = Si cela dure, dites à la personne qui s’occupe de votre Allod que { $count ->
         [0] la base de données ne répond pas.
-        [one] la partition { $shards } ne répond pas.
-       *[other] les partitions { $shards } ne répondent pas.
+        [one] le groupe { $shards } ne répond pas.
+       *[other] les groupes { $shards } ne répondent pas.
     }
 page-shards-incomplete = Tout ne peut pas être affiché pour l’instant
 page-shards-away = Impossible de l’afficher pour l’instant
@@ -194,10 +160,10 @@ page-shards-groups = Groupes de clients
 page-shards-group = Groupe { $shard }
 page-shards-records = Vos clients sont répartis en plusieurs groupes, qui ont chacun leurs fiches. Voici celles du groupe { $shard }.
 page-shards-import = Ce que vous importez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être rattaché qu’à eux. Pour un autre groupe, importez-le sur l’ordinateur de ce groupe.
-page-shards-asks = Vous ne voyez ici que ce que demandent les clients du groupe { $shard }. La page Aujourd’hui compte tous les groupes.
+page-shards-asks = Seul le groupe { $shard } figure ici.
 page-shards-copy = Ceci ne couvre que le groupe { $shard } de vos clients. Pour chaque autre groupe, faites de même sur son ordinateur.
 page-shards-request = Cette personne est dans le groupe { $shard }, et Allod n’a regardé que les fiches de ce groupe. Si vous avez importé des fiches sur elle dans un autre groupe, occupez-vous-en vous-même.
 page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour les inclure, refaites-la quand tous peuvent être affichés.
 page-shards-leak-title = Certains clients ne sont pas encore prévenus
-page-shards-leak-again = Ils sont injoignables pour l’instant, et Allod ne réessaie pas automatiquement. Gardez cet écran ouvert, et renvoyez le signalement. Ceux qui l’ont encore ouvert ne le recevront pas deux fois.
+page-shards-leak-again = Allod ne réessaiera pas de lui-même. Gardez cet écran ouvert et renvoyez le signalement.
 page-shards-leak-do = Le renvoyer

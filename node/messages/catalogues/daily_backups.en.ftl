@@ -33,21 +33,20 @@ doctor-backup-recent = the last one is from { $at }
 
 ## The page.
 
-backups-first-title = Keep a backup too
-backups-first-why = Without a backup, your 24 words can’t restore your data. Allod can save one every day.
-backups-first-which = Backup folder <span class="hint">Optional. Enter the full path. Ideally on another disk or a USB stick.</span>
-backups-first-failed = Choose another backup folder in Settings.
-backups-today-none = No backup has been made on this computer. If you lose it, your 24 words alone can’t restore your data.
-backups-today-old = Your last backup was { $day }. If you lose this computer, you’ll lose everything added since then.
-backups-today-link = Set up backups
-backups-page-offer = Allod can save a backup automatically every day and keep each one for up to { $days } days.
-backups-page-choose = Choose a folder
-backups-page-change = Choose another folder
-backups-page-which = Which folder? <span class="hint">Ideally on another disk or a USB stick. Any backups in a previous folder stay there.</span>
-backups-page-do = Back up there daily
+backups-first-why = Without a backup, your 24 words can’t restore your data.
+backups-today-none = No backup has been made on this computer. Your 24 words alone can’t restore your data.
+backups-today-old = Your last backup was { $day }.
+backups-page-offer = Allod saves a backup here every day it’s unlocked, and keeps each for up to { $days } days.
+backups-page-choose = Choose folder
+backups-page-which = Where should backups go?
+backups-page-do = Back up here
+backups-today-restored = Off since your data was restored
+backups-page-earlier = Backups in the previous folder stay there.
+backups-page-where = A USB stick or another disk is best.
+backups-page-title = Daily backups
 backups-page-stop = Stop daily backups
 backups-page-saved = Your first backup has been saved.
-backups-page-failing = Your daily backups aren’t being saved
+backups-page-failing = Not saved
 
 ## Help.
 

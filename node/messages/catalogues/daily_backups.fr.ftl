@@ -33,21 +33,20 @@ doctor-backup-recent = la dernière : { $at }
 
 ## The page.
 
-backups-first-title = Gardez aussi une sauvegarde
-backups-first-why = Sans sauvegarde, les 24 mots ne peuvent pas vous rendre vos données. Allod peut en faire une chaque jour.
-backups-first-which = Dossier de sauvegarde <span class="hint">Facultatif. Tapez son chemin complet. De préférence sur un autre disque ou une clé USB.</span>
-backups-first-failed = Choisissez un autre dossier de sauvegarde dans les réglages.
-backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. S’il est perdu, vos 24 mots seuls ne vous rendront pas vos données.
-backups-today-old = Dernière sauvegarde : { $day }. Si cet ordinateur est perdu, tout ce qui a suivi le sera aussi.
-backups-today-link = Mettre en place les sauvegardes
-backups-page-offer = Allod peut enregistrer automatiquement une sauvegarde par jour, et la garder jusqu’à { $days } jours.
-backups-page-choose = Choisir un dossier
-backups-page-change = Choisir un autre dossier
-backups-page-which = Quel dossier ? <span class="hint">De préférence sur un autre disque ou une clé USB. Les sauvegardes d’un ancien dossier y restent.</span>
-backups-page-do = Y sauvegarder chaque jour
+backups-first-why = Sans sauvegarde, vos 24 mots ne peuvent pas restaurer vos données.
+backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. Vos 24 mots seuls ne restaurent pas vos données.
+backups-today-old = Dernière sauvegarde : { $day }.
+backups-page-offer = Allod enregistre ici une sauvegarde chaque jour où il est déverrouillé, et garde chacune jusqu’à { $days } jours.
+backups-page-choose = Choisir le dossier
+backups-page-which = Où enregistrer les sauvegardes ?
+backups-page-do = Sauvegarder ici
+backups-today-restored = Arrêtées depuis la restauration de vos données
+backups-page-earlier = Celles de l’ancien dossier y restent.
+backups-page-where = Une clé USB ou un autre disque, de préférence.
+backups-page-title = Sauvegardes quotidiennes
 backups-page-stop = Arrêter les sauvegardes
 backups-page-saved = La première sauvegarde est enregistrée.
-backups-page-failing = Vos sauvegardes quotidiennes ne s’enregistrent plus
+backups-page-failing = Non enregistrées
 
 ## Help.
 

@@ -37,7 +37,10 @@ event-restore-signed = { $peer } says that { $id } will confirm its restore
 
 ## The page.
 
-page-domain-name = It calls itself “{ $name }”.
+page-domain-name = Calls itself “{ $name }”
+page-domain-line = { $site } no longer confirms who it is
+page-domain-verified = Verified site:
+page-domain-unverified = Not verified
 page-domain-lost = { $peer } can no longer be verified
 page-domain-notice = Nothing more will be lent to it unless you say yes.
 page-domain-again = Check again

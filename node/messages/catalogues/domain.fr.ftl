@@ -37,7 +37,10 @@ event-restore-signed = { $peer } annonce que le site { $id } confirmera sa resta
 
 ## The page.
 
-page-domain-name = Elle se présente comme « { $name } ».
+page-domain-name = Se présente comme « { $name } »
+page-domain-line = { $site } ne confirme plus son identité
+page-domain-verified = Site vérifié :
+page-domain-unverified = Non vérifié
 page-domain-lost = { $peer } ne prouve plus son identité
 page-domain-notice = Aucun nouveau prêt ne lui est fait sans votre accord.
 page-domain-again = Vérifier de nouveau

@@ -18,4 +18,4 @@ files-returned = { $count ->
 files-not-exported = The original files of your documents aren’t included. To include them: allod export --to all.zip
 files-zip-needs-file = A ZIP file can’t be shown on screen.
     .try = allod export --to all.zip
-page-files-export = Save it without your documents’ original files (JSON)
+page-files-export = Everything but original files (JSON)

@@ -18,4 +18,4 @@ files-returned = { $count ->
 files-not-exported = Les originaux de vos documents n’y sont pas. Pour les avoir aussi : allod export --to tout.zip
 files-zip-needs-file = Un fichier ZIP ne s’affiche pas à l’écran.
     .try = allod export --to tout.zip
-page-files-export = Enregistrer la même chose sans les originaux de vos documents (JSON)
+page-files-export = Tout sauf les fichiers d’origine (JSON)

@@ -131,16 +131,14 @@ systems-webhook-fails = failing: { $status ->
 systems-webhook-moved = { $name } is now notified at the address you entered.
 systems-webhook-overlap = For the next 24 hours, until { $until }, each webhook is also signed with the previous secret. Give your program the new one before then.
 systems-title = Webhooks
-systems-lead = Where Allod notifies your own programs that something has changed.
-systems-webhook-set = It has a webhook. Its address isn’t shown, because it may contain a secret.
-systems-webhook-none = It has no webhook.
 systems-webhook-failed = { $status ->
     [0] The last notification got no answer.
    *[other] The last notification was answered with status { $status }.
  } Allod keeps trying.
+systems-webhook-failing = Not reachable
 systems-webhook-move = Enter a new address
-systems-webhook-address = Address
-systems-webhook-address-how = It starts with https://. Notifications that are still waiting go there too.
+systems-webhook-address = Address, starting with https://
+systems-webhook-address-how = Waiting notifications go there too. It isn’t shown again, as it may hold a secret.
 systems-webhook-renew = Replace the secret
 systems-webhook-renew-how = For 24 hours, each webhook is signed with both the new secret and the previous one.
 gateway-label = Gateway

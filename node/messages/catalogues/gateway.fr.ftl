@@ -131,16 +131,14 @@ systems-webhook-fails = en échec : { $status ->
 systems-webhook-moved = { $name } reçoit désormais ses notifications à l’adresse saisie.
 systems-webhook-overlap = Pendant 24 heures ({ $until } au plus tard), chaque webhook est aussi signé avec l’ancien secret. Donnez le nouveau à votre logiciel d’ici là.
 systems-title = Webhooks
-systems-lead = Où Allod prévient vos logiciels que quelque chose a changé.
-systems-webhook-set = Ce logiciel a un webhook. Son adresse n’est pas affichée, car elle peut contenir un secret.
-systems-webhook-none = Ce logiciel n’a pas de webhook.
 systems-webhook-failed = { $status ->
     [0] La dernière notification est restée sans réponse.
    *[other] La dernière notification a reçu le statut { $status }.
  } Allod continue d’essayer.
+systems-webhook-failing = Injoignable
 systems-webhook-move = Saisir une nouvelle adresse
-systems-webhook-address = Adresse
-systems-webhook-address-how = Elle commence par https://. Les notifications en attente y seront aussi envoyées.
+systems-webhook-address = Adresse, commençant par https://
+systems-webhook-address-how = Les notifications en attente y partent aussi. Elle ne sera plus affichée, car elle peut contenir un secret.
 systems-webhook-renew = Remplacer le secret
 systems-webhook-renew-how = Pendant 24 heures, chaque webhook est signé avec le nouveau secret et avec l’ancien.
 gateway-label = Passerelle

@@ -44,33 +44,30 @@ import-skip-older-gift = came from a company; if it should count as yours, use a
 
 ## The page.
 
-page-gifts-gave = { $peer } gave you { $count ->
-        [one] one record
-       *[other] { $count } records
-    }: { $kind }
-page-gifts-billed = { $peer } sent you { $count ->
+page-gifts-gave = { $bills ->
+    [0] Sent { $count ->
+        [one] one entry
+       *[other] { $count } entries
+    } under “{ $kind }”
+   *[other] Sent you { $count ->
         [one] a bill
        *[other] { $count } bills
     }
-page-gifts-if-yes-bills = <b>If you say yes,</b> these and any future ones will count as your bills. That doesn’t pay them, or mean that you agree with them.
+ }
 page-gifts-notice = { $peer } gave you something
 page-gifts-apart = None of it counts as yours until you say yes.
-page-gifts-look = Review it
-page-gifts-question = Count the “{ $kind }” records from { $peer } as yours?
-page-gifts-is-accepted = The “{ $kind }” records from { $peer } count as yours
-page-gifts-is-refused = The “{ $kind }” records from { $peer } don’t count as yours
-page-gifts-came = { $count ->
-        [0] Nothing has arrived so far.
-        [one] One record has arrived. Allod can’t check that it’s accurate.
-       *[other] { $count } records have arrived. Allod can’t check that they’re accurate.
-    }
-page-gifts-all = What you received
-page-gifts-some = Some of them
-page-gifts-value = { $label }: { $value }
-page-gifts-if-yes = <b>If you say yes,</b> these and any future ones will be treated like your own records. Payments and readings will count towards your figures, and payees will be added to your list of companies.
-page-gifts-if-no = <b>If you say no,</b> they’ll be kept separate, but you can still read them. { $peer } will be told to stop sending them, unless they come with something else you haven’t refused.
-page-gifts-to-remove = To remove what you received, go to the company’s page.
-page-gifts-yes = Yes, count them as mine
-page-gifts-no = No, keep them separate
-page-gifts-accepted = What { $peer } gives you under “{ $kind }” now counts as yours.
-page-gifts-refused = What { $peer } gave you under “{ $kind }” will be kept separate.
+page-gifts-question = { $bills ->
+    [0] Accept “{ $kind }” entries from { $peer }?
+   *[other] Accept bills from { $peer }?
+ }
+page-gifts-is-accepted = Accepted
+page-gifts-is-refused = Kept separate
+page-gifts-came = { $count } received
+page-gifts-if-yes = { $bills ->
+    [0] These and future ones count as yours, in your figures and companies.
+   *[other] These and future ones join your bills. That doesn’t pay or approve them.
+}
+page-gifts-if-no = They stay separate. { $peer } is told to stop, unless they come with something you haven’t refused.
+page-gifts-yes = Accept
+page-gifts-accepted = What { $peer } sends under “{ $kind }” now counts as yours.
+page-gifts-refused = What { $peer } sent under “{ $kind }” will be kept separate.

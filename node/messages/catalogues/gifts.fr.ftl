@@ -44,33 +44,30 @@ import-skip-older-gift = vient d’une entreprise ; pour en tenir compte, utilis
 
 ## The page.
 
-page-gifts-gave = { $peer } vous a donné { $count ->
+page-gifts-gave = { $bills ->
+    [0] A envoyé { $count ->
         [one] une fiche
        *[other] { $count } fiches
-    } : { $kind }
-page-gifts-billed = { $peer } vous a envoyé { $count ->
+    } « { $kind } »
+   *[other] Vous a envoyé { $count ->
         [one] une facture
        *[other] { $count } factures
     }
-page-gifts-if-yes-bills = <b>Si vous dites oui,</b> ces factures et les suivantes comptent parmi les vôtres. Cela ne les paie pas, et ne veut pas dire que vous les acceptez.
+ }
 page-gifts-notice = { $peer } vous a donné quelque chose
 page-gifts-apart = Rien n’est pris en compte sans votre accord.
-page-gifts-look = Voir et décider
-page-gifts-question = Prendre en compte les fiches « { $kind } » données par { $peer } ?
-page-gifts-is-accepted = Les fiches « { $kind } » données par { $peer } sont prises en compte
-page-gifts-is-refused = Les fiches « { $kind } » données par { $peer } ne sont pas prises en compte
-page-gifts-came = { $count ->
-        [0] Rien n’est encore arrivé.
-        [one] Une fiche est arrivée. Allod ne peut pas vérifier qu’elle est exacte.
-       *[other] { $count } fiches sont arrivées. Allod ne peut pas vérifier qu’elles sont exactes.
-    }
-page-gifts-all = Ce que vous avez reçu
-page-gifts-some = En voici quelques-unes
-page-gifts-value = { $label } : { $value }
-page-gifts-if-yes = <b>Si vous dites oui,</b> ces fiches et les suivantes sont traitées comme les vôtres. Les paiements et les relevés entrent dans vos chiffres, et les bénéficiaires dans votre liste d’entreprises.
-page-gifts-if-no = <b>Si vous dites non,</b> elles restent à part, et vous pouvez toujours les lire. Allod dit à { $peer } d’arrêter, sauf si elles arrivent avec autre chose que vous n’avez pas refusé.
-page-gifts-to-remove = Pour les supprimer, allez sur la page de l’entreprise.
-page-gifts-yes = Oui, en tenir compte
-page-gifts-no = Non, les laisser à part
-page-gifts-accepted = Les fiches « { $kind } » données par { $peer } sont désormais prises en compte.
-page-gifts-refused = Les fiches « { $kind } » données par { $peer } restent à part.
+page-gifts-question = { $bills ->
+    [0] Accepter les fiches « { $kind } » de { $peer } ?
+   *[other] Accepter les factures de { $peer } ?
+ }
+page-gifts-is-accepted = Accepté
+page-gifts-is-refused = Gardé à part
+page-gifts-came = Reçu : { $count }
+page-gifts-if-yes = { $bills ->
+    [0] Ces envois et les suivants comptent dans vos chiffres et vos entreprises.
+   *[other] Celles-ci et les suivantes rejoignent vos factures, sans être payées ni approuvées.
+}
+page-gifts-if-no = Tout reste à part. { $peer } doit arrêter, sauf si l’envoi contient autre chose que vous n’avez pas refusé.
+page-gifts-yes = Accepter
+page-gifts-accepted = Ce que { $peer } envoie dans « { $kind } » compte désormais dans vos données.
+page-gifts-refused = Ce que { $peer } a envoyé dans « { $kind } » restera à part.

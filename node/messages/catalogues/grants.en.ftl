@@ -145,8 +145,8 @@ used-downloaded = { $count ->
         [one] downloaded as a file once
        *[other] downloaded as a file { $count } times
     }
-page-downloaded = { $peer } downloaded { $things } as a file, most recently on { $day }.
-page-downloaded-remains = It may still have the file after you take your details back. Its Allod will ask it to delete the file, but can’t delete the file itself.
+page-downloaded = Downloaded as a file: { $things }, last on { $day }
+page-downloaded-remains = Taking back asks { $peer } to delete the file. Allod can’t do that itself.
 page-happened-downloaded = { $peer } downloaded { $things } as a file.
 no-grants = You aren’t lending anything, and no one is lending you anything.
 no-use = No use has been reported.

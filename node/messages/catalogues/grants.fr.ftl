@@ -145,8 +145,8 @@ used-downloaded = { $count ->
         [one] téléchargé dans un fichier, une fois
        *[other] téléchargé dans un fichier, { $count } fois
     }
-page-downloaded = { $peer } a téléchargé { $things } dans un fichier, la dernière fois le { $day }.
-page-downloaded-remains = Un tel fichier peut subsister après une reprise. Son Allod lui demande alors de le supprimer, mais ne peut pas le faire à sa place.
+page-downloaded = Téléchargé dans un fichier : { $things }, en dernier le { $day }
+page-downloaded-remains = Reprendre demande à { $peer } de supprimer le fichier. Allod ne peut pas le faire à sa place.
 page-happened-downloaded = { $peer } a téléchargé { $things } dans un fichier.
 no-grants = Vous ne prêtez rien, et on ne vous prête rien.
 no-use = Aucune utilisation n’a été signalée.

@@ -34,22 +34,24 @@ query-nothing = No rows match.
 insights-none = There’s nothing to add up yet. To get statements, meter readings or health data as files: allod import --how
 insights-none-then = There’s nothing for these dates.
 insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It hasn’t found any yet.
-insights-empty = Import a file from your bank or electricity supplier to see where your money goes, what’s due to renew and which prices went up.
-insights-no-readings = There are no meter readings yet. You can download them from your supplier’s website.
-insights-each-reading = See individual readings ({ $kind })
+insights-empty = Import a bank statement to see where your money goes.
+insights-no-readings = Download your meter readings from your supplier’s website.
+insights-each-reading = All readings: { $kind }
 
 ## Spending
 
-insights-place = Insights
-insights-title = Your year in numbers
-insights-lead = Worked out on this computer from your own files, and from what you asked for or accepted. No one else sees it.
-insights-missing = Missing something?
+insights-place = Spending
+insights-energy = Energy
+insights-so-far = so far { $when }
+insights-in-currency = In { $unit }
+insights-without-currency = Without a currency
+insights-left-over = { $count ->
+        [one] One entry is
+       *[other] { $count } entries are
+    } left out: there are too many meters, units or currencies.
 insights-as-table = Show as a table
 insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
-insights-spent = You spent { $amount } { $when }
-insights-spent-so-far = You’ve spent { $amount } so far { $when }
-insights-average = The dotted line is the average for previous months: { $amount }.
-insights-average-all = The dotted line is the average for these months: { $amount }.
+insights-average = Average month
 insights-when-in = in { $name }
 insights-when-on = on { $day }
 insights-when-between = from { $since } to { $until }
@@ -59,61 +61,34 @@ insights-when-ever = in total
 insights-choose = Month or year
 insights-whole-year = Whole year
 insights-nothing-then = Your statements show nothing { $when }.
-insights-came-in = You received { $amount } { $when }.
 insights-income = Money in
-insights-by-company = Who you paid the most
-insights-by-payer = Who paid you the most
-insights-all-companies = See all
-insights-open-to-correct = Open one to correct its payments.
+insights-by-company = Companies
 insights-no-currency = The file with these payments doesn’t give a currency.
 insights-by-month = Spending by month
-insights-by-category = Where your money went
+insights-by-category = Categories
 insights-guessed = Categories are guessed from your bank’s descriptions.
 insights-spending-guessed = Allod guesses the categories, and what doesn’t count as spending. To see what it left out: allod insights left-out
 insights-card = “Card (not itemised)” is what you paid off on a card. Import that card’s statement to see what you bought.
 insights-left-out = Not counted as spending
 insights-left-out-guessed = Allod uses descriptions, your name and your accounts to guess which payments are refunds, transfers to your own accounts or card repayments. It can be wrong. A refund is deducted in the month it arrives.
 insights-future = { $count ->
-        [one] One payment of { $amount } is dated in the future. It will count from that date.
-       *[other] { $count } payments, { $amount } in total, are dated in the future. Each will count from its date.
+        [one] Not counted yet: one payment of { $amount } dated in the future.
+       *[other] Not counted yet: { $count } payments dated in the future, { $amount } in total.
     }
 insights-skipped = { $count ->
         [one] One record is
        *[other] { $count } records are
     } left out of these figures: there are more meters, units or currencies than Allod can add up.
-insights-got-back = You got back { $amount } more than you spent { $when }
-insights-week-back = You got back { $amount } more than you spent in the week to { $day }
-insights-week-refunds = It deducted { $amount } in what look like refunds.
-insights-week = You spent { $amount } in the week to { $day }
-insights-week-count = Allod counted { $count ->
-        [0] no payments
-        [one] one payment
-       *[other] { $count } payments
-    }.
-insights-week-most = The biggest share went to { $name }.
-insights-stale-title = Allod has no spending data after { $day }
-insights-stale = Import a newer statement
+insights-got-back = Got back, net
+insights-stale-title = Bank statements
+insights-stale-since = No payments after { $day }
 
 ## Contracts
 
-insights-contracts = { $count ->
-        [0] No regular payments so far
-        [one] You have one regular payment
-       *[other] You have { $count } regular payments
-    }
-insights-renew-soon = { $count ->
-        [one] One contract renews
-       *[other] { $count } contracts renew
-    } within two months
-insights-renews = { $name } renews for { $months ->
+insights-renews = Renews for { $months ->
         [12] a year
        *[other] { $months } months
-    }
-insights-renews-on = about { $amount } on <b>{ $day }</b>
-insights-renews-why = You pay { $months ->
-        [12] once a year
-       *[other] every { $months } months
-    }, and last paid { $amount } on { $day }.
+    }, about { $amount }
 insights-price = { $amount } { $months ->
         [1] a month
         [12] a year
@@ -125,33 +100,14 @@ insights-price-weeks = { $amount } { $weeks ->
     }
 insights-price-paused = { $amount } a month ({ $count } times a year)
 insights-end-it = Cancel contract
-insights-cancelled = You cancelled a contract with { $name }
 insights-cancelled-short = cancelled
-insights-cancelled-when = You gave notice on { $sent }.{ $has-last ->
-        [yes] { " " }The end date is { $sure ->
-            [1] { $last }
-           *[0] probably { $last }
-        }.
-       *[no] { "" }
-    }
 insights-debit-late = { $name } charged { $amount } on { $day }, after the contract’s end date
 insights-debit-since = { $name } charged { $amount } on { $day }, after you cancelled
 insights-debit-check = This may be the final bill. If not, ask for a refund or ask your bank to stop these payments.
 insights-notice-debit = You were charged again for a cancelled contract.
-insights-keep = Keep it
-insights-renews-guessed = Renewals are estimated from your payments. Check your contract for its notice period.
-insights-coming = Regular payments
-insights-coming-week = About <b>{ $amount }</b> expected in the next 7 days: { $names }.
 insights-next-renewal = Next renewal
 page-kind-renewal = Notes on contracts
-insights-dearer = { $name }: price went up
-insights-dearer-by = <b>{ $amount } more</b> a year
-insights-dearer-why = Up from { $before } to { $price } since { $day }.
-insights-dearer-title = Prices that went up
-insights-all-cost = { $count ->
-        [one] Your contract costs
-       *[other] Your { $count } contracts cost
-    } you about { $amount } a month.
+insights-dearer = Up from { $before } to { $price }
 insights-notice = One update this week
 insights-notice-renews = A contract renews on { $day }.
 insights-notice-dearer = The price of a contract went up.
@@ -159,89 +115,45 @@ insights-found = Allod found { $count ->
         [one] one regular payment
        *[other] { $count } regular payments
     }, about { $amount } a month
-insights-found-dearest = What costs the most
-insights-found-others = { $count ->
-        [one] There is one more.
-       *[other] There are { $count } more.
-    }
 insights-found-guessed = This is Allod’s guess, based on the pattern of your payments.
-insights-found-see = See them all and when they renew
 insights-found-waiting = Allod is still looking for your contracts.
-
-## One company
-
-insights-charged = You’ve paid { $name } { $amount } since { $year }
-insights-among-others = Allod thinks { $regular } of these { $all } payments are regular. The totals include all of them.
-insights-total-by-year = What you paid { $name } each year
 
 ## Energy
 
-insights-used = { $group ->
-        [electricity] You used { $amount } of electricity
-        [steps] You walked { $amount }
-       *[other] { $what }: { $amount }
-    } in { $month }
-insights-used-so-far = { $group ->
-        [electricity] You’ve used { $amount } of electricity
-        [steps] You’ve walked { $amount }
-       *[other] { $what }: { $amount }
-    } so far { $when }
-insights-used-by-month = { $what } by month
-insights-beside = Compare with the year before
-insights-way = { $percent }% { $way ->
-        [less] less
-       *[more] more
+insights-against = Compared with { $year }
+insights-change = { $percent ->
+        [0] The same
+       *[other] { $percent }% { $less ->
+            [1] less
+           *[0] more
+        }
     }
-insights-against = { $percent ->
-        [0] { $what }: about the same as
-       *[other] { insights-differs } than
-    } in { $year }
-insights-differs = { $group ->
-        [electricity] You used { insights-way } electricity
-       *[other] { $what }: { insights-way }
+insights-before = was { $amount }
+insights-compared-days = { $days ->
+        [one] over 1 day compared
+       *[other] over { $days } days compared
     }
-insights-against-line = { $amount } in { $year } and { $before } the year before, over the { $days ->
-        [one] one day
-       *[other] { $days } days
-    } with readings in both years.
-insights-one-year = Import the previous year’s readings to compare the two years.
-insights-pairs = Each pair: { $before } on the left, { $year } on the right.
-insights-sources = Where the figures come from
+insights-pairs = Left: { $before }. Right: { $year }.
+insights-sources = Sources
 page-kind-steps = Steps
 page-kind-sleep = Sleep
 page-label-steps-count = Steps
 page-label-sleep-hours_asleep = Hours asleep
 page-label-sleep-hours_in_bed = Hours in bed
 page-label-health-device = Device type
-insights-health-title = Your steps, sleep, weight and pulse
-insights-health-see = See your steps, sleep, weight and pulse
-insights-health-lead = All of this is sensitive, so you need to approve each detail separately before it’s lent. You can lend a daily figure without the measurements behind it.
 insights-health-empty = Import your Apple Health export to see each day here.
 insights-health-periods = Periods
 insights-health-by-day = By day
 insights-health-by-month = By month
 insights-health-by-year = By year
-insights-health-figure = { $group ->
-        [steps] You walked { $amount }
-        [sleep] You slept { $amount }{ insights-health-nightly }
-        [in_bed] You were in bed for { $amount }{ insights-health-nightly }
-        [weight] You weighed { $amount }{ insights-health-average }
-       *[other] Your pulse averaged { $amount }
-    } { $when }
 insights-day-title = { $day } · { $group ->
         [sleep] { $amount } asleep
         [in_bed] { $amount } in bed
         [pulse] average pulse of { $amount }
        *[other] { $amount }
     }
-insights-health-nightly = { $by ->
-        [day] {""}
-       *[other] {" "}a night, on average,
-    }
-insights-health-average = { $by ->
-        [day] {""}
-       *[other] {" "}on average
-    }
+insights-health-average = on average
+insights-health-method = How it’s counted
 insights-health-means = Each figure is the average for the days that have data.
 insights-in-bed-only = Time in bed is only shown for nights when no device measured your sleep.
 insights-how-steps = If several devices in Apple Health counted the same minutes, Allod counts them once: the watch first, then the phone, then the others. The result is close to the figure in the Health app, but may not match it.
@@ -258,13 +170,9 @@ insights-column-day = Day
 insights-column-month = Month
 insights-column-year = Year
 insights-column-spent = Spent
-insights-column-amount = Amount
-insights-column-why = What it looks like
-insights-column-sum = Amount
 insights-column-category = Category
 insights-column-company = Paid to
 insights-column-next = Expected
-insights-column-payments = Payments
 insights-column-rose = Price went up
 insights-group-cash = Cash
 insights-group-taxes = Taxes

@@ -34,22 +34,24 @@ query-nothing = Aucune ligne ne correspond.
 insights-none = Il n’y a encore rien à additionner. Pour obtenir vos relevés ou vos données de santé en fichiers : allod import --how
 insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
-insights-empty = Importez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
-insights-no-readings = Il n’y a pas encore de relevés de compteur. Vous pouvez les télécharger sur le site de votre fournisseur.
-insights-each-reading = Voir le détail des relevés ({ $kind })
+insights-empty = Importez un relevé bancaire pour voir où va votre argent.
+insights-no-readings = Téléchargez vos relevés de compteur sur le site de votre fournisseur.
+insights-each-reading = Toutes les mesures : { $kind }
 
 ## Spending
 
-insights-place = En chiffres
-insights-title = Votre année en chiffres
-insights-lead = Calculé sur cet ordinateur à partir de vos fichiers, et de ce que vous avez demandé ou accepté. Personne d’autre ne le voit.
-insights-missing = Il manque quelque chose ?
+insights-place = Dépenses
+insights-energy = Énergie
+insights-so-far = { $when }, jusqu’ici
+insights-in-currency = En { $unit }
+insights-without-currency = Sans devise
+insights-left-over = { $count ->
+        [one] Une ligne n’est pas comptée
+       *[other] { $count } lignes ne sont pas comptées
+    } : il y a trop de compteurs, d’unités ou de devises.
 insights-as-table = Les mêmes chiffres en tableau
 insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
-insights-spent = Vous avez dépensé { $amount } { $when }
-insights-spent-so-far = Vous avez dépensé { $amount } jusqu’ici { $when }
-insights-average = La ligne pointillée est la moyenne des mois précédents : { $amount }.
-insights-average-all = La ligne pointillée est la moyenne de ces mois : { $amount }.
+insights-average = Mois moyen
 insights-when-in = en { $name }
 insights-when-on = le { $day }
 insights-when-between = du { $since } au { $until }
@@ -59,61 +61,34 @@ insights-when-ever = en tout
 insights-choose = Mois ou année
 insights-whole-year = Toute l’année
 insights-nothing-then = Vos relevés ne montrent rien { $when }.
-insights-came-in = Vous avez reçu { $amount } { $when }.
 insights-income = Entrées d’argent
-insights-by-company = Qui vous avez payé le plus
-insights-by-payer = Qui vous a versé le plus
-insights-all-companies = Voir toute la liste
-insights-open-to-correct = Ouvrez-en une pour corriger ses paiements.
+insights-by-company = Entreprises
 insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
-insights-by-category = Où est allé l’argent
+insights-by-category = Catégories
 insights-guessed = Les catégories sont déduites des libellés de votre banque.
 insights-spending-guessed = Allod devine les catégories, et ce qui ne compte pas comme dépense. Pour voir ce qui est exclu : allod insights left-out
 insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Importez le relevé de cette carte pour voir vos achats.
 insights-left-out = Hors dépenses
 insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.
 insights-future = { $count ->
-        [one] Un paiement de { $amount } porte une date à venir. Il comptera à partir de ce jour-là.
-       *[other] { $count } paiements, { $amount } en tout, portent une date à venir. Chacun comptera à partir de sa date.
+        [one] Pas encore compté : un paiement de { $amount } daté dans le futur.
+       *[other] Pas encore comptés : { $count } paiements datés dans le futur, { $amount } au total.
     }
 insights-skipped = { $count ->
         [one] Une fiche n’entre
        *[other] { $count } fiches n’entrent
     } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
-insights-got-back = Vos remboursements dépassent vos dépenses de { $amount } { $when }
-insights-week-back = En sept jours, jusqu’au { $day }, vos remboursements dépassent vos dépenses de { $amount }
-insights-week-refunds = Il a déduit { $amount }, qui semblent vous avoir été remboursés.
-insights-week = Vous avez dépensé { $amount } en sept jours, jusqu’au { $day }
-insights-week-count = { $count ->
-        [0] Allod ne compte aucun paiement
-        [one] Allod compte un paiement
-       *[other] Allod compte { $count } paiements
-    }.
-insights-week-most = La plus grosse part est allée à { $name }.
-insights-stale-title = Allod ne connaît aucune dépense après le { $day }
-insights-stale = Importer un relevé récent
+insights-got-back = Récupéré, au total
+insights-stale-title = Relevés bancaires
+insights-stale-since = Aucun paiement après le { $day }
 
 ## Contracts
 
-insights-contracts = { $count ->
-        [0] Pas encore de paiement régulier
-        [one] Vous avez un paiement régulier
-       *[other] Vous avez { $count } paiements réguliers
-    }
-insights-renew-soon = { $count ->
-        [one] Un contrat se renouvelle
-       *[other] { $count } contrats se renouvellent
-    } d’ici deux mois
-insights-renews = { $name } se renouvelle pour { $months ->
+insights-renews = Se renouvelle pour { $months ->
         [12] un an
        *[other] { $months } mois
-    }
-insights-renews-on = environ { $amount } le <b>{ $day }</b>
-insights-renews-why = Vous payez { $months ->
-        [12] une fois par an
-       *[other] tous les { $months } mois
-    }, la dernière fois { $amount } le { $day }.
+    }, environ { $amount }
 insights-price = { $amount } { $months ->
         [1] par mois
         [12] par an
@@ -125,33 +100,14 @@ insights-price-weeks = { $amount } { $weeks ->
     }
 insights-price-paused = { $amount } par mois ({ $count } fois par an)
 insights-end-it = Résilier le contrat
-insights-cancelled = Vous avez résilié un contrat avec { $name }
 insights-cancelled-short = résilié
-insights-cancelled-when = Votre résiliation date du { $sent }.{ $has-last ->
-        [yes] { " " }La date de fin est { $sure ->
-            [1] le { $last }
-           *[0] sans doute le { $last }
-        }.
-       *[no] { "" }
-    }
 insights-debit-late = { $name } a prélevé { $amount } le { $day }, après la fin du contrat
 insights-debit-since = { $name } a prélevé { $amount } le { $day }, après votre résiliation
 insights-debit-check = C’est peut-être la dernière facture. Sinon, demandez un remboursement, ou demandez à votre banque de bloquer ces paiements.
 insights-notice-debit = Un contrat résilié a encore été prélevé.
-insights-keep = Je le garde
-insights-renews-guessed = Les renouvellements sont estimés d’après vos paiements. Vérifiez le préavis dans votre contrat.
-insights-coming = Paiements réguliers
-insights-coming-week = Environ <b>{ $amount }</b> à prévoir sous 7 jours : { $names }.
 insights-next-renewal = Prochain renouvellement
 page-kind-renewal = Notes sur vos contrats
-insights-dearer = { $name } : le prix a augmenté
-insights-dearer-by = <b>{ $amount } de plus</b> par an
-insights-dearer-why = Le prix est passé de { $before } à { $price } le { $day }.
-insights-dearer-title = Ce qui a augmenté
-insights-all-cost = { $count ->
-        [one] Votre contrat vous coûte
-       *[other] Vos { $count } contrats vous coûtent
-    } environ { $amount } par mois.
+insights-dearer = Passe de { $before } à { $price }
 insights-notice = Du nouveau cette semaine
 insights-notice-renews = Un contrat se renouvelle le { $day }.
 insights-notice-dearer = Le prix d’un contrat a augmenté.
@@ -159,89 +115,45 @@ insights-found = Allod a trouvé { $count ->
         [one] un paiement régulier
        *[other] { $count } paiements réguliers
     }, environ { $amount } par mois
-insights-found-dearest = Ce qui coûte le plus
-insights-found-others = { $count ->
-        [one] Il y en a un autre.
-       *[other] Il y en a { $count } autres.
-    }
 insights-found-guessed = Allod devine ces contrats d’après le rythme de vos paiements.
-insights-found-see = Tout voir, avec les prochaines échéances
 insights-found-waiting = Allod cherche encore vos contrats.
-
-## One company
-
-insights-charged = Vous avez payé { $amount } à { $name } depuis { $year }
-insights-among-others = Sur ces { $all } paiements, Allod en estime { $regular } réguliers. Les totaux les comptent tous.
-insights-total-by-year = Ce que vous avez payé à { $name } chaque année
 
 ## Energy
 
-insights-used = { $group ->
-        [electricity] Vous avez consommé { $amount } d’électricité
-        [steps] Vous avez fait { $amount }
-       *[other] { $what } : { $amount }
-    } en { $month }
-insights-used-so-far = { $group ->
-        [electricity] Vous avez consommé { $amount } d’électricité
-        [steps] Vous avez fait { $amount }
-       *[other] { $what } : { $amount }
-    } jusqu’ici { $when }
-insights-used-by-month = { $what } par mois
-insights-beside = Comparer avec l’année précédente
-insights-way = { $percent } % de { $way ->
-        [less] moins
-       *[more] plus
+insights-against = Par rapport à { $year }
+insights-change = { $percent ->
+        [0] Stable
+       *[other] { $percent } % de { $less ->
+            [1] moins
+           *[0] plus
+        }
     }
-insights-against = { $percent ->
-        [0] { $what } : à peu près autant
-       *[other] { insights-differs }
-    } qu’en { $year }
-insights-differs = { $group ->
-        [electricity] En électricité, vous avez consommé { insights-way }
-       *[other] { $what } : { insights-way }
+insights-before = contre { $amount }
+insights-compared-days = { $days ->
+        [one] sur 1 jour comparé
+       *[other] sur { $days } jours comparés
     }
-insights-against-line = { $amount } en { $year } contre { $before } un an plus tôt, sur { $days ->
-        [one] le seul jour relevé
-       *[other] les { $days } jours relevés
-    } les deux années.
-insights-one-year = Importez les relevés de l’année précédente : Allod comparera les deux.
-insights-pairs = Pour chaque mois : { $before } à gauche, { $year } à droite.
-insights-sources = D’où viennent ces chiffres
+insights-pairs = À gauche : { $before }. À droite : { $year }.
+insights-sources = Sources
 page-kind-steps = Pas
 page-kind-sleep = Sommeil
 page-label-steps-count = Nombre de pas
 page-label-sleep-hours_asleep = Heures de sommeil
 page-label-sleep-hours_in_bed = Heures au lit
 page-label-health-device = Type d’appareil
-insights-health-title = Vos pas, votre sommeil, votre poids et votre pouls
-insights-health-see = Voir vos pas, votre sommeil, votre poids et votre pouls
-insights-health-lead = Tout cela est sensible : chaque information n’est prêtée qu’avec un accord distinct de votre part. Vous pouvez prêter le chiffre d’un jour sans les mesures dont il provient.
 insights-health-empty = Importez un export de l’app Santé d’Apple, et vous verrez ici chaque journée.
 insights-health-periods = Périodes
 insights-health-by-day = Par jour
 insights-health-by-month = Par mois
 insights-health-by-year = Par année
-insights-health-figure = { $group ->
-        [steps] Vous avez fait { $amount }
-        [sleep] Vous avez dormi { $amount }{ insights-health-nightly }
-        [in_bed] Vous avez passé { $amount } au lit{ insights-health-nightly }
-        [weight] Vous pesiez { $amount }{ insights-health-average }
-       *[other] Votre pouls moyen était de { $amount }
-    } { $when }
 insights-day-title = { $day } · { $group ->
         [sleep] { $amount } de sommeil
         [in_bed] { $amount } au lit
         [pulse] pouls moyen de { $amount }
        *[other] { $amount }
     }
-insights-health-nightly = { $by ->
-        [day] {""}
-       *[other] {" "}par nuit, en moyenne,
-    }
-insights-health-average = { $by ->
-        [day] {""}
-       *[other] {" "}en moyenne
-    }
+insights-health-average = en moyenne
+insights-health-method = Mode de calcul
 insights-health-means = Chaque chiffre est la moyenne des jours qui en ont un.
 insights-in-bed-only = Le temps au lit n’apparaît que pour les nuits où aucun appareil n’a mesuré votre sommeil.
 insights-how-steps = Quand plusieurs appareils ont compté les mêmes minutes dans l’app Santé, Allod ne les compte qu’une fois : d’abord la montre, puis le téléphone, puis les autres. Le résultat est proche de celui de l’app Santé, mais peut s’en écarter.
@@ -258,13 +170,9 @@ insights-column-day = Jour
 insights-column-month = Mois
 insights-column-year = Année
 insights-column-spent = Dépensé
-insights-column-amount = Quantité
-insights-column-why = Nature supposée
-insights-column-sum = Montant
 insights-column-category = Catégorie
 insights-column-company = Payé à
 insights-column-next = Prévu le
-insights-column-payments = Paiements
 insights-column-rose = A augmenté
 insights-group-cash = Espèces
 insights-group-taxes = Impôts

@@ -1,4 +1,4 @@
-limits-title = Allod has reached one of its limits
+limits-title = Limit reached
 limit-peer-budget = { $name } has sent as many loans, requests or reports as Allod stores for one connection. Any more will be ignored until there’s more room next month. Taking back still works.
     .try = see what it’s sending: allod log { $name }
 limit-peer-log = { $name } has sent as much data as Allod stores for one connection. New messages from it will have to wait until there’s more room next month, and what it lends you will expire in the meantime.

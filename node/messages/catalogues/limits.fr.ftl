@@ -1,4 +1,4 @@
-limits-title = Allod a atteint une de ses limites
+limits-title = Limite atteinte
 limit-peer-budget = { $name } a envoyé autant de prêts, de demandes ou de rapports qu’Allod en garde pour une relation. Les suivants sont ignorés jusqu’à ce que de la place se libère, le mois prochain. Les reprises fonctionnent toujours.
     .try = voyez ses envois : allod log { $name }
 limit-peer-log = { $name } a envoyé autant de données qu’Allod en garde pour une relation. Ses messages suivants attendent que de la place se libère, le mois prochain, et ses prêts expirent entre-temps.

@@ -77,22 +77,16 @@ mailbox-unreachable-why = The server for { $mailbox } isn’t responding properl
 ## The page.
 
 page-mailbox-title = Your mailbox
-page-mailbox-lead = Connect it once, and Allod automatically picks up your bills, the companies that write to you and their replies.
-page-mailbox-lead-after = While Allod is open, it automatically picks up your bills, the companies that write to you and their replies.
-page-mailbox-connected = Connected: { $mailboxes }.
-page-mailbox-see = See your mailboxes
+page-mailbox-lead = Allod picks up bills and replies from companies.
+page-mailbox-see = Manage
 page-mailbox-add = Connect a mailbox
-page-mailbox-another = Connect another mailbox
 page-mailbox-address = Your email address
-page-mailbox-looks-up = If Allod doesn’t know your provider, it asks that provider for its servers, then checks Thunderbird’s public list. Both only see the part of your address after the @.
-page-mailbox-next = Continue
+page-mailbox-looks-up = To find its servers, Allod may ask your provider and Thunderbird’s list. They only see what follows the @.
 page-mailbox-connect-title = Connect { $mailbox }
 page-mailbox-goes-to = Your password will go to { $hosts }, and nowhere else.
-page-mailbox-is-right = Is the address right? Allod couldn’t find a mail server for it.
-page-mailbox-correct = Correct the address
+page-mailbox-is-right = Is the address right? No server was found. Your provider’s help pages list them.
 page-mailbox-mistyped = Check for typos.
 page-mailbox-thunderbird-folder = Thunderbird keeps your emails in ImapMail, inside its profile folder. To find it, open Thunderbird’s menu and choose Help, then Troubleshooting Information.
-page-mailbox-unknown = If it’s right, Allod needs the names of your provider’s servers. Its help pages list them under IMAP and SMTP.
 page-mailbox-password = Mailbox password
 page-mailbox-app-password = App password
 page-mailbox-settings = Other settings
@@ -100,21 +94,16 @@ page-mailbox-imap = Incoming server (IMAP) <span class="hint">For example imap.p
 page-mailbox-smtp = Outgoing server (SMTP) <span class="hint">Without it, Allod can’t send your letters</span>
 page-mailbox-user = Username
 page-mailbox-ca = Certificate authority, in PEM format <span class="hint">Only for your own server. It’s trusted for this mailbox only.</span>
-page-mailbox-do = Connect this mailbox
-page-mailbox-no = Not now
-page-mailbox-remove = Stop reading
 page-mailbox-again = Reconnect
 page-mailbox-check = Check now
 page-mailbox-checking = Allod is still checking { $mailbox }. You can continue in the meantime.
-page-mailbox-when = { $day } at { $time }
-page-mailbox-reading = Allod is reading it now.
+page-mailbox-reading = Reading
+page-mailbox-failing = Not working
 page-mailbox-read = { $count ->
-    [0] There were no emails to read.
-    [one] One email read.
-   *[other] { $count } emails read.
- } Last checked: { $when }.
-page-mailbox-last = Last read: { $when }.
-page-mailbox-fails = Allod can’t read { $mailbox }
+    [one] 1 email
+   *[other] { $count } emails
+ } read · { $when }
+page-mailbox-last = No mail read since { $day }
 page-mailbox-notice = Allod can’t read your mailbox.
 page-mailbox-notice-line = No bills or replies are being imported from it for now.
 

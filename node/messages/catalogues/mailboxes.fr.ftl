@@ -77,44 +77,33 @@ mailbox-unreachable-why = Le serveur de la boîte { $mailbox } ne répond pas co
 ## The page.
 
 page-mailbox-title = Votre boîte mail
-page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite automatiquement.
-page-mailbox-lead-after = Tant qu’Allod est ouvert, vos factures, les entreprises qui vous écrivent et leurs réponses arrivent automatiquement.
-page-mailbox-connected = Déjà en place : { $mailboxes }.
-page-mailbox-see = Voir vos boîtes mail
+page-mailbox-lead = Allod y relève les factures et les réponses des entreprises.
+page-mailbox-see = Gérer
 page-mailbox-add = Relier une boîte mail
-page-mailbox-another = Relier une autre boîte mail
 page-mailbox-address = Votre adresse e-mail
-page-mailbox-looks-up = Si Allod ne connaît pas votre fournisseur, il lui demande ses serveurs, puis consulte la liste publique de Thunderbird. Tous deux ne voient que ce qui suit le @.
-page-mailbox-next = Continuer
+page-mailbox-looks-up = Pour trouver ses serveurs, Allod peut interroger votre fournisseur et la liste de Thunderbird. Ils ne voient que ce qui suit le @.
 page-mailbox-connect-title = Relier { $mailbox }
 page-mailbox-goes-to = Votre mot de passe ira à { $hosts }, et nulle part ailleurs.
-page-mailbox-is-right = L’adresse est-elle la bonne ? Allod ne lui a trouvé aucun serveur.
-page-mailbox-correct = Corriger l’adresse
+page-mailbox-is-right = L’adresse est-elle la bonne ? Aucun serveur n’a été trouvé. L’aide de votre fournisseur les indique.
 page-mailbox-mistyped = Cherchez d’abord une faute de frappe.
 page-mailbox-thunderbird-folder = Thunderbird range vos e-mails dans ImapMail, à l’intérieur de son dossier de profil. Pour le trouver, choisissez Aide, puis Informations de dépannage, dans le menu de Thunderbird.
-page-mailbox-unknown = Si elle est bonne, Allod a besoin du nom des serveurs de votre fournisseur. Son aide les indique, sous IMAP et SMTP.
-page-mailbox-password = Le mot de passe de la boîte mail
-page-mailbox-app-password = Le mot de passe d’application
+page-mailbox-password = Mot de passe de la boîte mail
+page-mailbox-app-password = Mot de passe d’application
 page-mailbox-settings = Autres réglages
 page-mailbox-imap = Serveur de lecture (IMAP) <span class="hint">Par exemple imap.post.example</span>
 page-mailbox-smtp = Serveur d’envoi (SMTP) <span class="hint">Sans lui, Allod ne peut pas envoyer vos lettres</span>
 page-mailbox-user = Identifiant
 page-mailbox-ca = Autorité de certification, en PEM <span class="hint">Seulement pour votre propre serveur. Elle ne vaut que pour cette boîte.</span>
-page-mailbox-do = Relier cette boîte mail
-page-mailbox-no = Pas maintenant
-page-mailbox-remove = Ne plus lire
 page-mailbox-again = Relier de nouveau
 page-mailbox-check = Relever maintenant
 page-mailbox-checking = Allod relève encore { $mailbox }. Vous pouvez continuer en attendant.
-page-mailbox-when = le { $day } à { $time }
-page-mailbox-reading = Allod est en train de la lire.
+page-mailbox-reading = Lecture en cours
+page-mailbox-failing = En panne
 page-mailbox-read = { $count ->
-    [0] Il n’y avait aucun e-mail à lire.
-    [one] Un e-mail a été lu.
-   *[other] { $count } e-mails ont été lus.
- } Dernière relève : { $when }.
-page-mailbox-last = Dernière lecture : { $when }.
-page-mailbox-fails = Allod ne peut pas lire { $mailbox }
+    [one] { $count } e-mail lu
+   *[other] { $count } e-mails lus
+ } · { $when }
+page-mailbox-last = Aucun e-mail lu depuis le { $day }
 page-mailbox-notice = Allod ne peut pas lire votre boîte mail.
 page-mailbox-notice-line = Aucune facture ni aucune réponse n’en est importée pour le moment.
 

@@ -67,11 +67,11 @@ markets-added-selling = You’re now selling at { $market }. To see its quote re
 markets-removed = { $market } is no longer one of your markets.
 markets-still-read = Allod still collects messages there from { $peers } while their loans run, so that they can take them back.
 markets-unheard = You may have missed something taken back there by { $peers }. Don’t use their data until they’re back in touch.
-markets-offered = { $peer } can also be reached at { $market }
-markets-offered-why = Use it, so that { $peer } still hears from you if another way fails. The market sees your IP address and when you talk, but not what you lend.
+markets-offered = Can also be reached at { $market }
+markets-offered-why = It helps if another way fails.
 markets-offered-line = { $peer } can also be reached at { $market }, which you don’t use yet.
     .try = allod market follow { $peer }
-markets-follow = Use it for { $peer }
+markets-follow = Use it
 markets-follow-ask = Contact { $market } to reach { $peer }?
 markets-followed = You now also reach { $peer } through { $market }.
 markets-follow-none = { $peer } hasn’t named a market that is new to you.
@@ -110,35 +110,38 @@ markets-reach-none-shop = Customers outside your own network can’t reach you. 
 
 page-markets-title = Markets
 page-markets-link = See your markets
-page-markets-lead = { markets-what } Markets are optional, and you can use up to three.
+page-markets-lead = They pass on sealed messages and list offers. You can use up to three.
 markets-what = A market is a website that lists quote requests and offers, and passes on sealed messages when two computers can’t reach each other.
-page-markets-none = You aren’t using any markets.
-page-markets-none-own = You haven’t added any markets of your own.
-page-markets-by-invitation = { $market } is only used to reach { $peers }, until you disconnect and they’ve been told.
-page-markets-answers = It’s responding.
-page-markets-silent = It isn’t responding right now.
-page-markets-sells = What you sell here: { $things }. Where: { $areas }.
+page-markets-none = You haven’t added any markets.
+page-markets-by-invitation = Only used to reach { $peers }
+page-markets-sells = Selling { $things } in { $areas }
+page-markets-offline = Not responding
+page-markets-online = Responding
 page-markets-through = Contacted only through { $proxy }
 page-markets-remove = Stop using it
 page-markets-add = Add a market
-page-markets-address = Market address <span class="hint">Get one from an organisation or a friend. If you already use this market, this will replace its settings.</span>
-page-markets-what = What do you sell there? <span class="hint">Leave these unticked if you only want customers to be able to reach you. To sell, you need a verified website.</span>
-page-markets-where = Where do you sell? <span class="hint">A country such as FR, or regions such as FR-69, FR-38</span>
+page-markets-address = Market address
+page-markets-replaces = Adding a market again replaces all its settings.
+page-markets-selling = Sell there too
+page-markets-selling-needs = To sell, you need a verified site.
+page-markets-what = What you sell
+page-markets-where = Where you sell, such as FR or FR-69, FR-38
 page-markets-proxy = Use a proxy, such as Tor
-page-markets-proxy-address = Proxy address <span class="hint">For Tor, use socks5://127.0.0.1:9050. The market will see the proxy’s address instead of yours.</span>
+page-markets-proxy-address = Proxy address
+page-markets-proxy-how = For Tor, use socks5://127.0.0.1:9050. The market then sees the proxy’s address instead of yours.
 page-markets-proxy-again = Enter the proxy address again too.
-page-markets-sees = <b>The market sees your IP address,</b> the times you’re online and which addresses you talk to. It can’t read what is lent.
+page-markets-sees = The market sees your IP address, when you’re online and who you contact, but not what is lent.
 page-markets-do = Contact and use this market
-page-markets-needed = To connect to someone in another home, you need a market.
-page-markets-needed-shop = Customers outside your own network can’t reach you, and you won’t know when they take data back. You need a public address or a market.
+page-markets-needed = To connect from another network, you need a market.
+page-markets-needed-shop = Customers outside your network can’t reach you, and you won’t know when they take data back. You need a public address or a market.
 page-markets-via-direct = Connected directly.
-page-markets-via-market = Connected through a market, which can’t read what is lent.
-page-markets-between = They don’t have a public address. If they’re on another network and can’t reach you either, you both need to use the same market.
+page-markets-via-market = Connected through a market.
+page-markets-between = If you can’t reach each other, you both need the same market.
 page-markets-accept-title = { $count ->
-    [one] This code goes through a market
-   *[other] This code goes through markets
- }
-page-markets-accept-lead = The other side chose this. If they can’t be reached directly, Allod will contact them there, now and in future. It won’t be used for anything else. Nothing has been contacted yet.
+    [one] Connect through this market?
+   *[other] Connect through these markets?
+    }
+page-markets-accept-lead = Carries your sealed messages to the code’s owner, now and later.
 page-markets-accept-do = Agree and connect
 
 ## Help.

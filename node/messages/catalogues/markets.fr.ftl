@@ -67,11 +67,11 @@ markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les de
 markets-removed = { $market } ne fait plus partie de vos marchés.
 markets-still-read = Allod y relève encore les messages de { $peers } tant que leurs prêts durent, pour qu’ils puissent être repris.
 markets-unheard = Une reprise de données a pu vous y échapper, de la part de { $peers }. N’utilisez pas ces données avant d’avoir de leurs nouvelles.
-markets-offered = { $peer } est aussi joignable par { $market }
-markets-offered-why = Utilisez-le pour joindre { $peer } même si une autre voie tombe en panne. Le marché voit votre adresse IP et l’heure de vos échanges, mais pas ce que vous prêtez.
+markets-offered = Joignable aussi par { $market }
+markets-offered-why = Utile si un autre chemin échoue.
 markets-offered-line = { $peer } est aussi joignable par { $market }, que vous n’utilisez pas encore.
     .try = allod market follow { $peer }
-markets-follow = L’utiliser pour { $peer }
+markets-follow = L’utiliser
 markets-follow-ask = Contacter { $market } pour joindre { $peer } ?
 markets-followed = Vous joignez désormais aussi { $peer } par { $market }.
 markets-follow-none = { $peer } n’a indiqué aucun marché nouveau pour vous.
@@ -110,36 +110,39 @@ markets-reach-none-shop = Hors de votre réseau, vos clients ne peuvent pas vous
 
 page-markets-title = Marchés
 page-markets-link = Voir vos marchés
-page-markets-lead = { markets-what } Les marchés sont facultatifs, et vous pouvez en utiliser trois au plus.
+page-markets-lead = Ils transmettent des messages scellés et publient des offres. Trois au plus.
 markets-what = Un marché est un site qui publie des demandes de devis et des offres, et qui transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre.
-page-markets-none = Vous n’utilisez aucun marché.
-page-markets-none-own = Vous n’avez ajouté aucun marché vous-même.
-page-markets-by-invitation = { $market } ne sert qu’à joindre { $peers }, jusqu’à ce que la fin de la relation soit transmise.
-page-markets-answers = Il répond.
-page-markets-silent = Il ne répond pas en ce moment.
-page-markets-sells = Vous vendez ici : { $things }. Où : { $areas }.
+page-markets-none = Vous n’avez ajouté aucun marché.
+page-markets-by-invitation = Sert seulement à joindre { $peers }
+page-markets-sells = Vente : { $things } ({ $areas })
+page-markets-offline = Ne répond pas
+page-markets-online = Répond
 page-markets-through = Contacté uniquement par { $proxy }
 page-markets-remove = Ne plus l’utiliser
 page-markets-add = Ajouter un marché
-page-markets-address = Son adresse <span class="hint">Donnée par une association ou un proche. Pour un marché que vous utilisez déjà, ce formulaire remplace ses réglages.</span>
-page-markets-what = Qu’y vendez-vous ? <span class="hint">Ne cochez rien s’il sert seulement à vous joindre. Pour vendre, il faut un site web vérifié.</span>
-page-markets-where = Où vendez-vous ? <span class="hint">Un pays, comme FR, ou des départements, comme FR-69, FR-38</span>
+page-markets-address = Adresse du marché
+page-markets-replaces = Ajouter de nouveau un marché remplace tous ses réglages.
+page-markets-selling = Y vendre aussi
+page-markets-selling-needs = Pour vendre, il faut un site vérifié.
+page-markets-what = Ce que vous vendez
+page-markets-where = Où vous vendez, par exemple FR ou FR-69, FR-38
 page-markets-proxy = Passer par un proxy, comme Tor
-page-markets-proxy-address = L’adresse du proxy <span class="hint">Pour Tor, socks5://127.0.0.1:9050. Le marché voit alors son adresse au lieu de la vôtre.</span>
+page-markets-proxy-address = Adresse du proxy
+page-markets-proxy-how = Pour Tor : socks5://127.0.0.1:9050. Le marché voit alors l’adresse du proxy au lieu de la vôtre.
 page-markets-proxy-again = Saisissez aussi de nouveau l’adresse du proxy.
-page-markets-sees = <b>Le marché voit votre adresse IP,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce qui est prêté.
+page-markets-sees = Le marché voit votre adresse IP, quand vous êtes en ligne et qui vous contactez, mais pas ce qui est prêté.
 page-markets-do = Contacter et utiliser ce marché
-page-markets-needed = Pour vous relier à quelqu’un dans un autre domicile, il faut un marché.
-page-markets-needed-shop = Hors de votre réseau, vos clients ne peuvent pas vous joindre, et vous ne saurez pas qu’ils ont repris leurs données. Il vous faut une adresse publique ou un marché.
+page-markets-needed = Pour vous relier depuis un autre réseau, il faut un marché.
+page-markets-needed-shop = Les clients hors de votre réseau ne peuvent pas vous joindre, et vous ne saurez pas quand ils reprennent leurs données. Il vous faut une adresse publique ou un marché.
 page-markets-via-direct = Liaison directe.
-page-markets-via-market = Liaison par un marché, qui ne peut pas lire ce qui est prêté.
-page-markets-between = Cette relation n’a pas d’adresse publique. Si elle est sur un autre réseau et ne peut pas non plus vous joindre, il vous faut un marché en commun.
+page-markets-via-market = Lien par un marché.
+page-markets-between = Si vous n’arrivez pas à vous joindre, il vous faut un marché commun.
 page-markets-accept-title = { $count ->
-    [one] Ce code passe par un marché
-   *[other] Ce code passe par des marchés
- }
-page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y contacte, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
-page-markets-accept-do = Accepter et me relier
+    [one] Se relier par ce marché ?
+   *[other] Se relier par ces marchés ?
+    }
+page-markets-accept-lead = Porte vos messages scellés à l’auteur du code, maintenant et ensuite.
+page-markets-accept-do = Accepter et relier
 
 ## Aide.
 

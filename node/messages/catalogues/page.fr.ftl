@@ -11,11 +11,10 @@ page-yes = oui
 page-no = non
 page-until = jusqu’au <b>{ $day }</b>
 page-until-time = jusqu’à <b>{ $time } aujourd’hui</b>
+page-until-some = certaines { $until }, d’autres plus longtemps
 page-no-end = jusqu’à ce que vous le repreniez
 page-since = depuis le { $day }
 page-since-time = depuis { $time } aujourd’hui
-page-never = jamais
-page-from = à { $peer }
 
 page-skip = Aller au contenu
 page-demo = <b>Ceci est une démonstration.</b> À la fin, Allod supprime tout ce que vous avez ajouté.
@@ -25,11 +24,18 @@ page-place-today = Aujourd’hui
 page-place-data = Mes données
 page-place-companies = Entreprises
 page-place-settings = Réglages
+page-help = Aide
 page-lock = Verrouiller
 page-sign-out = Déconnecter { $name }
 page-go-on = Continuer
 page-save = Enregistrer
 page-search = Chercher
+page-status = État
+page-total = Total
+page-see-all = Tout voir
+page-actions = Actions
+page-menu-more = Plus :
+page-search-customers = Chercher
 page-more = Page suivante
 page-previous = Page précédente
 page-check = Vérifier
@@ -39,7 +45,6 @@ page-not-now = Pas maintenant
 page-look-again = Actualiser
 page-try-again = Réessayer
 page-back-today = Retour à Aujourd’hui
-page-back-company = Retour à { $peer }
 
 page-come-in = Ouvrez Allod depuis son icône
 page-come-in-how = Choisissez Allod dans le menu de votre ordinateur, ou tapez ceci dans un terminal :
@@ -58,7 +63,6 @@ page-database-awaited = Allod attend la base de données
 page-database-awaited-lead = Rien ne peut être affiché ni modifié tant que la base ne répond pas. Allod reprendra ensuite automatiquement.
 page-shard-left = Cet Allod s’arrête
 page-shard-left-lead = Il ne sert plus ces clients. Ouvrez la page sur la machine qui les sert désormais.
-page-try-now = Réessayer
 page-trouble-safe = Tout est comme avant.
 page-trouble-unsure = Si vous faisiez un changement, il a peut-être été enregistré, peut-être pas. Rouvrez Allod pour le vérifier.
 
@@ -114,87 +118,54 @@ page-column-values = { $count } { $count ->
 page-column-all = toutes
 page-column-many = toutes : { $count } valeurs ou plus
 page-file-size = un fichier de { $kib } Ko
-page-calls-itself = Elle se présente comme « { $name } » ; personne ne l’a vérifié.
 
-page-today-title = { $part ->
-        [evening] Bonsoir
-       *[day] Bonjour
-    }{ $named ->
-        [0] {""}
-       *[other] {" "}{ $name }
-    }. { $count ->
-        [0] { $news ->
-            [0] Rien à traiter.
-            [one] Une nouveauté.
-           *[other] { $news } nouveautés.
-        }
-        [one] Un point à traiter.
-       *[other] { $count } points à traiter.
-    }
 page-today-view = Voir
-page-today-done = C’est fait
-page-today-ignore = Ignorer
-page-today-later = Plus tard
-page-today-is-done = Ce point est retiré de la liste. Rien d’autre ne change.
-page-today-is-put-off = Ce point reviendra le { $day }.
+page-today-scan = Scanner un code
+page-today-dismiss = Masquer
+page-today-nothing = Rien à faire
+page-today-to-do = À faire
+page-today-later = Me le rappeler plus tard
 page-today-is-back = C’est annulé.
-page-today-outdated = La page n’était plus à jour : rien n’a été reporté. Voici la liste du jour.
-page-today-hidden = Points traités ou reportés ({ $count })
+page-today-outdated = Cette page n’était plus à jour. Rien n’a été reporté.
+page-today-hidden = Masqués ({ $count })
 page-today-back-on = Revient le { $day }
-page-today-removed = Retiré de la liste
-page-today-put-back = Remettre dans la liste
+page-today-removed = Masqué
+page-today-put-back = Remettre
 page-today-more = En voir { $count } de plus
-page-today-nothing-else = Rien d’autre à traiter cette semaine.
+page-asks-all = Voir les { $count } demandes d’informations
 page-today-incomplete = Allod n’a pas encore lu toutes vos données : il y a peut-être autre chose.
 page-company-asks = { $peer } vous demande { $count } { $count ->
         [one] information
        *[other] informations
     }
-page-ask-why-short = C’est { $purpose }. { $needed ->
-        [0] Tout est facultatif.
-        [one] Une information serait nécessaire.
-       *[other] { $needed } informations seraient nécessaires.
-    }
-page-ask-see = Voir la demande
-page-asks-all = Voir les { $count }
-page-asks-title = { $count ->
-        [0] Personne ne vous demande rien
-        [one] Une demande d’informations attend votre réponse
-       *[other] { $count } demandes d’informations attendent votre réponse
-    }
+page-ask-summary = Demande { $count } { $count ->
+    [one] information
+   *[other] informations
+    } { $purpose }
+page-asks-title = Demandes d’informations
+page-asks-none = Personne ne vous demande rien.
 page-who-has-what = Qui a quoi
 page-companies-none = Vous ne prêtez rien.
-page-companies-unlisted = Cette copie de vos données ne connaît peut-être pas tous vos prêts
-page-company-unlisted = { $peer } a peut-être des informations que cette copie ne connaît pas
-page-has-unlisted = des prêts manquent peut-être ici
-page-end-takes-unlisted = Vous reprenez tout, y compris les prêts que cette copie ne connaît pas.
-page-all-companies = Les { $count } entreprises
-page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : Allod vous indique qui prévenir.
+page-companies-unlisted = Cette copie de vos données ne connaît peut-être pas tous vos prêts.
+page-has-unlisted = Des prêts peuvent manquer ici
+page-end-takes-unlisted = Vous reprenez tout, même les prêts absents d’ici
+page-moving = Vous déménagez ? <a href="/move">Changer d’adresse</a>
 page-address-as-lent = Adresse au moment du prêt
-page-begin-title = Bienvenue{ $named ->
-        [0] {""}
-       *[other] {" "}{ $name }
-    }. Commencez par votre adresse.
-page-begin-lead = Saisissez-la une seule fois. Elle reste sur cet appareil tant que vous ne la prêtez pas à une entreprise.
-page-begin-keep = Enregistrer mon adresse
-page-begin-other = Ou commencez autrement
-page-now-title = Tout est prêt{ $named ->
-        [0] {""}
-       *[other] , { $name }
-    }. Et maintenant ?
-page-now-import = Importer un fichier
-page-now-import-how = Dans un relevé de votre banque, Allod trouve ce qui se renouvelle et ce qui a augmenté. Il lit aussi vos contacts et vos e-mails, toujours sur cet ordinateur.
+page-begin-title = Votre adresse
+page-begin-lead = Elle reste sur cet appareil tant que vous ne la prêtez pas.
+page-now-title = Pour commencer
+page-now-start = Commencer
+page-now-import-how = Un relevé bancaire révèle vos contrats et leurs hausses.
 page-now-connect = Relier une entreprise
-page-now-connect-how = Utilisez le code ou le lien Allod qu’elle vous a donné. La relier ne lui prête rien.
-page-now-no-hurry = Rien ne presse. Les deux se trouvent aussi sous Mes données et Entreprises.
+page-now-connect-how = Avec son code ou son lien. Rien n’est encore prêté.
 
 page-happened-short = Activité
-page-happened-title = Toute l’activité
-page-happened-same = Vous et chaque entreprise tenez la même liste. <a href="/settings/check">Vérifier qu’il ne manque rien</a>
-page-happened-search = Chercher dans l’activité
-page-happened-search-for = Une entreprise, une information
-page-happened-searched = La recherche porte sur les lignes les plus récentes. La page de chaque entreprise a sa liste entière.
-page-happened-nothing = Rien pour l’instant.
+page-happened-same = Vérifier que rien ne manque
+page-happened-search-for = Entreprise ou information
+page-happened-searched = La recherche ne porte que sur l’activité récente.
+page-happened-why = Voir pourquoi
+page-happened-unusual = Plus que d’habitude
+page-happened-nothing = Rien à afficher
 page-happened-used = { $peer } a utilisé { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } fois
@@ -219,17 +190,15 @@ page-happened-breach = { $peer } signale une fuite de données : « { $text }�
 page-happened-ended = Vous avez mis fin à la relation avec { $peer }.
 page-happened-ended-there = { $peer } a mis fin à votre relation.
 
-page-data-records = Fiches
-page-data-import = Importer un fichier
-page-data-search = Chercher dans toutes vos données
-page-data-search-for = Un nom, une ville, un montant
+page-data-records = Aperçu
+page-data-search = Chercher dans les données de l’entreprise
 page-data-reading = Allod lit encore vos données
 page-data-reading-how = Il y en a beaucoup : cela peut prendre une minute. Tout le reste fonctionne en attendant.
 page-about-me = À propos de moi
-page-records = { $count } { $count ->
-        [one] fiche
-       *[other] fiches
-    }
+page-records = { $count ->
+    [one] { $count } élément
+   *[other] { $count } éléments
+ }
 page-records-transaction = { $count ->
         [one] 1 paiement
        *[other] { $count } paiements
@@ -243,30 +212,18 @@ page-records-consumption = { $count ->
    *[other] { $count } relevés
 }
 page-have-some = { $count ->
-        [0] aucun prêt
-        [one] 1 entreprise en a une partie
-       *[other] { $count } entreprises en ont une partie
-    }
+    [one] Chez { $count } entreprise
+   *[other] Chez { $count } entreprises
+ }
 page-have = { $count ->
         [0] Aucun prêt
         [one] 1 entreprise l’a
        *[other] { $count } entreprises l’ont
     }
-page-have-nobody = Vous ne la prêtez à personne, et Allod ne connaît aucune entreprise qui l’ait.
-page-found-title = { $count ->
-        [0] Aucun résultat pour « { $words } »
-        [one] Un résultat pour « { $words } »
-       *[other] { $count } résultats pour « { $words } »
-    }
-page-found-many = Les { $count } premiers résultats pour « { $words } »
-page-found-not = Vous ne trouvez pas ? Essayez avec moins de lettres, ou <a href="/data">ajoutez-le</a>.
-page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>.
+page-found-many = Il y a peut-être d’autres résultats. Ajoutez un mot pour préciser.
+page-found-not = Aucun résultat. Essayez avec moins de lettres.
 page-change = Changer
-page-change-it = Changer
-page-change-goes = { $count ->
-        [one] La nouvelle version sera envoyée à { $peers }.
-       *[other] La nouvelle version sera envoyée à { $peers }.
-    }
+page-change-goes = La nouvelle version sera envoyée à { $peers }.
 page-source-typed = Saisi par vous
 page-source-file = Source : { $file }
 page-saved = Enregistré.
@@ -279,7 +236,7 @@ page-write-integer = Saisissez un nombre entier, comme 12.
 page-write-decimal = Saisissez un nombre, par exemple 12,50 ou 1 250.
 page-write-date = Saisissez le jour, le mois et l’année en entier, par exemple 17/03/1984 ou 17 mars 1984.
 page-write-instant = Saisissez la date et l’heure ainsi : 17 mars 2026, 9 h 30.
-page-date-example = Par exemple 17/03/1984
+page-date-example = (par exemple 17/03/1984)
 page-date-read = Pour { $typed }, Allod a retenu le { $day }.
 page-add-birthday = Ajouter votre date de naissance
 page-technical = Informations techniques
@@ -291,186 +248,142 @@ page-reading-generated = Production
 page-reading-measured = Mesuré
 page-reading-estimated = Estimé
 page-details-kept = Vos coordonnées sont enregistrées sur cet appareil.
-page-add = Ajouter quelque chose
+page-add = Ajouter
 page-add-what = Que voulez-vous ajouter ?
 page-add-line = Ajouter une information
-page-add-lead = Laissez vide ce que vous voulez. Cela reste sur cet appareil.
 page-add-nothing = Remplissez au moins une ligne.
 page-add-address = Une adresse
 page-add-contact = Une personne
-page-add-identity = Une pièce d’identité, comme un passeport
-page-add-preference = Une préférence, comme une pointure
-page-add-document = Autre chose
-page-write-down = Valeur
+page-add-identity = Une pièce d’identité
+page-add-preference = Une préférence
+page-add-document = Un autre document
+page-edit-details = Modifier toutes les informations
+page-take-back-from = Reprendre à { $peer }
 page-remove = Supprimer
-page-remove-record = Supprimer cette fiche
 page-remove-title = Supprimer « { $thing } » ?
-page-remove-gone = C’est définitif, anciennes versions comprises. Les sauvegardes déjà faites ne changent pas.
+page-remove-gone = La suppression est définitive, versions précédentes comprises. Les sauvegardes existantes ne changent pas.
 page-remove-told = { $count ->
         [one] { $peers } doit supprimer sa copie.
        *[other] { $peers } doivent supprimer leurs copies.
     }
-page-remove-do = Supprimer
 page-remove-not = Laisser
 page-removed = Supprimé.
 
-page-import-title = Importer un fichier
-page-import-lead = Allod le lit sur cet ordinateur. Le fichier n’est envoyé à personne.
-page-import-choose = Choisissez des fichiers, ou déposez-les ici
-page-import-several = Plusieurs à la fois, ou une archive telle que vous l’avez reçue.
-page-import-read = Importer
-page-import-kind = Si Allod ne reconnaît pas votre fichier
-page-import-kind-what = Que représentent les lignes ?
+page-import-lead = Les fichiers sont lus sur cet ordinateur, et ne sont envoyés à personne.
+page-import-choose = Choisissez des fichiers ou une archive, ou déposez-les ici
+page-import-others = { $count ->
+    [one] un autre
+   *[other] { $count } autres
+ }
+page-import-companies = Entreprises trouvées
+page-import-health = Santé
 page-import-kind-self = Laisser Allod trouver
 page-import-where = Où trouver ces fichiers
 page-table-title = Comment lire { $file } ?
-page-table-lead = Allod n’en est pas sûr, et n’a donc encore rien importé. Vous pourrez d’abord vérifier le résultat.
-page-table-correct-lead = Rien ne change tant que vous n’avez pas vérifié le résultat et confirmé.
-page-table-waits = { $file } attend votre réponse
+page-table-lead = Rien ne change avant que vous ayez vérifié le résultat.
 page-table-answer = Indiquer comment le lire
 page-table-cells = Le fichier commence ainsi
-page-table-guess = Ce qu’Allod suppose
-page-table-now = Comment Allod le lit pour l’instant
 page-table-questions = Vos choix
 page-table-others = Changer autre chose
-page-table-show = Voir ce qui serait importé
+page-table-show = Voir l’aperçu
 page-table-more = Il reste un doute. Voyez les questions ci-dessous.
 page-table-check = Ces paiements sont-ils exacts ?
 page-table-no-payments = Ces lignes ne compteront pas comme des paiements
 page-table-check-readings = Ces relevés sont-ils justes ?
 page-import-replace = Remplacer mes valeurs par celles de ce fichier
-page-table-remembers = Si vous dites oui, Allod importera { $file } et lira de la même façon le prochain fichier de ce format.
-page-table-confirm = Oui, les importer
-page-table-change = Non, modifier mes choix
-page-table-read = Comment Allod l’a lu
+page-table-remembers = Le prochain fichier de ce format sera lu de la même façon.
+page-table-read = Comment Allod le lit
 page-table-read-as-before = Lu comme vous l’aviez indiqué pour un fichier précédent
-page-table-correct = Ce n’est pas cela ? Indiquer comment lire ce fichier
+page-table-correct = Le lire autrement
 page-import-passed-over = { $count ->
         [one] Un fichier de l’archive a été laissé de côté
        *[other] { $count } fichiers de l’archive ont été laissés de côté
     }
-page-import-brought = Ce que vous avez importé
-page-import-nothing = Rien n’a été importé depuis { $file }
+page-import-brought = Imports récents
+page-import-nothing = Rien n’a été importé
 page-import-new = { $count ->
-        [0] Rien de nouveau dans ce fichier
-        [one] Une nouvelle fiche
-       *[other] { $count } nouvelles fiches
-    }
+    [0] Rien de nouveau
+    [one] Un nouvel élément
+   *[other] { $count } nouveaux éléments
+ }
 page-import-files = { $read ->
         [one] { $read } fichier sur { $count } a été lu
        *[other] { $read } fichiers sur { $count } ont été lus
     }
-page-import-only-here = Tout est enregistré sur cet ordinateur. Les entreprises ne reçoivent que ce que vous leur prêtez.
 page-import-is-new = Nouveau
 page-import-changed = Modifié
 page-import-before = Inchangé
 page-import-left-out = Laissé de côté ou à vérifier
 page-import-held = { $count ->
-        [one] Une valeur attend votre décision.
-       *[other] { $count } valeurs attendent votre décision.
-    }
-page-import-held-how = Le fichier ne correspond pas à ce qu’ont les entreprises. Tant que vous n’avez pas choisi, rien ne change.
-page-import-held-by = ({ $peer } l’a)
-page-import-held-see = Comparer
+    [one] Une valeur diffère de celle que d’autres ont. Elle reste en place jusqu’à votre choix.
+   *[other] { $count } valeurs diffèrent de celles que d’autres ont. Elles restent en place jusqu’à votre choix.
+ }
 page-import-unnamed = un fichier
-page-held-title = Ce fichier changerait ce { $count ->
-        [one] qu’a { $peers }
-       *[other] qu’ont { $peers }
-    }
-page-held-lead = { $file } ne correspond pas à vos données. Choisissez ce qui est juste. Seul ce qui est surligné est gardé, et les changements sont envoyés aux entreprises.
-page-held-now = Valeur actuelle
-page-held-file = Dans { $file }
-page-held-have = { $peers } { $count ->
-        [one] l’a.
-       *[other] l’ont.
-    }
+page-held-title = Quelle valeur garder ?
+page-held-lead = Seules les valeurs surlignées sont gardées. Les changements sont envoyés à ceux qui les ont.
+page-held-have = Actuelle · { $peers } { $count ->
+    [one] l’a.
+   *[other] l’ont.
+ }
 page-held-get = Serait aussi envoyé à { $peers }.
-page-held-until = Tant que vous n’avez pas choisi, rien ne change.
-page-held-keep = Garder ce qui est surligné
 page-held-kept = { $count ->
         [0] Tout reste comme avant.
         [one] La nouvelle valeur est enregistrée. Les entreprises la recevront si elles sont joignables.
        *[other] Les { $count } nouvelles valeurs sont enregistrées. Les entreprises les recevront si elles sont joignables.
     }
-page-undo-held = Des entreprises ont une partie de cela
-page-undo-held-how = Tout le reste est annulé. Si vous annulez aussi ceci, les entreprises recevront les anciennes valeurs.
+page-undo-held = Annuler aussi ce que d’autres ont ?
+page-undo-held-how = Tout le reste est annulé. Ceux qui ont ces informations recevraient de nouveau les anciennes valeurs.
 page-undo-held-do = Annuler cela aussi
 page-import-pdf = C’est un relevé bancaire ? Récupérez-le au format CSV auprès de votre banque.
-page-import-spending = Voir où va votre argent
-page-import-see = Voir ce qui a été importé
-page-import-more = Importer d’autres fichiers
 page-undo = Annuler
-page-undo-this = Annuler tout cet import
 page-undo-title = Annuler cet import ({ $file }) ?
-page-undo-when = Date de l’import : { $when }.
-page-undo-new = { $count ->
-        [0] Il n’a rien ajouté de nouveau.
-        [one] La fiche qu’il a ajoutée sera retirée de Mes données.
-       *[other] Les { $count } fiches qu’il a ajoutées seront retirées de Mes données.
-    }
-page-undo-changed = Ce qu’il a changé redevient comme avant.
-page-undo-by-hand = Vos modifications faites depuis sont conservées.
-page-undo-file = Le fichier lui-même reste où il est. Vous pouvez l’importer de nouveau.
+page-undo-when = Importé
+page-undo-new = Éléments à supprimer
+page-undo-changed = Éléments à rétablir
+page-undo-by-hand = Vos modifications depuis sont conservées, et le fichier aussi.
 page-undo-do = Annuler l’import
-page-undo-leave = Laisser
-page-undone = annulé
+page-undone = Annulé
 page-undone-now = L’import est annulé.
 
 page-companies-all = Toutes
-page-companies-search = Le nom d’une entreprise
-page-companies-found = { $count ->
-        [0] Aucune entreprise pour « { $words } »
-        [one] Une entreprise pour « { $words } »
-       *[other] { $count } entreprises pour « { $words } »
-    }
-page-companies-connect = Relier
-page-companies-title = { $count ->
-        [0] Vous ne prêtez rien à personne
-        [one] Vous prêtez à une entreprise
-       *[other] Vous prêtez à { $count } entreprises
-    }
-page-companies-empty = Une de vos entreprises montre un code ou un lien pour Allod ? Reliez-la, et c’est vous qui décidez de ce qu’elle reçoit.
-page-things-until = { $count } { $count ->
-        [one] information
-       *[other] informations
-    } { $until }
-page-has-nothing = aucun prêt
-page-company-used = Dernière utilisation : { $when }.
-page-company-it-asks = { $count ->
-        [one] Elle vous demande une information.
-       *[other] Elle vous demande { $count } informations.
-    }
-page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira quand elle sera de nouveau joignable.
-page-company-frozen = <b>{ $peer } et vous n’avez pas le même historique.</b> Plus rien n’est partagé avec elle.
+page-companies-empty = Aucune entreprise pour l’instant.
+page-end-deletes = { $peer } doit supprimer ses copies, mais peut se souvenir de ce qui a été lu.
+page-company-heard = Dernier contact
+page-company-connected-on = Depuis le
+page-company-connection = Conditions et connexion
+page-company-is-away = Injoignable
+page-company-has-concerns = À examiner
+page-company-is-pending = Non confirmée
+page-company-is-paused = En pause
+page-company-is-frozen = Bloquée
+page-companies-connected = Reliées
+page-companies-no-match = Aucune entreprise trouvée.
+page-has-nothing = Aucun prêt
+page-company-used = Dernière utilisation : { $when }
+page-company-it-asks = Demande en attente
+page-company-away = <b>Injoignable { $since }.</b> Vos changements partiront plus tard.
+page-company-frozen = <b>{ $peer } et vous n’avez pas le même historique.</b> Plus rien n’est partagé.
 page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données ont été restaurées.
-page-paused-see = Prêter de nouveau ou reprendre
-page-company-pending = <b>Pas encore reliée :</b> elle n’a pas confirmé.
+page-company-pending = <b>Pas encore en relation :</b> { $peer } n’a pas confirmé.
 page-resume = Prêter de nouveau
 page-untold-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
-page-untold-line = { $status } { $reading ->
+page-untold-new-code = Saisir un nouveau code
+page-untold-line = { $reading ->
     [until] Sa copie reste lisible { $until }.
-    [over] Sa copie était lisible { $until }, et ce délai est passé.
-   *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
- }
+    [over] Sa copie était lisible { $until }.
+   *[open] Sa copie reste lisible.
+}
 page-untold-away = { told-keep-open } { $peer } est injoignable { $since }.
-page-untold-do = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire à { $peer } de ne plus s’en servir. Si elle a déménagé, demandez-lui un nouveau code.
-page-untold-do-wait = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire vous-même à { $peer }.
-page-untold-do-market = { page-untold-do-wait } Si le marché reste en panne, demandez un nouveau code.
+page-untold-do = Vous pouvez aussi écrire à { $peer } de votre côté.
 page-untold-title-copy = { $peer } n’a pas confirmé ici ne plus recevoir { $things }
-page-untold-what = Ce que vous pouvez faire
 page-untold-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
 page-untold-notice-then = Allod réessaie. Voyez ce que vous pouvez faire d’autre.
 page-ended-early = L’horloge de cet appareil a pris de l’avance, ce qui a mis fin trop tôt à votre prêt de { $things } à { $peer }. Vous pouvez le prêter de nouveau.
-page-relocated-link = { $peer } m’a donné un nouveau code
-page-relocated-which = Est-ce une entreprise que vous connaissez, à une nouvelle adresse ?
-page-relocated-which-how = Alors ne la reliez pas une seconde fois. Celles-ci sont injoignables en ce moment :
-page-relocated-choose = C’est { $peer }, que je connais
-page-relocated-title = Retrouver { $peer }
-page-relocated-lead = Si { $peer } a déménagé, n’importe lequel de ses nouveaux codes dit à Allod où la trouver.
-page-relocated-proof = Personne ne peut se faire passer pour { $peer }. Ce que vous avez prêté ou repris reste tel quel.
-page-relocated-shows = L’auteur du code apprend que vous cherchez une entreprise que vous connaissez. Si ce n’est pas { $peer }, il n’apprend rien de ce que vous prêtez.
-page-relocated-new-code = Demandez un nouveau code directement à { $peer }.
-page-relocated-do = Oui, { $peer } m’a donné ce code
+page-relocated-which = Est-ce l’une d’elles, à une nouvelle adresse ?
+page-relocated-choose = Retrouver
+page-relocated-title = Retrouver { $peer } ?
+page-relocated-lead = Saisissez l’un de ses nouveaux codes. Vos prêts ne changent pas.
+page-relocated-shows = L’auteur du code saura que vous cherchez une entreprise connue. Personne d’autre que { $peer } ne peut répondre.
 page-relocated-done = { $peer } a prouvé son identité à sa nouvelle adresse.
 page-doubt-paused = { $peer } dit avoir restauré ses données à partir d’une sauvegarde. Au cas où cette sauvegarde aurait été volée, vos prêts sont en pause jusqu’au { $at }. Avant de dire oui, demandez confirmation à { $peer }.
 page-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré depuis une sauvegarde du { $at }. Demandez-lui confirmation avant de dire oui.
@@ -486,226 +399,170 @@ page-doubt-publish = Si votre site était vérifié, y publier votre nouvelle cl
 page-doubt-we-are-connected = Un autre de vos appareils est encore relié à { $peer }, qui refuse donc celui-ci. Arrêtez Allod sur votre ancien appareil. S’il est déjà arrêté, prévenez { $peer }.
 page-doubt-we-need-a-yes = { $peer } doit accepter cette sauvegarde de vos données : elle est très ancienne, a été restaurée trop souvent, ou sert ailleurs. Dites à { $peer } que c’était bien vous, et laissez Allod tourner.
 page-doubt-yes = Oui, c’est bien { $peer }
+page-paused-line = Vos prêts sont en pause depuis la restauration
+page-doubt-tag = Relation à vérifier
 page-doubt-accepted = Allod acceptera { $peer } à sa prochaine connexion.
-page-doubt-end = Mettre fin à la relation
 page-resumed = { $peer } l’a de nouveau.
-page-company-title = { $count ->
-        [0] Vous ne prêtez rien à { $peer }
-        [one] { $peer } a une information sur vous
-       *[other] { $peer } a { $count } informations sur vous
-    }
 page-company-why = { $until }, { $purposes }.
-page-company-since = Reliée depuis le { $since }. Dernières nouvelles : { $heard }.
-page-gifts-title = Ce qu’elle vous donne ou vous prête
-page-held-lent = C’est un prêt : l’entreprise peut le reprendre.
-page-gift-running = À vous pour de bon. Les mises à jour arrivent automatiquement.
-page-gift-ended = Plus rien n’arrive.
-page-gift-see = Voir dans vos données
+page-gifts-title = Reçu en don ou en prêt
+page-held-lent = En prêt chez vous
+page-gift-running = À vous, avec les mises à jour
+page-gift-ended = Plus de mises à jour
+page-gift-see = Voir dans Mes données
 page-gift-counts = Est-ce pris en compte ?
-page-gift-remove = Supprimer
 page-gift-remove-title = Supprimer ce que vous a donné { $peer } ?
 page-gift-remove-what = Cela disparaît de cet appareil pour de bon. Ce que vous avez modifié vous-même reste.
 page-refuse = Refuser
 page-refuse-title = Refuser ce que vous donne { $peer } ?
-page-refuse-what = L’entreprise est prévenue et vous n’en recevez plus. Vous pouvez garder ce que vous avez déjà, ou le supprimer pour de bon.
-page-refuse-keep = Refuser et garder ce que j’ai
-page-refuse-remove = Refuser et supprimer
+page-refuse-what = L’entreprise sera prévenue, et vous ne recevrez plus rien.
+page-refuse-remove = Supprimer aussi ce que j’ai reçu, définitivement
 page-give-back = Rendre
 page-give-back-title = Rendre ceci à { $peer } ?
 page-give-back-what = Vous n’y aurez plus accès, et l’entreprise sera prévenue.
 page-gift-stays = Ce que vous avez donné reste à { $peer }. Seules les mises à jour s’arrêtent.
-page-give-back-leave = Ne rien changer
 page-happened-gift = { $peer } vous a donné quelque chose : { $things }.
 page-happened-gift-stopped = { $peer } ne met plus à jour { $things }.
 page-happened-gift-refused = Vous avez refusé ce que vous donnait { $peer } : { $things }.
 page-happened-you-gave-back = Vous avez rendu { $things } à { $peer }.
 page-happened-gave-back = { $peer } vous a rendu { $things }.
-page-company-told = Ce qu’elle vous a communiqué
-page-company-rename = Renommer l’entreprise
+page-company-told = Partagé avec vous
+page-company-rename = Renommer
 page-company-call = Comment voulez-vous l’appeler ?
 page-renamed = Son nom est maintenant { $peer }.
 page-used-title = { $count ->
-        [one] Une utilisation en { $month }
-       *[other] { $count } utilisations en { $month }
-    }
+    [one] 1 utilisation en { $month }
+   *[other] { $count } utilisations en { $month }
+ }
 page-used-month = { $count ->
-        [0] Pas d’utilisation ce mois-ci
-        [one] Une utilisation ce mois-ci
-       *[other] { $count } utilisations ce mois-ci
-    }
+    [one] 1 utilisation ce mois-ci
+   *[other] { $count } utilisations ce mois-ci
+ }
 page-used-chart = Utilisations par mois
 page-used-unusual = <b>Plus que d’habitude.</b> Jusqu’ici, c’était environ { $count } fois par mois.
-page-used-counted = { $peer } fait ce décompte elle-même et le signe.
-page-used-see = Voir quand et pourquoi
-page-used-caption = Utilisations en { $month }
+page-used-counted = Ces chiffres reposent sur ses déclarations.
 page-used-what = Information
 page-used-for = Finalité
 page-used-times = Fois
-page-end-short = Mettre fin à la relation avec { $peer }
-page-end-what = { $count ->
-        [0] Elle ne peut plus rien vous demander.
-       *[other] Vous reprenez tout, et elle ne peut plus rien vous demander.
-    } Cela ne résilie aucun contrat : pour cela, écrivez à { $peer }.
+page-end-what = Cela ne résilie aucun contrat.
 page-end-link = Mettre fin à la relation
 page-end-title = Mettre fin à la relation avec { $peer } ?
-page-end-takes = { $count ->
-        [0] Vous ne prêtez rien à { $peer } en ce moment.
-        [one] Vous reprenez la seule information que détient { $peer }. Elle doit supprimer sa copie.
-       *[other] Vous reprenez les { $count } informations que détient { $peer }. Elle doit supprimer ses copies.
-    }
-page-end-silence = { $peer } ne peut plus rien vous demander, sauf si vous la reliez de nouveau.
-page-end-lent-you = Ce que vous a prêté { $peer } disparaît aussi. Vous gardez ce qui vous a été donné, comme les factures.
-page-end-do = Mettre fin à la relation avec { $peer }
-page-end-not = Rester en relation
+page-end-takes = Vous reprenez tout
+page-end-silence = { $peer } ne peut plus rien vous demander.
+page-end-lent-you = Ce que { $peer } vous a prêté est retiré. Vous gardez ce qui a été donné, comme les factures.
 page-ended = Vous n’êtes plus en relation avec { $peer }.
 
 page-take-back = Reprendre
 page-take-back-all = Tout reprendre
 page-take-back-title = Reprendre { $things } à { $peer } ?
-page-take-back-nothing-new = Dès maintenant, elle ne reçoit plus rien de nouveau.
-page-take-back-drop = Elle doit supprimer sa copie et vous le dire. Vous verrez quand elle l’aura déclaré.
-page-may-remember = Elle peut se souvenir de ce qu’elle a déjà lu.
+page-take-back-nothing-new = Mais plus rien n’est envoyé.
+page-take-back-drop = Elle doit supprimer sa copie
+page-take-back-remembers = Ce qui a été lu peut rester en mémoire
+page-take-back-remembers-person = Cette personne peut se souvenir de ce qu’elle a lu
+page-take-back-drop-then = Vous verrez quand ce sera confirmé.
 page-take-back-keeps = { $peer } garde { $things }.
-page-take-back-do = Reprendre
-page-take-back-leave = Continuer à prêter
-page-taken-title = Vous avez repris { $things }
-page-taken-title-all = C’est repris
+page-take-back-leave = Laisser en prêt
+page-taken-title = Prêt repris
+page-taken-done = Terminé
 page-taken-you = Vous l’avez repris
-page-taken-you-at = { $at }. Elle ne reçoit plus rien de nouveau.
 page-taken-heard = { told-word-delivered } à { $peer }
 page-taken-unheard = { $peer } ne le sait pas encore
-page-taken-waiting = { $peer } n’a pas encore dit avoir supprimé sa copie
-page-taken-dropped = { told-word-confirmed } : { $peer } dit avoir supprimé sa copie
-page-taken-unlisted = Cette copie de vos données ne peut pas savoir si { $peer } détient encore ce qu’une autre copie a prêté
-page-take-back-unlisted = Cela met aussi fin aux prêts faits depuis une autre copie de vos données, qui ne figurent pas ici.
+page-taken-waiting = En attente : { $peer } doit confirmer la suppression
+page-taken-dropped = { $peer } dit avoir supprimé sa copie
+page-taken-unlisted = Allod ne peut pas savoir ici si { $peer } a encore sa copie
+page-take-back-unlisted = Les prêts faits depuis une autre copie de vos données prennent fin aussi
 page-take-back-all-title = Tout reprendre à { $peer } ?
-page-taken-until = D’habitude en quelques minutes. Si elle ne répond pas, elle peut lire sa copie jusqu’au { $day }.
+page-taken-until = Sans réponse, elle peut lire sa copie jusqu’au { $day }.
 
-page-ask-title-plain = { $peer } vous demande des informations
-page-ask-reason = Motif : « { $reason } »
-page-ask-purpose = Elle demande cela { $purpose }.
-page-ask-words = Vous avez comparé les six mots avec elle le { $day }.
-page-ask-by-code = Liaison établie le { $day }, sans comparer les six mots.
-page-ask-over = Cette demande n’attend plus de réponse
-page-ask-exactly = Voici exactement ce que recevrait { $peer }
-page-ask-untick = Décochez ce que vous ne voulez pas prêter. Seul ce qui est <mark>surligné</mark> sera envoyé.
-page-ask-marked = Seul ce qui est <mark>surligné</mark> sera envoyé
-page-ask-delicate = C’est une information sensible. Elle ne part que si vous la cochez vous-même.
-page-ask-needed = nécessaire
-page-ask-choice = facultatif
-page-ask-stays-needed = <b>Reste chez vous.</b> { $peer } dit en avoir besoin.
-page-ask-stays = <b>Reste chez vous</b> si vous ne le cochez pas.
-page-ask-benefit = En échange, { $peer } propose : « { $benefit } ».
-page-ask-until = Jusqu’à quand ?
-page-ask-ends = Fin du prêt
+page-ask-by-code = Un code peut être un faux.
+page-ask-details = Informations
+page-ask-for = Pour
+page-lend-line = Vous pourrez reprendre ce prêt. Ce qui a été lu ou transmis le reste.
+page-ask-not-on-phone = Ce prêt est impossible depuis un téléphone. Il faut un ordinateur qui reste allumé.
+page-ask-answers = Seule la réponse est envoyée, pas les données dont elle vient. Elle n’est pas prouvée.
+page-ask-sensitive = Sensible
+page-ask-their-reason = Motif
+page-ask-over = Cette demande est close
+page-ask-choice = (facultatif)
+page-ask-benefit = En échange
+page-ask-ends = Fin
 page-ask-ends-taken = Quand je le reprends
-page-ask-until-taken = Jusqu’à ce que je le reprenne
 page-ask-until-other = Une autre date
-page-ask-until-which = Choisissez une date
+page-ask-until-which = Dernier jour
 page-ask-no-day = Choisissez la date de fin du prêt.
-page-ask-follow = Tenir à jour
-page-ask-follow-how = { $peer } reçoit vos modifications.
+page-ask-follow = Tenir ces informations à jour
 page-ask-once = Elle le reçoit une fois, tel que c’est maintenant.
-page-ask-reference = Elle n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
-page-ask-cannot-undo = Ce qui est irréversible
-page-ask-may-remember = Vous pouvez tout reprendre à tout moment, mais { $peer } peut se souvenir de ce qui a été lu.
-page-ask-lend = Prêter ce qui est surligné
-page-ask-no = Dire non
+page-ask-reference = Aucune copie n’est gardée. Chaque consultation passe par cet ordinateur.
+page-ask-lend = Prêter
 page-ask-later = Décider plus tard
-page-ask-nothing-ticked = Rien n’était coché : rien n’est prêté. Cochez ce que vous voulez prêter, ou dites non.
+page-ask-nothing-ticked = Rien n’a été prêté. Cochez ce que vous voulez prêter.
 page-ask-blank = Saisissez { $things } ou décochez la case. Rien n’a encore été prêté.
 page-ask-check-date = Vérifiez la date avant de la prêter.
 page-lent-done = Vous avez prêté { $things } à { $peer } { $until }.
-page-lent-take-back = Reprendre quelque chose
-page-no-learns = Tout reste chez vous. { $peer } apprend que vous avez dit non.
-page-no-why = Voulez-vous dire pourquoi ?
-page-no-why-how = C’est facultatif. Ce que vous écrivez ici sera envoyé à { $peer }.
-page-no-do = Refuser cette demande
+page-no-why = Refuser en donnant un motif
+page-no-why-how = Votre motif, pour { $peer }
 page-no-done = Vous avez dit non. Tout reste chez vous.
 
 page-connect-title = Relier une entreprise
-page-connect-lead = Relier une entreprise ne lui prête rien. Cela vous permet seulement de communiquer.
-page-connect-theirs = L’entreprise vous montre un code
-page-connect-where = Sur son site, sur une lettre ou au guichet.
-page-connect-camera = Le scanner avec la caméra
+page-connect-title-shop = Relier un client
+page-connect-lead = Se relier ne prête rien.
+page-connect-theirs = Leur code
+page-connect-camera = Scanner avec la caméra
 page-connect-no-camera = La caméra n’est pas disponible. Autorisez-la dans votre navigateur, ou choisissez une image du code.
-page-connect-picture = Prenez-le en photo, ou choisissez une image
+page-connect-picture = Photo du code
 page-connect-text = Ou collez son texte
-page-connect-link = Un lien sur le site de l’entreprise mène directement à l’étape suivante.
-page-connect-ours = Ou montrez-lui le vôtre
-page-connect-ours-how = Une entreprise peut le scanner dans les deux minutes.
+page-connect-ours = Votre code
+page-connect-ours-how = Un seul usage, deux minutes
 page-connect-reach = Laisser d’autres ordinateurs joindre celui-ci
-page-connect-reach-how = Votre code en a besoin, et cela reste activé. Ils ne reçoivent rien si vous ne prêtez rien.
+page-connect-reach-how = Votre code en a besoin. Cela reste activé et ne prête rien.
 page-connect-show = Montrer mon code
-page-connect-scan = Faites scanner ceci par l’entreprise
-page-connect-until = Une entreprise peut le scanner jusqu’à { $time }. Laissez cette page ouverte.
-page-connect-code = Code à scanner par l’entreprise
+page-connect-until = Valable une fois, jusqu’à { $time }. Gardez cette page ouverte.
 page-connect-as-text = L’envoyer comme texte
-page-connect-wrong = Demandez un nouveau code à l’entreprise, ou saisissez celui-ci autrement.
 page-connect-no-code = Il n’y a pas de code dans cette image.
 page-connect-no-answer = L’entreprise ne répond pas. Cet appareil est-il en ligne ?
 page-connect-not-a-code = Allod ne peut pas utiliser ce code. Il en manque peut-être une partie.
 page-connect-calling = Recherche de l’entreprise
-page-connect-calling-how = Cela prend quelques secondes.
 page-connected = { $peer } est reliée. Rien n’est encore prêté.
-page-connect-failed = Pas reliée
-page-connect-nothing-lent = Aucune de vos informations n’a été prêtée.
-page-connect-new-code = Demandez un nouveau code à l’entreprise, et regardez-le sur son propre écran.
-page-connect-again = Essayer un nouveau code
+page-connect-failed = Liaison non établie
+page-connect-nothing-lent = Rien n’a été prêté.
+page-connect-new-code = Prenez un nouveau code sur l’écran de l’entreprise.
 page-connect-interrupted = Cette tentative de liaison a été interrompue. Scannez de nouveau le code.
 page-words-title = { $peer } montre-t-elle les mêmes six mots ?
-page-words-how = Regardez son écran, ou demandez qu’on vous les lise. Vous saurez ainsi que personne n’intercepte la liaison.
+page-words-how = Regardez l’autre écran, ou faites-vous lire les mots.
 page-words-account = Vous allez relier le compte « { $account } ». Si ce n’est pas le vôtre, arrêtez-vous ici.
 page-words-others = { $count ->
         [one] Quelqu’un d’autre a aussi essayé ce code.
        *[other] { $count } autres ont aussi essayé ce code.
     } Comparez les mots avec soin.
-page-words-same = Oui, ce sont les mêmes
-page-words-differ = Non, ils sont différents
-page-words-stopped = Pas reliée. Vous avez bien fait.
-page-words-stopped-why = <b>Les mots étaient différents : quelqu’un intercepte peut-être votre liaison avec l’entreprise.</b>
-page-waiting-title = C’est à { $peer } de confirmer
-page-waiting-how = Votre correspondant voit les mêmes six mots et les confirme de son côté.
-page-waiting-you = Vous avez confirmé
-page-waiting-them = { $peer } doit encore confirmer
+page-words-same = Ils sont identiques
+page-words-differ = Ils sont différents
+page-words-stopped-why = Les mots étaient différents : quelqu’un intercepte peut-être la connexion.
+page-waiting-title = En attente : { $peer } doit confirmer
 page-waiting-open = Laissez cette page ouverte.
-page-waiting-then = Reliée
-page-waiting-nothing = Rien n’est encore prêté. Votre correspondant pourra ensuite vous demander quelque chose, et vous pourrez dire non.
 page-link-title = Une entreprise veut se relier à vous
 
 page-move-link = Je déménage
-page-move-not-know = L’une d’elles ne doit pas la connaître ?
 page-move-take-back = Reprenez d’abord votre adresse
-page-moved-has = adresse reçue
-page-moved-waits = en attente
-page-moved-away = Injoignable { $since }. Elle ne recevra votre nouvelle adresse que si elle redevient joignable pendant que cet ordinateur est allumé.
+page-moved-has = Reçue
+page-moved-away = Injoignable { $since }. L’adresse partira à son retour, si cet ordinateur est allumé.
 
-page-settings-well = Tout va bien
-page-settings-copy-first = Vous n’avez pas de sauvegarde récente
-page-settings-doing = État d’Allod
-page-settings-runs = Allod tourne sur cet appareil
-page-settings-companies = Entreprises joignables maintenant
+page-settings-doing = Cet appareil
+page-settings-runs = Allod est en marche
+page-settings-companies = Entreprises joignables
 page-settings-online = { $online } sur { $count }
 page-settings-copied = Dernière sauvegarde
-page-settings-check = Tout vérifier maintenant
 page-settings-in = Déverrouillage
-page-checked-title = { $count ->
-        [0] Vérifié à l’instant : tout va bien
-        [one] Un point à vérifier
-       *[other] { $count } points à vérifier
-    }
-page-checked-but-gaps = Vérifié à l’instant : vous n’avez rien à faire
+page-checked-title = Vérifications
 page-checked-gaps = Ce dont ce système ne protège pas
 page-checked-gaps-lead = Aucun réglage n’y change rien. N’importez que des fichiers dont vous connaissez l’origine : une boîte mail connectée ou vos téléchargements importent aussi ceux d’inconnus. Verrouillez Allod avant de lancer un programme douteux.
-page-checked-well = OK
-page-checked-others = { $count } vérifications de vos données, de cet appareil et de ce que vous prêtez
-page-copy-title = Sauvegarder vos données
-page-copy-what = Un seul fichier qui contient tout. Vos 24 mots l’ouvrent sur n’importe quel appareil.
+page-checked-others = { $count } vérifications réussies
+page-copy-title = Sauvegardes
 page-copy-do = Sauvegarder
-page-copy-days = Votre dernière sauvegarde date de { $count } jours.
-page-copy-never = Vous n’avez pas encore de sauvegarde. Si cet appareil tombe en panne, tout sera perdu.
+page-passphrase-change = Changer de phrase de passe
+page-copy-needed = À sauvegarder
+page-settings-at-market = Sauvegarde sur un marché
+page-settings-off = Désactivées
+page-copy-never = Aucune sauvegarde pour l’instant
 page-passphrase = Phrase de passe
-page-passphrase-what = Elle déverrouille Allod sur cet appareil.
 page-passphrase-now = Phrase de passe actuelle
 page-passphrase-new = Nouvelle phrase de passe
 page-passphrase-set = Choisir une phrase de passe
@@ -717,81 +574,57 @@ page-passphrase-differs = Les deux phrases de passe sont différentes. Saisissez
 page-passphrase-changed = Votre phrase de passe a été modifiée.
 page-passphrase-is-set = Votre phrase de passe est enregistrée.
 page-words-word = Vos 24 mots
-page-words-what = Ils déverrouillent Allod si vous oubliez la phrase de passe. Si vous perdez cet appareil, il vous faudra aussi une sauvegarde. Gardez le papier avec votre passeport.
-page-words-check = Vérifier que vous les avez toujours
+page-words-check = Vérifier vos 24 mots
 page-words-right = Les 24 mots sont justes.
-page-lock-what = Cette page se ferme au bout de 30 minutes ; Allod continue de tourner. Si vous verrouillez Allod, les entreprises ne peuvent pas vous joindre tant que vous ne le déverrouillez pas.
-page-lock-now = Verrouiller maintenant
-page-language-use = Utiliser cette langue
 page-leaving = Exporter vos données
-page-leaving-what = Tout ce que vous avez ici, dans un fichier que d’autres programmes savent lire.
-page-export-contacts = Enregistrer vos contacts pour un carnet d’adresses (vCard)
-page-export-events = Enregistrer vos événements pour un agenda (iCalendar)
-page-export-payments = Enregistrer vos paiements pour un tableur (CSV)
-page-export-energy = Enregistrer vos relevés de compteur pour un tableur (CSV)
-page-leaving-do = Tout exporter
+page-leaving-what = Pour d’autres logiciels. Quiconque a ces fichiers peut les lire.
+page-export-contacts = Contacts (vCard)
+page-export-events = Événements (iCalendar)
+page-export-payments = Paiements (CSV)
+page-export-energy = Relevés de compteur (CSV)
+page-leaving-do = Tout (ZIP)
 
 page-open = Ouvrir
 page-locked-title = Allod est verrouillé
-page-locked-lead = Vos données sont verrouillées, et les entreprises ne peuvent pas vous joindre tant que vous ne les déverrouillez pas.
+page-locked-lead = Les entreprises ne peuvent pas vous joindre avant son déverrouillage.
 page-closed-title = Cette page s’est fermée
-page-closed-lead = Allod tourne toujours. Rouvrez la page pour revoir vos données.
+page-closed-lead = Allod est toujours en marche.
 page-locked-wrong = Ce n’est pas la bonne phrase de passe. Les majuscules sont-elles verrouillées ?
 page-locked-wrong-words = Ce ne sont pas les bons mots. Vérifiez leur orthographe et leur ordre.
 page-forgotten = Oubliée ? Utilisez vos 24 mots
 
 page-first-what = Vos données restent sur cet appareil. Vous les prêtez aux entreprises, et pouvez les reprendre. Ce qu’une entreprise a est <mark>surligné</mark>.
-page-first-benefit = Donnez à Allod un relevé de votre banque, il vous montre :
-page-first-gain-renews = ce qui se renouvelle bientôt
-page-first-gain-dearer = ce qui a augmenté
-page-first-gain-letters = la lettre pour résilier un contrat
-page-first-try-offer = Envie de voir d’abord ?
-page-first-try-do = Essayer avec mon relevé
-page-first-try = Voyez ce que vous payez régulièrement
-page-first-try-how = Dans un relevé, Allod trouve vos contrats, ce qu’ils coûtent et ce qui a augmenté. Le fichier reste sur cet ordinateur.
+page-first-benefit = Vos factures, contrats et informations au même endroit
+page-first-try-do = Essayer d’abord avec un relevé bancaire
+page-first-try = Vos paiements réguliers
 page-first-try-file = Un relevé de votre banque
 page-first-try-where = Sur le site de votre banque, cherchez « Exporter » ou « Télécharger », puis choisissez CSV ou OFX. Prenez autant de mois que possible.
-page-first-try-see = Voir ce qu’il contient
-page-first-try-skip = Continuer sans fichier
+page-first-try-skip = Passer
 page-first-try-none = Allod ne peut lire aucun paiement dans ce fichier. Il lit les formats CSV, OFX, QIF et CAMT, mais pas les PDF.
-page-first-try-read = Il a lu { $count ->
-        [one] une ligne
-       *[other] { $count } lignes
-    } de votre relevé, sur cet ordinateur.
-page-first-try-no-contract = Allod a lu { $count ->
-        [one] une ligne
-       *[other] { $count } lignes
-    }, sans trouver de contrat pour l’instant
-page-first-try-unsure = Allod a une question sur ce fichier
-page-first-try-later = Le sens de certaines colonnes n’est pas clair. Il vous le demandera juste après les prochaines étapes.
-page-first-try-not-kept = Rien n’est encore enregistré
-page-first-try-keep-how = Choisissez une phrase de passe et recopiez vos 24 mots. Allod garde alors ce fichier, vous prévient avant un renouvellement et rédige la lettre de résiliation.
+page-first-try-later = Allod n’est pas sûr du sens de chaque colonne. Il vous le demandera après les prochaines étapes.
+page-first-try-not-kept = Rien n’est enregistré avant le choix d’une phrase de passe et la copie de vos 24 mots.
 page-first-try-keep = Enregistrer et continuer
-page-first-try-other = Prendre un autre fichier, ou aucun
-page-first-try-kept = Votre relevé est importé. Ses contrats et ses chiffres sont sous Mes données.
+page-first-try-other = Utiliser un autre fichier
+page-first-try-kept = Votre relevé a été importé.
 page-first-try-not-in = Votre relevé n’est pas encore importé.
 page-first-language = Continuer en français
 page-first-before = Vous aviez déjà Allod ?
 page-first-use-words = Utilisez vos 24 mots
 page-first-language-word = Langue
 page-first-back = Retour
-page-first-your-name = Votre nom
 page-first-step = Étape { $number } sur 5
 page-first-name = Comment vous appelez-vous ?
 page-first-name-where = Comme sur votre courrier. Une entreprise le voit quand vous la reliez.
 page-first-name-none = Saisissez votre nom. Il doit être court, et sans caractères comme /.
 page-first-passphrase = Choisissez votre phrase de passe
-page-first-passphrase-how = Quatre ou cinq mots que personne d’autre n’assemblerait. Ils déverrouillent Allod sur cet ordinateur.
 page-restart-title = Quand cet ordinateur redémarre
-page-restart-what = Allod reste verrouillé jusqu’à ce que vous tapiez votre phrase de passe. D’ici là, les entreprises ne peuvent pas vous joindre, et leurs demandes attendent.
+page-restart-what = Sinon, les entreprises ne peuvent pas vous joindre avant la saisie de votre phrase de passe.
 page-keyring = Déverrouiller Allod à l’ouverture de ma session
-page-keyring-means = Cet ordinateur garde alors votre phrase de passe avec vos autres mots de passe. Quiconque accède à votre ordinateur accède aussi à Allod. Vous pourrez changer d’avis.
-page-keyring-opens = Allod se déverrouille à l’ouverture de votre session.
+page-keyring-means = Cet ordinateur garde votre phrase de passe : quiconque y accède peut donc ouvrir Allod.
 page-keyring-failed = Cet ordinateur n’a pas pu garder votre phrase de passe. Après un redémarrage, Allod reste verrouillé jusqu’à ce que vous la tapiez.
 page-keyring-stays = Allod reste désormais verrouillé après un redémarrage, mais il n’a pas pu retirer votre phrase de passe. Retirez « Allod » des mots de passe de cet ordinateur.
 page-notice-locked = Les entreprises ne peuvent pas vous joindre tant que vous ne le déverrouillez pas.
 page-notice-asks = Rien n’est prêté sans votre accord.
-page-notice-no-answer = Pas encore de réponse.
 page-notice-ends = Un prêt à { $peer } se termine le { $day }
 page-notice-ends-then = Vous n’avez rien à faire. Vous recevrez peut-être une nouvelle demande.
 page-first-words = Recopiez ces 24 mots sur papier
@@ -801,27 +634,21 @@ page-first-words-care = Allod les montre jusqu’à ce que vous en ayez retapé 
 page-first-words-done = Je les ai recopiés
 page-first-words-again = Revoir les mots
 page-first-check = Quels sont les mots { $one }, { $two } et { $three } ?
-page-first-check-why = Pour vérifier que vous les avez bien recopiés.
 page-first-check-wrong = <b>Au moins un des trois est faux.</b> Regardez votre papier, ou revoyez les mots.
-page-first-check-right = <span class="best">Les trois sont justes.</span> Gardez le papier avec votre passeport.
+page-first-check-right = <span class="done">Les trois sont justes.</span> Gardez le papier avec votre passeport.
 page-first-word = Mot { $number }
-page-first-details = Saisissez vos coordonnées une seule fois
-page-first-details-why = Elles restent sur cet ordinateur tant que vous ne les prêtez pas. Laissez vide ce que vous voulez.
-page-first-details-keep = Les enregistrer
-page-field-name = Nom
+page-first-details = Vos informations
+page-first-details-why = Tout est facultatif. Elles restent sur cet ordinateur tant que vous ne les prêtez pas.
 page-field-street = Numéro et rue
 page-field-postcode = Code postal
 page-field-city = Ville
 page-field-country = Pays
-page-field-phone = Téléphone
 page-field-email = E-mail
 page-label-contact-birthday = Date de naissance
 page-restore-title = Restaurer vos données
-page-restore-lead = Il vous faut votre sauvegarde et vos 24 mots.
 page-restore-file = Fichier de sauvegarde
 page-restore-market = Ou l’adresse du marché qui la garde
 page-restore-one = Choisissez soit un fichier de sauvegarde, soit l’adresse d’un marché.
-page-restore-words = Vos 24 mots
 page-restore-passphrase = Une phrase de passe pour cet ordinateur
 page-restore-do = Restaurer
 page-restored = Vos données ont été restaurées. Ne lancez plus Allod sur l’ancien appareil.

@@ -33,28 +33,15 @@ payments-refunds = { $refunds ->
 ## Screens
 
 payments-title-none = No matching payments
-payments-title-income = You received { $amount } { $when }
-payments-title-left-out = { $amount } didn’t count as spending { $when }
-payments-caption = Newest first
-payments-caption-all = Newest first. As on your statement, money out has a minus sign.
 payments-column-date = Date
 payments-column-payee = To or from
 payments-column-label = Bank description
-payments-total = Total of { $lines }
 payments-no-payee = No name
 payments-in-no-sum = Not in any total
-payments-guess = { $category } (a guess)
-payments-note = Refunds have a minus sign. Changing a category changes it for all payments to that name, including future ones.
-payments-note-income = Income is money in, except what looks like a refund or a transfer from your own accounts. Allod can get this wrong.
 payments-see-income = See what { $name } paid you
-payments-of-company = { $count ->
-        [one] See your payment
-       *[other] See your { $count } payments
-    }
-payments-of-contract = This only shows payments from the last three years that Allod thinks belong to one contract.
-payments-of-search = See payments to { $name } and their total
-payments-choose = Choose other payments
+payments-of-contract = One contract, up to 3 years
 payments-all-spending = All spending
-payments-since = Start date
-payments-until = End date
-payments-show = Show payments
+payments-since = From
+payments-until = To
+payments-edit = Details and category
+payments-to = Payments to { $name }

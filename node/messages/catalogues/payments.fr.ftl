@@ -33,28 +33,15 @@ payments-refunds = { $refunds ->
 ## Screens
 
 payments-title-none = Aucun paiement ne correspond
-payments-title-income = Vous avez reçu { $amount } { $when }
-payments-title-left-out = { $amount } hors dépenses { $when }
-payments-caption = Le plus récent d’abord
-payments-caption-all = Le plus récent d’abord. Comme sur votre relevé, ce que vous avez payé porte un signe moins.
 payments-column-date = Date
 payments-column-payee = Qui
 payments-column-label = Libellé de la banque
-payments-total = Total pour { $lines }
 payments-no-payee = Sans nom
 payments-in-no-sum = Dans aucun total
-payments-guess = { $category } (supposition)
-payments-note = Un remboursement porte un signe moins. Changer une catégorie la change pour tous les paiements à ce nom, même à venir.
-payments-note-income = Les revenus sont ce qui est rentré, sauf ce qui ressemble à un remboursement ou à un virement entre vos comptes. Allod peut se tromper.
 payments-see-income = Voir ce qui vous a été versé par { $name }
-payments-of-company = { $count ->
-        [one] Voir votre paiement
-       *[other] Voir vos { $count } paiements
-    }
-payments-of-contract = Voici seulement les paiements qu’Allod attribue à un même contrat, sur les trois dernières années.
-payments-of-search = Voir les paiements à { $name }, avec leur total
-payments-choose = Choisir d’autres paiements
+payments-of-contract = Un contrat, sur 3 ans au plus
 payments-all-spending = Toutes les dépenses
-payments-since = Date de début
-payments-until = Date de fin
-payments-show = Afficher les paiements
+payments-since = Du
+payments-until = Au
+payments-edit = Détails et catégorie
+payments-to = Paiements à { $name }

@@ -109,7 +109,7 @@ help-peers-customer-peer = The customer’s ID or name
 help-peers-customer-number = The number, as it appears in your files and systems
 help-peers-customer-remove = Remove the number; their records stay theirs
 page-company-account = Their account with you is { $account }.
-page-company-self-named = They may have chosen their current name themselves. Records are only filed under an account or a name you entered.
+page-company-self-named = They may have chosen their current name. Your files are only matched to an account or a name that you entered.
 help-peers-account = For a company: sets a customer’s account, for use with --about
 help-peers-account-peer = The customer’s name or ID
 help-peers-account-account = The account, as it appears in your files
@@ -198,42 +198,11 @@ help-sync = Sends and fetches changes now
 
 ## The page, where the other side is a person.
 
-page-untold-do-person = Allod keeps trying while it’s running. You can also tell { $peer } yourself. If they have a new computer or address, ask them for a new code.
-page-calls-itself-person = They call themselves “{ $name }”; nobody has checked this.
-page-company-it-asks-person = They’re asking for { $count ->
-    [one] one detail
-   *[other] { $count } details
- }.
-page-company-away-person = <b>Unreachable { $since }.</b> Your changes will be sent when they can be reached again.
-page-company-pending-person = <b>Not connected yet:</b> they haven’t confirmed.
-page-company-told-person = What they told you
-page-company-rename-person = Rename
 page-company-call-person = What do you want to call them?
-page-gifts-title-person = What they lend you
-page-held-lent-person = Lent to you. They can take it back.
 page-give-back-what-person = Your copy will be removed, and they’ll be told.
-page-used-title-person = They used your details { $count ->
-    [one] once
-   *[other] { $count } times
- } in { $month }
-page-used-what-person = What they used
-page-used-counted-person = { $peer } keeps this count and signs it.
-page-end-what-person = You’ll take back anything you’ve lent, and { $peer } won’t be able to ask you to lend anything again.
-page-end-silence-person = { $peer } won’t be able to ask you to lend anything again unless you reconnect.
-page-take-back-nothing-new-person = They won’t get anything new from now on.
-page-take-back-drop-person = They must delete their copy and tell you. You’ll see when they say they have.
-page-may-remember-person = They may remember what they’ve already read.
-page-taken-you-at-person = { $at }. They won’t get anything new.
-page-taken-waiting-person = Waiting for { $peer } to say they’ve removed their copy
-page-taken-dropped-person = { told-word-confirmed }: { $peer } says they’ve removed their copy
-page-taken-until-person = This usually takes a few minutes. If they don’t respond, they may be able to read their copy until { $day }.
-page-ask-purpose-person = They want this { $purpose }.
-page-ask-words-person = You compared the six words with them on { $day }.
-page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says they need this.
+page-take-back-drop-person = They must delete their copy
+page-taken-until-person = If they don’t respond, they may be able to read their copy until { $day }.
 page-ask-once-person = They get this once, as it is now.
-page-ask-reference-person = They don’t keep a copy. Each time they look, it’s fetched from this computer.
-page-ask-may-remember-person = You can take it back at any time, but { $peer } may remember what they’ve already read.
-page-end-takes-person = You’ll take back what { $peer } has. They must delete their copies of what you lent.
 
 ## A company's feed and systems
 

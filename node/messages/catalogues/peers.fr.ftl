@@ -109,7 +109,7 @@ help-peers-customer-peer = L’identifiant ou le nom du client
 help-peers-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent
 help-peers-customer-remove = Retirer le numéro ; ses fiches restent les siennes
 page-company-account = Son compte chez vous est { $account }.
-page-company-self-named = Ce client a peut-être choisi lui-même son nom actuel. Les fiches ne sont classées que sous un compte, ou sous un nom saisi par vous.
+page-company-self-named = Son nom actuel vient peut-être d’elle. Vos fiches ne sont rattachées qu’à un compte ou à un nom que vous avez saisi.
 help-peers-account = Pour une entreprise : attribue à un client son compte, que --about accepte
 help-peers-account-peer = Le nom ou l’identifiant du client
 help-peers-account-account = Le compte, tel que vos fichiers l’écrivent
@@ -198,42 +198,11 @@ help-sync = Envoie et reçoit les changements sans attendre
 
 ## La page, quand l’autre est une personne.
 
-page-untold-do-person = Allod réessaie tant qu’il tourne. Vous pouvez aussi prévenir { $peer } vous-même. En cas de nouvel ordinateur ou de nouvelle adresse, demandez-lui un nouveau code.
-page-calls-itself-person = Cette personne se présente comme « { $name } » ; rien ne le prouve.
-page-company-it-asks-person = Cette personne vous demande { $count ->
-    [one] une information
-   *[other] { $count } informations
- }.
-page-company-away-person = <b>Injoignable { $since }.</b> Ce que vous modifiez attend ici et partira quand cette personne sera de nouveau joignable.
-page-company-pending-person = <b>Pas encore en relation :</b> cette personne n’a pas dit oui.
-page-company-told-person = Ce que cette personne vous a dit
-page-company-rename-person = Lui donner un autre nom
 page-company-call-person = Quel nom lui donnez-vous ?
-page-gifts-title-person = Ce que cette personne vous prête
-page-held-lent-person = C’est un prêt, que cette personne peut reprendre.
 page-give-back-what-person = Vous n’y aurez plus accès, et cette personne sera prévenue.
-page-used-title-person = Vos informations ont servi { $count ->
-    [one] une fois
-   *[other] { $count } fois
- } en { $month }
-page-used-what-person = Ce qui a servi
-page-used-counted-person = C’est { $peer } qui compte, et qui signe.
-page-end-what-person = Vous reprenez ce que vous prêtez, et { $peer } ne peut plus vous demander de prêt.
-page-end-silence-person = { $peer } ne peut plus vous demander de prêt, sauf si vous vous reliez de nouveau.
-page-take-back-nothing-new-person = Dès maintenant, cette personne ne reçoit plus rien de nouveau.
-page-take-back-drop-person = Cette personne doit supprimer sa copie et le dire. Vous verrez quand elle l’aura déclaré.
-page-may-remember-person = Cette personne peut se souvenir de ce qu’elle a déjà lu.
-page-taken-you-at-person = { $at }. Cette personne ne reçoit plus rien de nouveau.
-page-taken-waiting-person = { $peer } n’a pas encore dit avoir supprimé sa copie
-page-taken-dropped-person = { told-word-confirmed } : { $peer } dit avoir supprimé sa copie
-page-taken-until-person = D’habitude en quelques minutes. Sans réponse, sa copie reste lisible jusqu’au { $day }.
-page-ask-purpose-person = Cette personne demande cela { $purpose }.
-page-ask-words-person = Vous avez comparé les six mots ensemble le { $day }.
-page-ask-stays-needed-person = <b>Reste chez vous.</b> { $peer } dit en avoir besoin.
+page-take-back-drop-person = Cette personne doit supprimer sa copie
+page-taken-until-person = Sans réponse, sa copie reste lisible jusqu’au { $day }.
 page-ask-once-person = Cette personne le reçoit une fois, tel que c’est maintenant.
-page-ask-reference-person = Cette personne n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
-page-ask-may-remember-person = Vous pouvez tout reprendre à tout moment, mais { $peer } peut se souvenir de ce qui a été lu.
-page-end-takes-person = Vous reprenez ce qui est prêté à { $peer }. Cette personne doit supprimer ses copies de ce que vous avez prêté.
 
 ## A company's feed and systems
 

@@ -12,26 +12,26 @@ node-passphrase-on-phone = A passphrase can’t protect the data that a browser 
 ## The page.
 
 phone-welcome = Welcome to Allod
-phone-trust = <b>This app comes from { $host }.</b> Whoever runs that site can change the app, and could then read everything in it. A phone also always needs a market: a website that passes on your sealed messages.
-phone-shared-domain = <b>This app comes from { $host }, which shares its domain with this company or its market.</b> They could change the app and read everything in it. Get Allod from an independent site instead.
-phone-markets-lead = This code names a market. If you agree, Allod will contact the code’s owner there, now and in future.
+phone-welcome-line = Lend your details. Take them back.
+phone-name = Your name, shown to companies you connect with
+phone-restore = Restore a backup
+phone-trust = Hosts this app, so could read everything in it.
+phone-shared-domain = This app’s site, { $host }, shares its domain with this company or its market. They could read everything in it. Get Allod from an independent site.
 phone-home-screen = First, add Allod to your Home Screen
-phone-home-screen-how = Tap Share, then Add to Home Screen. Open Allod from there and scan the code again. In a tab, your iPhone clears your data after seven days without a visit.
-phone-not-lasting = <b>Your browser may clear Allod’s data.</b> You couldn’t take this back from here then, so make a backup afterwards.
-phone-no-backup = If you lose this phone or your browser clears its data, you’ll need a backup to take your loans back.
-phone-back-up = Back up
-phone-open-by = <b>Open Allod again by { $day }.</b> After that, companies can’t read what you keep up to date for them until you next open it.
+phone-home-screen-how = Tap Share, then Add to Home Screen, and scan again from there. In a tab, your iPhone clears your data after seven days without a visit.
+phone-not-lasting = Your browser may clear Allod’s data. Taking back would then need a backup.
+phone-no-backup = If you lose this phone or its browser is cleared, you can’t take them back.
+phone-no-backup-title = Loans not backed up
+phone-open-by = Open Allod again by <b>{ $day }</b>, or your updated loans pause until you do.
 phone-words-why = You’ll need them to open a backup. They don’t contain any of your data.
 phone-words-show = Show them
-phone-check = Check your history with each company
 phone-checked = Your history with each company is intact
-phone-lock-what = Allod asks for your passphrase each time it starts, and after 30 minutes without use.
 phone-passphrase-what = It locks the app’s screens, but not the data that your browser stores. Only your phone’s screen lock protects that.
 phone-passphrase-remove = Remove the passphrase
 phone-passphrase-removed = Your passphrase has been removed.
 phone-restored-open = On a phone, Allod has no passphrase. Keep your screen lock on.
 phone-own-code = To show a code, this phone needs a market of its own.
-markets-reach-phone = A phone always needs a market. Each company’s code names one, so you only need your own to show a code.
+markets-reach-phone = Your phone only needs its own market to show a code.
 
 ## What the app says without its engine. `cargo xtask web` puts these into index.html, so they are plain single lines.
 

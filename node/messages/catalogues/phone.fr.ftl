@@ -12,26 +12,26 @@ node-passphrase-on-phone = Une phrase de passe ne protège pas les données que 
 ## La page.
 
 phone-welcome = Bienvenue dans Allod
-phone-trust = <b>Cette application vient de { $host }.</b> Qui gère ce site peut la modifier, et pourrait alors lire tout ce qu’elle contient. Un téléphone a aussi toujours besoin d’un marché : un site qui transmet vos messages scellés.
-phone-shared-domain = <b>Cette application vient de { $host }, qui a le même domaine que cette entreprise ou son marché.</b> Ils pourraient la modifier et lire tout ce qu’elle contient. Prenez plutôt Allod sur un site indépendant.
-phone-markets-lead = Ce code indique un marché. Si vous acceptez, Allod y contactera l’auteur du code, maintenant et par la suite.
+phone-welcome-line = Prêtez vos informations. Reprenez-les.
+phone-name = Votre nom, montré aux entreprises reliées
+phone-restore = Restaurer une sauvegarde
+phone-trust = Héberge cette application, et pourrait donc tout y lire.
+phone-shared-domain = Le site de cette application, { $host }, partage son domaine avec cette entreprise ou son marché, qui pourraient tout y lire. Prenez Allod sur un site indépendant.
 phone-home-screen = Ajoutez d’abord Allod à votre écran d’accueil
-phone-home-screen-how = Touchez Partager, puis Sur l’écran d’accueil. Ouvrez Allod depuis l’écran d’accueil et scannez de nouveau le code. Dans un onglet, votre iPhone retire vos données après sept jours sans visite.
-phone-not-lasting = <b>Votre navigateur peut vider les données d’Allod.</b> Vous ne pourriez alors plus reprendre ce prêt ici : faites ensuite une sauvegarde.
-phone-no-backup = Si vous perdez ce téléphone ou si votre navigateur vide ses données, il vous faudra une sauvegarde pour reprendre vos prêts.
-phone-back-up = Sauvegarder
-phone-open-by = <b>Rouvrez Allod d’ici le { $day }.</b> Ensuite, les entreprises ne pourront plus lire ce que vous tenez à jour pour elles avant votre prochaine visite.
+phone-home-screen-how = Touchez Partager, puis Sur l’écran d’accueil, et scannez à nouveau de là. Dans un onglet, l’iPhone efface vos données après sept jours sans visite.
+phone-not-lasting = Votre navigateur peut effacer les données d’Allod. Il faudrait alors une sauvegarde pour reprendre.
+phone-no-backup = Si vous perdez ce téléphone ou les données de son navigateur, vous ne pourrez pas les reprendre.
+phone-no-backup-title = Prêts non sauvegardés
+phone-open-by = Rouvrez Allod d’ici le <b>{ $day }</b>, sinon vos prêts tenus à jour seront suspendus jusque-là.
 phone-words-why = Il vous les faudra pour ouvrir une sauvegarde. Ils ne contiennent aucune de vos données.
 phone-words-show = Les afficher
-phone-check = Vérifier votre historique avec chaque entreprise
 phone-checked = Votre historique avec chaque entreprise est intact
-phone-lock-what = Allod demande votre phrase de passe à chaque démarrage, et après 30 minutes sans utilisation.
 phone-passphrase-what = Elle verrouille les écrans de l’application, pas les données que garde votre navigateur. Seul le verrouillage du téléphone les protège.
 phone-passphrase-remove = Retirer la phrase de passe
 phone-passphrase-removed = Votre phrase de passe a été retirée.
 phone-restored-open = Sur un téléphone, Allod n’a pas de phrase de passe. Gardez le verrouillage de l’écran activé.
 phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre marché.
-markets-reach-phone = Un téléphone a toujours besoin d’un marché. Le code de chaque entreprise en nomme un : il ne vous faut le vôtre que pour afficher un code.
+markets-reach-phone = Votre téléphone n’a besoin de son propre marché que pour montrer un code.
 
 ## Ce que dit l’application sans son moteur. `cargo xtask web` le met dans index.html, donc en simples lignes.
 

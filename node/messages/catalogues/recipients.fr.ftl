@@ -1,10 +1,13 @@
 # Who else gets a loan, and checks of a person’s age.
 
 recipients-title = Qui d’autre les reçoit
+recipients-allowed = A peut-être { $things }, même si aucune remise n’a été signalée.
+recipients-out-of-reach = Reprendre n’y change rien. Vous pouvez lui demander la suppression.
+recipients-passed-to = Transmis à
 recipients-would-get = { $peer } transmet { $things } à { $name } ({ $site }).
 recipients-only-lent = Seul ce que vous prêtez est transmis. Une reprise n’atteindra pas { $names }. Allod n’a pas vérifié qui { $peer } nomme ici.
 recipients-exception = Votre oui fait cette seule exception aux conditions : { $peer } peut transmettre ces informations à { $names }.
-recipients-clause = Ne les transmettez à personne, sauf à { $names }.
+recipients-clause = Ne transmettez mes informations à personne, sauf à { $names }.
 recipients-gave = { $peer } a transmis { $things } à { $name } le { $day }.
 recipients-unreported = Vous avez permis à { $peer } de transmettre { $things } à { $name }. Aucune transmission n’en a été signalée.
 recipients-beyond = Une reprise n’atteint pas { $name } ({ $site }). Vous pouvez demander directement à { $name } de supprimer vos informations.
@@ -20,7 +23,7 @@ log-purged-naming = { log-purged }, ce qui n’atteint pas { $recipients }
 event-recipients-remain = Cela n’atteint pas ceux à qui { $peer } a transmis ces informations ({ $grant })
 receipt-recipient = Transmission permise à :
 receipt-exception = Les destinataires que ce prêt nomme sont une exception aux conditions, que la personne a permise pour ce prêt.
-checked-you-over = { $peer } a vérifié que vous avez 18 ans ou plus, et conserve le résultat. Une reprise ne l’atteint pas. Vous pouvez lui demander de le supprimer.
-checked-you-under = { $peer } a contrôlé votre âge, a constaté que vous aviez moins de 18 ans, et conserve le résultat. Une reprise ne l’atteint pas. Vous pouvez lui demander de le supprimer.
-checked-ask-to-delete = Demander la suppression de vos données
+checked-you-over = Elle a vérifié que vous avez plus de 18 ans
+checked-you-under = Elle a constaté que vous n’aviez pas 18 ans
+checked-you-kept = Elle garde ce résultat, même si vous reprenez vos informations.
 checked-needs-new = Une rectification ne change jamais le résultat d’un contrôle de l’âge. Il faut un nouveau contrôle.

@@ -48,36 +48,33 @@ review-restore-no-site = You have no verified website, so each customer pauses w
 ## The page.
 
 review-title = Review what was restored
-review-why = A backup doesn’t include changes you made later. Until you approve them, keys, logins, counter codes, invoices and any mirror stay on hold, and customers aren’t told their data has been removed.
+review-why = Until you do, customers aren’t told that their details are gone.
+review-held = On hold until you approve
 review-done = Everything has been reviewed
 review-page-systems = Systems that keep copies of customers’ data
 review-page-systems-how = { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists { $systems }.
     } If you connected a database or another program after the backup, reconnect it first. If you changed a webhook’s address or secret, change it again in Settings.
-review-page-complete = The list is complete
-review-page-key = Key { $name }
+review-page-complete = Confirm list
 review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
-review-page-login = Login of { $name }
-review-page-login-how = Remove it if this person has left, or got a new password after the backup. To let employees sign in, also open the page to them again in Settings.
+review-page-login-how = Login. Remove it if they left or got a new password since. Then reopen the page to employees in Settings.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
 review-page-mirror = Your database’s mirror
 review-page-mirror-how = Turn it on only if your old Allod has stopped for good. It’s emptied, and fills again as customers come back.
 review-page-gifts = Invoices, and what you lend customers
-review-page-gifts-how = They go out again to each customer as soon as they’re online. If you took something back after the backup and the customer was offline, take it back again first. Continue after the last invoice number you issued: Allod no longer knows the newest ones, and reusing one would change that customer’s invoice.
-review-page-all-how = Once you’ve removed what shouldn’t come back and reconnected any missing systems, you can approve the rest at once.
-review-page-all = Approve everything listed
+review-page-gifts-how = First take back again whatever you took back since. Continue after your last invoice number: reusing one changes that customer’s invoice.
+review-page-all-how = First remove what shouldn’t come back, and reconnect missing systems.
+review-page-all = Approve all
 review-page-back = Customers back since the restore: { $back } of { $count }
 review-back-soon = Your new key is published. After your review, those who had verified your website are back within minutes of being online. Others take three days.
 review-back-later = After your review, a customer is back three days after their Allod first hears from yours, or sooner if they end the pause.
 review-back-by-hand = If a customer has also restored a backup, their invoices wait until you resume on their page. Check first that it’s really them.
 review-publish = Publish your new key on your website
-review-publish-why = It shows customers that the restored Allod is really yours. Without it, they pause what they lend you for three days.
+review-publish-why = Until then, customers’ loans pause for three days
 review-page-turn-on = Turn on
-review-page-remove = Remove
-review-page-removed = Removed.
-review-page-codes-off = Some of these codes have been turned off since the restore. <a href="/review">Review them</a> before you print one.
+review-page-codes-off = Some codes are off since the restore.
 review-page-approved = Approved.
 
 ## Help.

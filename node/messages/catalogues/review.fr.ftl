@@ -48,36 +48,33 @@ review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client
 ## The page.
 
 review-title = Vérifiez ce que la sauvegarde a rétabli
-review-why = Une sauvegarde ignore ce que vous avez changé ensuite. Tant que vous ne les avez pas approuvés, les clés, les comptes, les codes de comptoir, les factures et l’éventuel miroir restent suspendus, et vos clients ne reçoivent pas de confirmation de suppression.
+review-why = D’ici là, vos clients ne sont pas prévenus de la suppression de leurs informations.
+review-held = En attente de votre accord
 review-done = Tout est vérifié
 review-page-systems = Systèmes qui gardent des copies des données de vos clients
 review-page-systems-how = { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît { $systems }.
     } Si vous avez relié ensuite une base de données ou un autre programme, reliez-le d’abord de nouveau. Si vous avez changé l’adresse ou le secret d’un webhook, refaites-le dans les Réglages.
-review-page-complete = La liste est complète
-review-page-key = Clé { $name }
+review-page-complete = Confirmer la liste
 review-page-key-how = Elle permet : { $scopes }. Si vous l’aviez retirée après la sauvegarde, retirez-la de nouveau.
-review-page-login = Compte de { $name }
-review-page-login-how = Retirez-le si cette personne est partie, ou a reçu un nouveau mot de passe après la sauvegarde. Pour que le personnel puisse se connecter, rouvrez-lui aussi la page dans les Réglages.
+review-page-login-how = Compte. Retirez-le en cas de départ ou de nouveau mot de passe depuis. Rouvrez ensuite la page au personnel dans les réglages.
 review-page-code = Code de comptoir ({ $made })
 review-page-code-how = Si vous l’aviez retiré après la sauvegarde, retirez-le de nouveau.
 review-page-mirror = Le miroir dans votre base de données
 review-page-mirror-how = Ne l’activez que si votre ancien Allod est arrêté pour de bon. Il est vidé, puis se remplit au retour de vos clients.
 review-page-gifts = Vos factures, et ce que vous prêtez à vos clients
-review-page-gifts-how = Chaque client les reçoit de nouveau dès qu’il est en ligne. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le d’abord de nouveau. Continuez après votre dernier numéro de facture : Allod ne connaît plus les plus récents, et en réutiliser un modifierait la facture de ce client.
-review-page-all-how = Une fois retiré ce qui ne doit pas revenir, et reliés les systèmes qui manquent, vous pouvez approuver tout le reste en une fois.
-review-page-all = Approuver toute la liste
+review-page-gifts-how = Reprenez d’abord ce que vous aviez repris depuis. Continuez après votre dernier numéro de facture : en réutiliser un modifie la facture de ce client.
+review-page-all-how = Retirez d’abord ce qui ne doit pas revenir, et reconnectez les logiciels manquants.
+review-page-all = Tout approuver
 review-page-back = Clients de retour depuis la restauration : { $back } sur { $count }
 review-back-soon = Votre nouvelle clé est publiée. Après votre vérification, ceux qui avaient vérifié votre site reviennent en quelques minutes dès qu’ils sont en ligne. Pour les autres, comptez trois jours.
 review-back-later = Après votre vérification, un client est de retour trois jours après le premier contact entre son Allod et le vôtre, ou plus tôt s’il lève la pause.
 review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, ses factures attendent que vous leviez la pause sur sa page. Vérifiez d’abord qu’il s’agit bien de lui.
 review-publish = Publiez votre nouvelle clé sur votre site web
-review-publish-why = Elle prouve à vos clients que l’Allod restauré est bien le vôtre. Sans elle, ils suspendent leurs prêts pendant trois jours.
+review-publish-why = Sinon, les prêts de vos clients restent trois jours en pause
 review-page-turn-on = Activer
-review-page-remove = Retirer
-review-page-removed = C’est retiré.
-review-page-codes-off = Depuis la restauration, certains de ces codes sont désactivés. <a href="/review">Vérifiez-les</a> avant d’en imprimer un.
+review-page-codes-off = Certains codes sont désactivés depuis la restauration.
 review-page-approved = C’est approuvé.
 
 ## Help.

@@ -54,6 +54,11 @@ rights-state-answered = replied
 rights-state-partly = partly done
 rights-state-refused = refused
 rights-state-withdrawn = withdrawn
+rights-state-cancelled = contract cancelled
+rights-state-complained = complaint sent
+rights-state-paused = clock stopped
+rights-state-bounced = bounced
+rights-state-draft = not sent yet
 rights-column-request = Request
 rights-column-due = Reply by
 rights-column-asked = Asked
@@ -153,71 +158,52 @@ page-label-company_log-known_as = The company’s name for you
 page-label-company_log-calls_itself = The name you gave
 page-label-company_log-addresses = Network addresses
 page-label-company_log-lines = Log
-page-answer-lent = (lent copies)
-page-answer-records = { $count ->
-    [one] one record
-   *[other] { $count } records
- }
-page-answer-concluded = What { $peer } concluded about you
+page-answer-count = Number
+page-answer-proof = Kept as proof until
+page-answer-lend-line = It gets what’s marked once, and may remember what it has read.
+page-answer-concluded = What { $peer } concluded
 page-answer-criteria = Its criteria:
-page-answer-has = What { $peer } holds about you
-page-answer-yours = All of this is now in <a href="/data">My data</a>. It stays yours, whatever { $peer } does.
-page-answer-wrong = Get it corrected
-page-answer-now = What’s next?
+page-answer-has = What { $peer } holds
+page-answer-yours = Saved in My data
+page-answer-wrong = Correct it
 page-answer-lend = Lend it to another company
-page-answer-erase = Ask it to delete this
-page-answer-enough = That’s all I need
-page-answer-its-word = { $peer } signed this reply. Allod can’t see into its other systems.
-page-answer-back = The reply
+page-answer-erase = Ask it to delete my data
+page-answer-its-word = This is { $peer }’s word. Allod can’t see into its other systems.
 page-answer-more = and { $count } more
 page-answer-tick-one = Nothing was sent. Tick at least one detail.
-page-answer-lend-title = Lend what { $peer } gave you
-page-answer-lend-nobody = Connect another company first
-page-answer-lend-to = To which company?
-page-answer-lend-what = What should it get?
-page-answer-lend-stays = What the first company concluded about you stays here. Sensitive details are only sent if you tick them.
-page-answer-lend-for = What for?
+page-answer-lend-title = Lend what { $peer } gave you?
+page-answer-lend-nobody = No other company is connected.
 page-answer-lend-done = You lent { $count ->
     [one] one detail
    *[other] { $count } details
  } to { $peer }.
 page-correct-title = What should { $peer } correct?
-page-correct-how = { $peer } gets what you tick, exactly as it appears here.
-page-correct-first = If it’s wrong here too, change it first.
-page-correct-keeps = This isn’t a loan: { $peer } saves it in its own records.
+page-correct-first = Wrong here too? Change it first
+page-correct-keeps = { $peer } keeps what’s marked. You can’t take it back.
 page-happened-you-requested = You sent { $peer } a request.
 page-happened-requested = { $peer } sent you a <a href="/requests/received">request</a>.
 page-happened-answered = { $peer } replied to <a href="/requests">your request</a>.
 page-answer-their-id = The company’s reference
 page-answer-criteria-of = { $thing }: criteria
-page-queue = Requests from customers
 page-queue-title = { $count ->
     [0] No requests are waiting for your reply
     [one] One request is waiting for your reply
    *[other] { $count } requests are waiting for your reply
  }
-page-queue-is-waiting = Reply to { $peer } by { $day }
-page-queue-is-overdue = You should have replied to { $peer } by { $day }
-page-queue-is-answered = You replied to { $peer }
-page-queue-is-partly = You did part of what { $peer } asked
-page-queue-is-refused = You refused the request from { $peer }
-page-queue-is-withdrawn = { $peer } withdrew the request
 page-queue-answer = Your reply
-page-queue-elsewhere = Allod does this for the records linked to this person. Your other systems are up to you.
-page-queue-only-words = Allod can’t do this for you. Do it in your own systems, then reply here.
+page-queue-elsewhere = Allod does this for the data linked to this customer. Your other systems are up to you.
+page-queue-only-words = Do it in your own systems, then reply here.
 page-queue-done = Yes, all of it
 page-queue-partly = Only part of it
-page-queue-refuse = No
 page-queue-extend = We need two more months
-page-queue-keep = If only part, what are you leaving out?
+page-queue-keep = What to leave out, if only part
 page-queue-until = Keep it until
-page-queue-ground = Your reason, if you’re not doing all of it
-page-queue-told = Who else did you tell? Separate names with commas
-page-queue-owners = Only the owner can reply. Let them know if a deadline is near.
-page-queue-text = Message (optional)
+page-queue-ground = Your reason, unless it’s a full yes
+page-queue-told = Who else you told, separated by commas
+page-queue-owners = Only the owner can reply.
 page-queue-by-hand = We did it ourselves. Allod only signs the reply.
-page-queue-final = Your reply is signed and final. Anything it deletes is gone, and anything it hands over belongs to the person.
-page-queue-send = Sign and send the reply
+page-queue-final = This is final: what it deletes is gone, and what it hands over is theirs.
+page-queue-send = Sign and send
 
 ## Records that are not linked.
 
@@ -238,29 +224,26 @@ rights-by-own-word = based only on what this person says.
 rights-by-our-records = based on your records about this person.
 rights-own-word-warning = Anyone can give any name, or lend any address, to get another customer’s record or have it removed. Check before you take their word for it: for example, write to the address in the record.
 help-rights-answer-include = A record about this person that isn’t linked to any customer. No others are ever included
-page-probable-title = { $count ->
-    [0] Is there more about this person?
-    [one] One more record may be about this person
-   *[other] { $count } more records may be about this person
- }
-page-probable-guess = This is Allod’s guess, from records that aren’t linked to any customer.
-page-probable-goes = Any record you tick will be linked to this person, and your reply will delete it too. The others stay, and the person isn’t told about them.
-page-probable-given = Any record you tick will be linked to this person, and your reply will hand it over too, with its previous values if they asked for access. The person isn’t told about the others.
-page-probable-see = See all of it
-page-probable-search = Search records not linked to a customer
-page-probable-search-why = Allod can’t match on details this person has taken back. Try a name, email address, phone number or other number.
-page-probable-no-other = No other records match your search.
-page-probable-new = Nothing was sent: there are records you haven’t seen yet. Check them, then sign.
+page-probable-title = More about this customer?
+page-probable-goes = What you tick is linked to this customer and removed too. They aren’t told about the rest.
+page-probable-given = What you tick is linked to this customer and handed over too, with previous values if they asked for a copy. They aren’t told about the rest.
+page-probable-search = Name, email or number
+page-probable-no-other = Nothing else matches.
+page-probable-new = Nothing was sent: there are matches you haven’t seen yet. Check them, then sign.
 page-probable-left = { $count ->
     [one] The reply left out one record that may be about this person.
    *[other] The reply left out { $count } records that may be about this person.
  }
-page-queue-lead = A customer can ask to see, correct or delete what you hold about them. You have one month to reply.
-page-queue-earlier = Earlier requests
-page-queue-no-earlier = There are no earlier requests
-page-queue-number = Customer number { $number }.
-page-queue-unidentified = You haven’t given this person a customer number, and they chose the name themselves.
-page-queue-customer = See this customer
+page-queue-earlier = Earlier
+page-queue-open = To answer
+page-queue-none = No requests are waiting for your reply.
+page-queue-closed-on = Closed
+page-queue-further = Message and other options
+page-probable-own-word = Anyone can give any name or address. Check first, for example by writing to the address you have.
+page-queue-no-earlier = No earlier requests.
+page-queue-number = Customer number
+page-queue-unidentified = No customer number. They chose this name themselves.
+page-queue-customer = Customer
 
 ## The parts of a company's systems.
 
@@ -350,20 +333,30 @@ help-any-request = A request’s id, or the start of it
 
 ## The page.
 
-page-requests = Your requests
-page-requests-title = { $count ->
-    [0] You’re not waiting for any replies
-    [1] You’re waiting for one reply
-   *[other] You’re waiting for { $count } replies
+request-topic-access = Copy of data
+request-topic-erase = Data deletion
+request-topic-port = Data transfer
+request-topic-rectify = Correction
+request-topic-restrict = Pause of use
+request-topic-object = Objection
+request-topic-review = Decision review
+request-topic-cancel = Cancellation
+request-topic-undo = Purchase cancellation
+request-topic-move = New address
+request-deadline = Deadline
+request-due = Due { $day }
+request-days-late = { $days ->
+    [one] 1 day late
+   *[other] { $days } days late
  }
-page-requests-none = You can ask a company what data it holds about you, or ask it to delete that data. You can do this even if you’re no longer a customer.
-page-request-new = Ask a company for something
-page-request-who = Which company do you want to ask?
+request-maybe-unsent = Maybe not sent
+request-see-company = See the company
+page-request-no-receipt = { $peer } hasn’t confirmed receiving it.
+page-requests-none = Ask any company what data it has about you, or to delete it.
+page-request-new = New request
+page-request-who = Which company?
 page-request-what = What do you want from { $peer }?
-page-request-law = Under European law it must reply to a request about your data within one month, free of charge.
 page-request-text = Message (optional)
-page-request-send = Send the request
-page-request-other = Another company
 page-request-is-waiting = { $peer } must reply by { $day }
 page-request-is-extended = { $peer } needs more time, and must reply by { $day }
 page-request-is-overdue = { $peer } should have replied by { $day }
@@ -372,33 +365,27 @@ page-request-is-partly = { $peer } says it has done part of what you asked
 page-request-is-refused = { $peer } refused
 page-request-is-withdrawn = You withdrew your request to { $peer }
 page-request-sent = You asked
-page-request-received = { $peer } received it, and its one-month time limit started
+page-request-received = { $peer } received it
 page-request-longer = { $peer } extended the deadline by two months
-page-request-today = Today: no reply yet
-page-request-last-day = { $day }: last day to reply
 page-request-withdraw = I no longer need this
 page-request-withdraw-what = { $peer } won’t have to reply. If you ask again, the month starts again.
-page-request-withdraw-do = Withdraw the request
+page-request-withdraw-do = Withdraw it
 
 ## The screens that requests share with letters.
 
 letter-too-old = { $peer } uses an older version of Allod that can’t read this request, so here it is as a letter.
 letter-company = Company name
-letter-company-hint = Any company. It doesn’t need to use Allod.
 letter-hint-access = Including where you got it and who else has it.
-letter-hint-rectify = For example, an old address or a wrong name. Give the correct details below.
+letter-hint-rectify = Give the correct details below.
 letter-hint-erase = Your account there may stop working for good. The company may keep what it has to by law, such as bills.
 letter-hint-object = You don’t need a reason to stop ads. For any other use, say which one and why below.
 letter-hint-restrict = While you settle a disagreement. Say why below.
 letter-hint-port = As a file that another company can read.
 letter-hint-review = For example, a loan refused by a computer. Say which decision below.
 letter-hint-undo = In Europe you have 14 days for most online purchases. Say what you bought and when below.
-letter-or-contract = Or is it about a contract?
 letter-own-words = In your own words
-letter-own-words-hint = The company will see this exactly as you write it.
-letter-direct = { $peer } uses Allod. It gets the sentence you chose and your own words, and nothing else.
-letter-send-details = Choose up-to-date details to send to { $peer }
-letter-show = Show me the letter
-letter-list-closed = Replied to or closed
-letter-move-tell = Tell { $peer } about your move
+letter-direct = { $peer } gets only the sentence you chose and your own words.
+letter-send-details = Send up-to-date details
+letter-show = See the letter
+letter-move-tell = Tell { $peer } about your move?
 moving-title = Moving house

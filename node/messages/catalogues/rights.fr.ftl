@@ -54,6 +54,11 @@ rights-state-answered = traitée
 rights-state-partly = traitée en partie
 rights-state-refused = refusée
 rights-state-withdrawn = retirée
+rights-state-cancelled = contrat résilié
+rights-state-complained = plainte envoyée
+rights-state-paused = délai suspendu
+rights-state-bounced = non distribuée
+rights-state-draft = pas encore envoyée
 rights-column-request = Demande
 rights-column-due = Date limite
 rights-column-asked = Envoyée
@@ -153,71 +158,52 @@ page-label-company_log-known_as = Votre nom pour l’entreprise
 page-label-company_log-calls_itself = Le nom que vous avez donné
 page-label-company_log-addresses = Adresses réseau
 page-label-company_log-lines = Journal
-page-answer-lent = (copies prêtées)
-page-answer-records = { $count ->
-    [one] { $count } fiche
-   *[other] { $count } fiches
- }
-page-answer-concluded = Ce qu’a déduit { $peer } à votre sujet
+page-answer-count = Nombre
+page-answer-proof = Preuve gardée jusqu’au
+page-answer-lend-line = Elle reçoit une fois ce qui est surligné, et peut se souvenir de ce qu’elle a lu.
+page-answer-concluded = Ce que { $peer } a conclu
 page-answer-criteria = Ses critères :
-page-answer-has = Ce que sait { $peer } à votre sujet
-page-answer-yours = Tout cela est maintenant dans <a href="/data">Mes données</a>, et reste à vous quoi que fasse { $peer }.
-page-answer-wrong = Faire corriger
-page-answer-now = Et maintenant ?
+page-answer-has = Ce que détient { $peer }
+page-answer-yours = Enregistré dans Mes données
+page-answer-wrong = Corriger
 page-answer-lend = Prêter à une autre entreprise
-page-answer-erase = Faire supprimer
-page-answer-enough = Cela me suffit
-page-answer-its-word = { $peer } a signé cette réponse. Allod ne voit pas ses autres systèmes.
-page-answer-back = La réponse
+page-answer-erase = Demander la suppression
+page-answer-its-word = C’est la parole de { $peer }. Allod ne voit pas ses autres systèmes.
 page-answer-more = et { $count } de plus
 page-answer-tick-one = Rien n’est parti. Cochez au moins une information.
-page-answer-lend-title = Prêter ce que vous a remis { $peer }
-page-answer-lend-nobody = Reliez d’abord une autre entreprise
-page-answer-lend-to = À quelle entreprise ?
-page-answer-lend-what = Que reçoit-elle ?
-page-answer-lend-stays = Ce que la première entreprise a déduit à votre sujet reste ici. Les informations sensibles ne partent que si vous les cochez.
-page-answer-lend-for = Pour quoi faire ?
+page-answer-lend-title = Prêter ce que { $peer } vous a remis ?
+page-answer-lend-nobody = Aucune autre entreprise n’est reliée.
 page-answer-lend-done = Vous avez prêté { $count ->
     [one] une information
    *[other] { $count } informations
  } à { $peer }.
 page-correct-title = Que doit corriger { $peer } ?
-page-correct-how = { $peer } reçoit ce que vous cochez, tel que c’est écrit ici.
-page-correct-first = Si c’est faux ici aussi, modifiez-le d’abord.
-page-correct-keeps = Ce n’est pas un prêt : { $peer } l’inscrit dans ses propres fiches.
+page-correct-first = C’est faux ici aussi ? Corrigez d’abord
+page-correct-keeps = { $peer } garde ce qui est surligné. Vous ne pourrez pas le reprendre.
 page-happened-you-requested = Vous avez envoyé une demande à { $peer }.
 page-happened-requested = { $peer } vous a envoyé une <a href="/requests/received">demande</a>.
 page-happened-answered = { $peer } a répondu à <a href="/requests">votre demande</a>.
 page-answer-their-id = Référence de l’entreprise
 page-answer-criteria-of = { $thing } : critères
-page-queue = Demandes de vos clients
 page-queue-title = { $count ->
     [0] Aucune demande n’attend votre réponse
     [one] Une demande attend votre réponse
    *[other] { $count } demandes attendent votre réponse
  }
-page-queue-is-waiting = Répondez à { $peer } au plus tard le { $day }
-page-queue-is-overdue = Vous auriez dû répondre à { $peer } au plus tard le { $day }
-page-queue-is-answered = Vous avez répondu à { $peer }
-page-queue-is-partly = Vous avez fait une partie de ce que demandait { $peer }
-page-queue-is-refused = Vous avez refusé la demande envoyée par { $peer }
-page-queue-is-withdrawn = { $peer } a retiré sa demande
 page-queue-answer = Votre réponse
-page-queue-elsewhere = Allod le fait pour les fiches rattachées à cette personne. À vous de le faire dans vos autres systèmes.
-page-queue-only-words = Allod ne peut pas le faire à votre place. Faites-le dans vos systèmes, puis répondez ici.
+page-queue-elsewhere = Allod s’en charge pour les données liées à ce client. Vos autres systèmes restent à votre charge.
+page-queue-only-words = Faites-le dans vos propres systèmes, puis répondez ici.
 page-queue-done = Oui, en entier
 page-queue-partly = En partie seulement
-page-queue-refuse = Non
 page-queue-extend = Il nous faut deux mois de plus
-page-queue-keep = Si c’est en partie : qu’écartez-vous ?
+page-queue-keep = Ce que vous excluez, si c’est en partie
 page-queue-until = Jusqu’à quand le conservez-vous ?
-page-queue-ground = Votre motif, si vous ne faites pas tout
-page-queue-told = Qui d’autre avez-vous prévenu ? Séparez les noms par des virgules
-page-queue-owners = Seul le propriétaire peut répondre. Prévenez-le si une échéance approche.
-page-queue-text = Un message, si vous le souhaitez
+page-queue-ground = Votre motif, sauf si vous acceptez tout
+page-queue-told = Tiers prévenus, séparés par des virgules
+page-queue-owners = Seule la personne responsable peut répondre.
 page-queue-by-hand = Nous l’avons fait nous-mêmes. Allod ne fait que signer la réponse.
-page-queue-final = Une réponse est signée et définitive. Ce qu’elle supprime disparaît, et ce qu’elle remet appartient à la personne.
-page-queue-send = Signer et envoyer la réponse
+page-queue-final = C’est définitif : ce que vous supprimez est perdu, et ce qui est remis appartient au client.
+page-queue-send = Signer et envoyer
 
 ## Records that are not linked.
 
@@ -238,29 +224,26 @@ rights-by-own-word = sur la seule parole de cette personne.
 rights-by-our-records = d’après ce que vous avez noté sur cette personne.
 rights-own-word-warning = N’importe qui peut se donner un nom et prêter une adresse pour obtenir la fiche d’un autre client ou la faire retirer. Avant de vous fier à sa parole, vérifiez-la : écrivez par exemple à l’adresse de la fiche.
 help-rights-answer-include = Une fiche sans client qui concerne cette personne. Aucune autre n’est jamais incluse
-page-probable-title = { $count ->
-    [0] Avez-vous autre chose sur cette personne ?
-    [one] Une autre fiche concerne peut-être cette personne
-   *[other] { $count } autres fiches concernent peut-être cette personne
- }
-page-probable-guess = C’est une supposition d’Allod, parmi les fiches qui ne sont rattachées à aucun client.
-page-probable-goes = Une fiche cochée est rattachée à cette personne, et votre réponse la supprime aussi. Les autres restent, et la personne n’en saura rien.
-page-probable-given = Une fiche cochée est rattachée à cette personne, et votre réponse la lui remet aussi, avec ses anciennes valeurs pour une demande d’accès. La personne ne saura rien des autres.
-page-probable-see = Voir toute la fiche
-page-probable-search = Chercher parmi les fiches sans client
-page-probable-search-why = Allod ne peut pas comparer ce que cette personne a repris. Essayez un nom, un e-mail, un téléphone ou un numéro.
-page-probable-no-other = Aucune autre fiche ne correspond à ces mots.
-page-probable-new = Rien n’a été envoyé : il y a des fiches que vous n’avez pas encore vues. Regardez-les, puis signez.
+page-probable-title = D’autres données sur ce client ?
+page-probable-goes = Ce que vous cochez est lié à ce client et disparaît aussi. Le reste ne lui est pas signalé.
+page-probable-given = Ce que vous cochez est lié à ce client et remis aussi, avec les anciennes valeurs pour une demande de copie. Le reste ne lui est pas signalé.
+page-probable-search = Nom, e-mail ou numéro
+page-probable-no-other = Aucun autre résultat.
+page-probable-new = Rien n’a été envoyé : il y a des résultats que vous n’avez pas encore vus. Vérifiez-les, puis signez.
 page-probable-left = { $count ->
     [one] La réponse a laissé de côté une fiche qui concerne peut-être cette personne.
    *[other] La réponse a laissé de côté { $count } fiches qui concernent peut-être cette personne.
  }
-page-queue-lead = Un client peut demander à voir, corriger ou supprimer ce que vous avez sur lui. Vous avez un mois pour répondre.
-page-queue-earlier = Demandes passées
-page-queue-no-earlier = Il n’y a pas de demande passée
-page-queue-number = Numéro de client { $number }.
-page-queue-unidentified = Vous n’avez pas donné de numéro de client à cette personne, et elle a choisi son nom elle-même.
-page-queue-customer = Voir ce client
+page-queue-earlier = Précédentes
+page-queue-open = À traiter
+page-queue-none = Aucune demande n’attend votre réponse.
+page-queue-closed-on = Close le
+page-queue-further = Message et autres options
+page-probable-own-word = N’importe qui peut donner un nom ou une adresse. Vérifiez d’abord, par exemple en écrivant à l’adresse que vous avez.
+page-queue-no-earlier = Aucune demande précédente.
+page-queue-number = Numéro client
+page-queue-unidentified = Pas de numéro client. Cette personne a choisi ce nom elle-même.
+page-queue-customer = Client
 
 ## The parts of a company's systems.
 
@@ -350,20 +333,30 @@ help-any-request = L’identifiant d’une demande, ou son début
 
 ## La page.
 
-page-requests = Vos demandes
-page-requests-title = { $count ->
-    [0] Vous n’attendez aucune réponse
-    [1] Vous attendez une réponse
-   *[other] Vous attendez { $count } réponses
+request-topic-access = Copie des données
+request-topic-erase = Suppression des données
+request-topic-port = Transfert des données
+request-topic-rectify = Correction
+request-topic-restrict = Suspension de l’utilisation
+request-topic-object = Opposition
+request-topic-review = Réexamen d’une décision
+request-topic-cancel = Résiliation
+request-topic-undo = Rétractation
+request-topic-move = Nouvelle adresse
+request-deadline = Échéance
+request-due = Pour le { $day }
+request-days-late = { $days ->
+    [one] 1 jour de retard
+   *[other] { $days } jours de retard
  }
-page-requests-none = Vous pouvez demander à une entreprise de vous dire ce qu’elle sait de vous ou de le supprimer, même après l’avoir quittée.
-page-request-new = Faire une demande à une entreprise
-page-request-who = À quelle entreprise vous adressez-vous ?
+request-maybe-unsent = Envoi incertain
+request-see-company = Voir l’entreprise
+page-request-no-receipt = { $peer } n’a pas confirmé l’avoir reçue.
+page-requests-none = Demandez à toute entreprise quelles données elle a sur vous, ou de les supprimer.
+page-request-new = Nouvelle demande
+page-request-who = Quelle entreprise ?
 page-request-what = Que demandez-vous à { $peer } ?
-page-request-law = Le droit européen l’oblige à répondre dans le mois à une demande sur vos données, et c’est gratuit.
-page-request-text = Un message, si vous le souhaitez
-page-request-send = Envoyer la demande
-page-request-other = Une autre entreprise
+page-request-text = Message (facultatif)
 page-request-is-waiting = { $peer } doit répondre au plus tard le { $day }
 page-request-is-extended = { $peer } prend plus de temps et doit répondre au plus tard le { $day }
 page-request-is-overdue = { $peer } aurait dû répondre au plus tard le { $day }
@@ -372,10 +365,8 @@ page-request-is-partly = { $peer } dit avoir fait une partie de ce que vous dema
 page-request-is-refused = { $peer } a refusé
 page-request-is-withdrawn = Vous avez retiré votre demande à { $peer }
 page-request-sent = Vous avez fait la demande
-page-request-received = { $peer } l’a reçue, et le délai d’un mois a commencé
+page-request-received = { $peer } l’a reçue
 page-request-longer = { $peer } a pris deux mois de plus
-page-request-today = Aujourd’hui : pas encore de réponse
-page-request-last-day = { $day } : dernier jour pour répondre
 page-request-withdraw = Je n’en ai plus besoin
 page-request-withdraw-what = { $peer } n’aura plus à répondre. Si vous redemandez, un nouveau délai d’un mois commence.
 page-request-withdraw-do = Retirer la demande
@@ -384,21 +375,17 @@ page-request-withdraw-do = Retirer la demande
 
 letter-too-old = { $peer } utilise une ancienne version d’Allod qui ne lit pas cette demande. La voici sous forme de lettre.
 letter-company = Le nom de l’entreprise
-letter-company-hint = N’importe laquelle, même sans Allod.
 letter-hint-access = D’où cela vient, et qui d’autre l’a.
-letter-hint-rectify = Une ancienne adresse ou un nom mal écrit, par exemple. Dites plus bas ce qui est exact.
+letter-hint-rectify = Indiquez ci-dessous les bonnes informations.
 letter-hint-erase = Votre compte peut cesser de fonctionner, pour de bon. L’entreprise peut garder ce que la loi lui impose de garder, comme les factures.
 letter-hint-object = Pour la publicité, aucun motif n’est nécessaire. Pour un autre usage, dites plus bas lequel et pourquoi.
 letter-hint-restrict = Le temps de régler un désaccord. Dites plus bas lequel.
 letter-hint-port = Dans un fichier qu’une autre entreprise peut lire.
 letter-hint-review = Un crédit refusé par un ordinateur, par exemple. Dites plus bas de quelle décision il s’agit.
 letter-hint-undo = En Europe, vous avez 14 jours pour la plupart des achats en ligne. Dites plus bas ce que vous avez acheté, et quand.
-letter-or-contract = Ou s’agit-il d’un contrat ?
-letter-own-words = Avec vos mots
-letter-own-words-hint = L’entreprise le lira tel quel.
-letter-direct = { $peer } utilise Allod et recevra la phrase choisie et vos mots, rien d’autre.
-letter-send-details = Choisir des coordonnées à jour à envoyer à { $peer }
+letter-own-words = Avec vos propres mots
+letter-direct = { $peer } ne reçoit que la phrase choisie et vos propres mots.
+letter-send-details = Envoyer des informations à jour
 letter-show = Voir la lettre
-letter-list-closed = Traitées ou closes
-letter-move-tell = Annoncer votre déménagement à { $peer }
+letter-move-tell = Prévenir { $peer } de votre déménagement ?
 moving-title = Déménagement

@@ -40,18 +40,8 @@ event-rule-refused = Your rule said no to { $peer } ({ $id })
 ## The page.
 
 page-rules = Your rules
-page-rules-title = { $no ->
-        [0] No rules say no
-        [one] One rule says no
-       *[other] { $no } rules say no
-    }, { $yes ->
-        [0] and none say yes
-        [one] and one says yes
-       *[other] and { $yes } say yes
-    }
-page-rules-lead = Rules respond to requests for details without asking you. You respond to all the others yourself.
-page-rules-today = Loans made by a rule appear at the top of Today, where you can take them back.
-page-rules-lend-first = Once you’ve lent something to a company yourself, you can choose that company here.
+page-rules-lead = Rules answer companies without asking you.
+page-rules-lend-first = You can add a company here once you’ve lent to it.
 page-rules-whoever = Anyone who asks for { $wish }
 page-rules-when = { $peer }, when it asks for { $wish }
 page-rules-something = something
@@ -61,35 +51,27 @@ page-rules-what-contacts = your contacts
 page-rules-what-identity = your ID documents
 page-rules-what-account = your accounts
 page-rules-what-transaction = your payments
-page-rules-end = Remove this rule
-page-rules-gets = It will get { $things } when it asks again.
-page-rules-idle = It gets nothing at the moment. You’ll need to respond yourself next time it asks.
+page-rules-gets = Gets { $things } when it asks
+page-rules-idle = Gets nothing until you lend again
 page-rules-answered = { $count ->
-        [0] This rule hasn’t been used yet.
-        [one] This rule responded to { $peer } on { $day }.
-       *[other] This rule has responded { $count } times, most recently to { $peer } on { $day }.
+        [0] Not used yet
+        [one] Used for { $peer } on { $day }
+       *[other] Used { $count } times, last for { $peer } on { $day }
     }
-page-rules-refuse = Add a rule to refuse
-page-rules-who = Who do you always want to refuse?
-page-rules-who-hint = Choose a company, or what it asks for. It will only be told that you said no.
-page-rules-choose = Choose
+page-rules-add = Add a rule
+page-rules-who = Say no to
 page-rules-by-thing = Anyone who asks for
 page-rules-by-purpose = Anyone who asks for something
 page-rules-refuse-do = Always refuse
-page-rules-lend = Choose a company
-page-rules-which = Which company can get the same details again?
 page-rules-lend-do = Lend again without asking me
-page-rules-waiting = This rule would have refused a request for details from { $peer } that’s still waiting.
-page-rules-waiting-no = Say no to { $peer } now
+page-rules-waiting = Asked before this rule, and is still waiting
 page-rules-added = Allod will follow this rule from now on.
 page-rules-lent = Your rule lent to { $peer } again
-page-rules-lent-what = On { $day }, it got { $things } { $purpose }.
-page-rules-take-back = Take it back
+page-rules-lent-what = Your rule lent { $things } { $purpose }
 page-rules-keep = That’s fine
 page-rules-notice = You can take it back.
 page-happened-rule-lent = One of your rules lent { $things } to { $peer } { $purpose }.
 page-happened-rule-said-no = One of your rules said no to { $peer }.
-page-rules-flags = Before you respond
 
 ## Help.
 

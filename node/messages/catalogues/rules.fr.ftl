@@ -40,18 +40,8 @@ event-rule-refused = Votre règle a dit non à { $peer } ({ $id })
 ## The page.
 
 page-rules = Vos règles
-page-rules-title = { $no ->
-        [0] Aucune règle ne dit non
-        [one] Une règle dit non
-       *[other] { $no } règles disent non
-    }, { $yes ->
-        [0] et aucune ne dit oui
-        [one] et une dit oui
-       *[other] et { $yes } disent oui
-    }
-page-rules-lead = Une règle répond sans vous consulter. Toutes les autres demandes vous parviennent.
-page-rules-today = Chaque prêt apparaît en tête de la page Aujourd’hui, où vous pouvez le reprendre.
-page-rules-lend-first = Quand vous aurez prêté vous-même à une entreprise, vous pourrez la choisir ici.
+page-rules-lead = Les règles répondent aux entreprises sans vous consulter.
+page-rules-lend-first = Vous pourrez ajouter ici une entreprise après lui avoir prêté.
 page-rules-whoever = Quiconque demande { $wish }
 page-rules-when = { $peer }, quand elle demande { $wish }
 page-rules-something = quelque chose
@@ -61,35 +51,27 @@ page-rules-what-contacts = vos contacts
 page-rules-what-identity = vos papiers d’identité
 page-rules-what-account = vos comptes
 page-rules-what-transaction = vos paiements
-page-rules-end = Supprimer cette règle
-page-rules-gets = Elle reçoit { $things } à sa prochaine demande.
-page-rules-idle = Elle ne reçoit rien pour l’instant : vous répondrez vous-même à sa prochaine demande.
+page-rules-gets = Reçoit { $things } à sa demande
+page-rules-idle = Ne reçoit rien avant votre prochain prêt
 page-rules-answered = { $count ->
-        [0] Cette règle n’a pas encore servi.
-        [one] Cette règle a répondu à { $peer } le { $day }.
-       *[other] Cette règle a répondu { $count } fois, la dernière à { $peer } le { $day }.
+        [0] Pas encore appliquée
+        [one] Appliquée à { $peer } le { $day }
+       *[other] Appliquée { $count } fois, en dernier à { $peer } le { $day }
     }
-page-rules-refuse = Ajouter un refus
-page-rules-who = À qui dire toujours non ?
-page-rules-who-hint = Une entreprise, ou ce qu’elle veut. Elle apprend seulement que vous dites non.
-page-rules-choose = Choisir
+page-rules-add = Ajouter une règle
+page-rules-who = Refuser à
 page-rules-by-thing = Quiconque demande
 page-rules-by-purpose = Quiconque demande quelque chose
 page-rules-refuse-do = Toujours dire non
-page-rules-lend = Choisir une entreprise
-page-rules-which = Quelle entreprise reçoit de nouveau ce qu’elle avait ?
 page-rules-lend-do = Prêter de nouveau sans me consulter
-page-rules-waiting = { $peer } attend encore votre réponse à une demande d’informations que cette règle aurait refusée.
-page-rules-waiting-no = Dire non à { $peer } maintenant
+page-rules-waiting = A demandé avant cette règle, et attend toujours
 page-rules-added = Allod suit désormais cette règle.
 page-rules-lent = Votre règle a de nouveau prêté à { $peer }
-page-rules-lent-what = Le { $day }, cette entreprise a reçu { $things }, { $purpose }.
-page-rules-take-back = Reprendre
+page-rules-lent-what = Votre règle a prêté { $things } { $purpose }
 page-rules-keep = Cela me convient
 page-rules-notice = Vous pouvez reprendre ce prêt.
 page-happened-rule-lent = Une de vos règles a prêté { $things } à { $peer } { $purpose }.
 page-happened-rule-said-no = Une de vos règles a dit non à { $peer }.
-page-rules-flags = Avant de répondre
 
 ## Help.
 

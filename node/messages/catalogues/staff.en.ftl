@@ -26,7 +26,6 @@ audit-bad-cursor = That isn’t a place in this list.
 ## Logins.
 
 staff-title = Employees
-staff-setting-how = Let your employees use this page from a tablet or another computer in your shop, each with their own login.
 staff-logins = Logins
 staff-none = No one has a login yet.
 staff-name = Name
@@ -42,19 +41,16 @@ staff-off = Turned off since the restore
 staff-add = Add a login
 staff-added = { $name } can now sign in with this password. It’s only shown once:
 staff-once = Write this down now
-staff-remove = Remove
 staff-removed = { $name } is signed out and can no longer sign in.
 
 ## The page for employees.
 
-staff-page-title = The page in your network
-staff-page-closed = This page only opens on this computer. If you open it to your network, anyone there can reach the sign-in screen, and nothing else without a login.
+staff-page-title = Employees’ page
+staff-page-closed = Once it’s open, anyone on your network can reach the sign-in screen.
 staff-page-open = Open the page to employees
-staff-page-opened = The page is open to employees.
 staff-page-close = Close the page to employees
 staff-page-other = Use another address or a proxy
-staff-page-address = Address and port
-staff-page-address-how = For example 192.168.1.20:8443. Leave it empty to let Allod choose.
+staff-page-address = Address and port, like 192.168.1.20:8443 (optional)
 staff-page-proxy = A proxy on this computer provides HTTPS
 staff-page-proxy-how = Allod then only listens on this computer, without a certificate.
 staff-page-sso = Our proxy signs employees in
@@ -67,37 +63,32 @@ staff-open = Employees sign in at { $url }
 staff-open-proxy = Your proxy reaches the page at { $url }
 staff-certificate = Each device must first install the certificate from { $url }/allod.crt, which lasts until { $until }. Check that its SHA-256 fingerprint is:
 staff-certificate-download = Download the certificate
-staff-owner-links = The owner can link them to a customer number.
-staff-invoice-total = Including VAT.
 staff-account = Your bank account
 staff-account-iban = IBAN
 staff-account-how = It goes on your invoices. Only an owner can name another account to a customer.
-staff-account-wrong = That isn’t an IBAN, so nothing was changed. Check it for a typo.
+staff-account-wrong = Check the IBAN: it has a mistake.
 staff-proxy-secret = Your proxy must send the login’s name in the header Allod-User, and this secret in Allod-Proxy-Secret. It’s only shown once:
 
 ## Signing in.
 
 staff-sign-in = Sign in
-staff-sign-in-lead = Use the name and the password that you were given.
 staff-wrong = The name or the password is wrong.
 staff-wait = There have been too many attempts. Wait a few minutes, then try again.
 staff-ended = Your login no longer works. Ask the owner for a new one.
 staff-proxy-refused = Your company’s sign-in wasn’t accepted. Ask the owner whether you have a login.
 staff-forbidden = Your login can’t do this
-staff-forbidden-lead = Nothing was changed. Ask the owner. A few settings can only be changed on the computer that runs Allod.
+staff-forbidden-lead = Nothing was changed. Ask the owner. Some settings only change on Allod’s own computer.
 staff-foreign = This form is out of date
 staff-foreign-lead = Nothing was changed. Open the screen again, and send the form from there.
-staff-locked = Allod is locked
 staff-locked-lead = The owner has to unlock it on the computer that runs it.
-staff-away = Allod isn’t responding
 staff-away-lead = Try again in a moment.
 
 ## Who looked.
 
 audit-title = Who looked
-audit-lead = Who saw customers’ details in the last year, and what your employees changed. Customers don’t see these names.
 audit-none = Nothing has been recorded.
 audit-by = Employee or key
+audit-scope = The last 12 months. Customers don’t see these names.
 audit-computer = This computer
 audit-key = Key { $name }
 audit-times = { $count } times. Last: { $last }.

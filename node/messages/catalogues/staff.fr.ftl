@@ -26,7 +26,6 @@ audit-bad-cursor = Cette position n’existe pas dans la liste.
 ## Logins.
 
 staff-title = Personnel
-staff-setting-how = Votre personnel peut utiliser cette page depuis une tablette ou un autre ordinateur du commerce, chaque personne avec son compte.
 staff-logins = Comptes
 staff-none = Personne n’a encore de compte.
 staff-name = Nom
@@ -42,19 +41,16 @@ staff-off = Désactivé depuis la restauration
 staff-add = Ajouter un compte
 staff-added = { $name } peut maintenant se connecter avec ce mot de passe. Il n’est affiché qu’une fois :
 staff-once = Notez ceci maintenant
-staff-remove = Retirer
 staff-removed = La session de { $name } est fermée, et son compte ne fonctionne plus.
 
 ## The page for employees.
 
-staff-page-title = La page sur votre réseau
-staff-page-closed = Cette page ne s’ouvre que sur cet ordinateur. Si vous l’ouvrez à votre réseau, toute personne qui s’y trouve verra l’écran de connexion, et rien d’autre sans compte.
+staff-page-title = Page du personnel
+staff-page-closed = Si vous l’ouvrez, l’écran de connexion sera accessible depuis tout votre réseau.
 staff-page-open = Ouvrir la page au personnel
-staff-page-opened = La page est ouverte au personnel.
 staff-page-close = Fermer la page au personnel
 staff-page-other = Utiliser une autre adresse ou un proxy
-staff-page-address = Adresse et port
-staff-page-address-how = Par exemple 192.168.1.20:8443. Laissez vide pour qu’Allod choisisse.
+staff-page-address = Adresse et port, comme 192.168.1.20:8443 (facultatif)
 staff-page-proxy = Un proxy sur cet ordinateur fournit le HTTPS
 staff-page-proxy-how = Allod n’écoute alors que sur cet ordinateur, sans certificat.
 staff-page-sso = Notre proxy connecte le personnel
@@ -67,37 +63,32 @@ staff-open = Le personnel se connecte sur { $url }
 staff-open-proxy = Votre proxy joint la page sur { $url }
 staff-certificate = Chaque appareil doit d’abord installer le certificat { $url }/allod.crt, valable jusqu’au { $until }. Vérifiez que son empreinte SHA-256 est :
 staff-certificate-download = Télécharger le certificat
-staff-owner-links = Pour lui rattacher un numéro de client, voyez la personne responsable.
-staff-invoice-total = TTC.
 staff-account = Votre compte bancaire
 staff-account-iban = IBAN
 staff-account-how = Il figure sur vos factures. Il faut être responsable pour en indiquer un autre à un client.
-staff-account-wrong = Ce n’est pas un IBAN, et rien n’a été modifié. Vérifiez votre saisie.
+staff-account-wrong = Vérifiez l’IBAN : il contient une faute.
 staff-proxy-secret = Votre proxy doit envoyer le nom du compte dans l’en-tête Allod-User, et ce secret dans Allod-Proxy-Secret. Il n’est affiché qu’une fois :
 
 ## Signing in.
 
 staff-sign-in = Se connecter
-staff-sign-in-lead = Utilisez le nom et le mot de passe que vous avez reçus.
 staff-wrong = Le nom ou le mot de passe est faux.
 staff-wait = Il y a eu trop de tentatives. Attendez quelques minutes, puis réessayez.
 staff-ended = Votre compte ne fonctionne plus. Demandez-en un nouveau à votre responsable.
 staff-proxy-refused = La connexion de votre entreprise n’a pas été acceptée. Demandez à votre responsable si vous avez un compte.
 staff-forbidden = Votre compte ne le permet pas
-staff-forbidden-lead = Rien n’a changé. Adressez-vous à votre responsable. Quelques réglages ne se changent que sur l’ordinateur où tourne Allod.
+staff-forbidden-lead = Rien n’a changé. Demandez au responsable. Certains réglages ne se modifient que sur l’ordinateur d’Allod.
 staff-foreign = Ce formulaire n’est plus valable
 staff-foreign-lead = Rien n’a changé. Rouvrez l’écran, puis renvoyez le formulaire.
-staff-locked = Allod est verrouillé
 staff-locked-lead = Votre responsable doit le déverrouiller sur l’ordinateur où il tourne.
-staff-away = Allod ne répond pas
 staff-away-lead = Réessayez dans un instant.
 
 ## Who looked.
 
 audit-title = Qui a consulté
-audit-lead = Qui a vu des informations de clients depuis un an, et ce que votre personnel a modifié. Les clients ne voient pas ces noms.
 audit-none = Rien n’a été noté.
 audit-by = Personne ou clé
+audit-scope = Les 12 derniers mois. Vos clients ne voient pas ces noms.
 audit-computer = Cet ordinateur
 audit-key = Clé { $name }
 audit-times = { $count } fois. La dernière : { $last }.

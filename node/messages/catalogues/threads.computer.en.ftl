@@ -5,7 +5,7 @@ threads-everybody = A message goes to one person at a time, and advertising need
 
 ## A company’s page.
 
-threads-lead-shop = To write to a customer, open their page. You can’t write to everyone at once, and advertising needs each customer’s separate yes.
+threads-lead-shop = No messages yet. To write to a customer, open their page.
 threads-text-how-shop = Write about an order or a question. Advertising needs the customer’s separate yes.
 
 ## Notifications.

@@ -5,7 +5,7 @@ threads-everybody = Un message s’adresse à une seule personne, et la publicit
 
 ## A company’s page.
 
-threads-lead-shop = Pour écrire à un client, ouvrez sa page. Vous ne pouvez pas écrire à tous à la fois, et la publicité demande l’accord distinct de chacun.
+threads-lead-shop = Aucun message. Pour écrire à un client, ouvrez sa page.
 threads-text-how-shop = Écrivez au sujet d’une commande ou d’une question. La publicité demande l’accord distinct du client.
 
 ## Notifications.

@@ -20,12 +20,11 @@ page-label-thread_message-with = With
 ## The page.
 
 threads-place = Messages
-threads-lead = To write to a company, open its page. It doesn’t need your email or phone number.
+threads-lead = No messages yet. To write to a company, open its page.
 threads-none = There are no messages yet.
-threads-title = Messages with { $peer }
 threads-text = Your message
-threads-text-how = To have your data shown or removed, make a request instead. Requests have a legal deadline.
-threads-send = Send
+threads-text-how = To see or delete your data, send a request: it has a legal deadline.
+threads-keep-open = Replies only arrive while Allod is open.
 threads-cannot-write = You can’t write to { $peer } while your connection is paused or after it has ended.
 threads-you = You
 threads-received = Received
@@ -33,20 +32,20 @@ threads-waiting = { told-word-queued }
 threads-kept = { told-word-kept }
 threads-delivered = { told-word-delivered }
 threads-not-delivered = Not delivered
-threads-not-delivered-how = “Not delivered” means that { $peer } wasn’t accepting messages from you. Requests about data still arrive.
+threads-not-delivered-how = { $peer } wasn’t accepting your messages. Requests about data still arrive.
 threads-unconfirmed = May not have been delivered
-threads-beware = Links in messages can’t be clicked. Never send anyone a password or your 24 words.
+threads-beware = Never send anyone a password or your 24 words.
 threads-older = Older
 threads-awaits = Awaiting your answer
 threads-is-muted = Muted
 threads-settle = No answer needed
 threads-settled = This message no longer awaits an answer.
-threads-mute = Mute { $peer }
-threads-unmute = Unmute { $peer }
+threads-mute = Mute
+threads-unmute = Unmute
 threads-muted = { $peer } is muted, and will read “not delivered”. Leak reports, requests about data and their answers still arrive.
 threads-unmuted = New messages from { $peer } will reach you again.
-threads-wrote = { $peer } sent you a message
-threads-read = Read it
+threads-wrote = Sent you a message
+threads-read = Read
 threads-await = { $count ->
         [one] One customer is waiting for an answer
        *[other] { $count } customers are waiting for an answer

@@ -9,9 +9,9 @@ unrecognised-connect = Ask { $peer } for its code and connect again. The new con
 unrecognised-successor = You’ve since connected with { $successor }, which calls itself the same. If it’s the same company, lend and send your requests there, then disconnect this old connection.
     .try = allod forget { $peer }
 unrecognised-again = Connect again
+unrecognised-more = What happened
+unrecognised-line = May have lost its connection with you
 unrecognised-moved = { $peer } says it has only moved
-unrecognised-open = Go to { $peer }
-unrecognised-end = Disconnect the old connection
 unrecognised-taken = { $peer } may have lost its connection with you, so write to it as well. Allod will keep trying.
 unrecognised-revoked = { $peer } hasn’t been told, and may have lost its connection with you. Allod will keep trying. { $has-until ->
     [yes] If it still has its copy, it can read it until { $until } at the latest.

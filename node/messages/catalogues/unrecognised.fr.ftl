@@ -9,9 +9,9 @@ unrecognised-connect = Demandez son code à { $peer }, et reliez-vous de nouveau
 unrecognised-successor = Depuis, vous avez une relation avec { $successor }, qui se donne le même nom. Si c’est la même entreprise, faites-y vos prêts et vos demandes, puis mettez fin à cette ancienne relation.
     .try = allod forget { $peer }
 unrecognised-again = Se relier de nouveau
+unrecognised-more = Ce qui s’est passé
+unrecognised-line = A peut-être perdu sa liaison avec vous
 unrecognised-moved = { $peer } dit avoir seulement déménagé
-unrecognised-open = Voir { $peer }
-unrecognised-end = Mettre fin à l’ancienne relation
 unrecognised-taken = { $peer } a peut-être perdu sa relation avec vous : écrivez-lui aussi. Allod continue d’essayer.
 unrecognised-revoked = { $peer } ne le sait pas, et a peut-être perdu sa relation avec vous. Allod continue d’essayer. { $has-until ->
     [yes] Si elle a encore sa copie, elle peut la lire jusqu’au { $until } au plus tard.

@@ -188,12 +188,8 @@ mod tests {
             assert_eq!(json_value(Lang::English, answer, &value), expected);
         }
         for answer in ComputedAnswer::iter() {
-            for family in ["label", "from"] {
-                assert!(
-                    Messages::of(Lang::French)
-                        .has(&format!("answers-{family}-{}", id_suffix(answer)))
-                );
-            }
+            let label_id = format!("answers-label-{}", id_suffix(answer));
+            assert!(Messages::of(Lang::French).has(&label_id));
         }
     }
 }

@@ -10,12 +10,12 @@ use allod_finance::days_between;
 use allod_protocol::model::value::Type;
 use itertools::Itertools;
 use jiff::civil::Date;
-use maud::{Markup, html};
+use maud::Markup;
 
 use crate::{
     Argument, Lang, Message,
     insights::figures::parse_number,
-    locale::{Locale, bdi, timestamp_of, warning_span},
+    locale::{Locale, timestamp_of},
     typed,
 };
 
@@ -80,12 +80,25 @@ impl<'w> Worded<'w> {
         !(is_mild || is_old || is_paid || is_credit)
     }
 
-    /// The document's field with this name, formatted for people and labelled as a guess if it is
-    /// one. `left` is the amount that remains open, shown without its sign. Returns `None` if the
-    /// field has no value or is an unreadable date.
+    /// Works like [`Self::formatted`], and labels a guess as one.
     pub fn shown(&self, name: &str) -> Option<String> {
+        Some(self.label_guess(self.formatted(name)?, self.is_guessed(name)))
+    }
+
+    fn label_guess(&self, value: String, is_guessed: bool) -> String {
+        if is_guessed {
+            self.locale.text(msg!("documents-guessed", value))
+        } else {
+            value
+        }
+    }
+
+    /// The document's field with this name, formatted for people. `left` is the amount that remains
+    /// open, shown without its sign. Returns `None` if the field has no value or is an unreadable
+    /// date.
+    pub fn formatted(&self, name: &str) -> Option<String> {
         let value = self.field_value(name)?;
-        let shown = match name {
+        let formatted = match name {
             "left" => self.money(value.trim_start_matches('-'), self.currency.as_deref()),
             "amount" | "payable" | "vat" | "former_amount" => {
                 self.money(value, self.currency.as_deref())
@@ -106,12 +119,7 @@ impl<'w> Worded<'w> {
             "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
-
-        Some(if self.is_guessed(name) {
-            self.locale.text(msg!("documents-guessed", value = shown))
-        } else {
-            shown
-        })
+        Some(formatted)
     }
 
     fn money(&self, amount: &str, currency: Option<&str>) -> String {
@@ -126,6 +134,11 @@ impl<'w> Worded<'w> {
             .unwrap_or_default()
     }
 
+    /// The name of its type, such as "Bill".
+    pub fn type_name(&self) -> String {
+        self.sort(&self.category, self.subtype)
+    }
+
     /// The name of a document's type, such as "Bill": that of its subtype if it has one, or else
     /// that of its category.
     fn sort(&self, category: &str, subtype: Option<Subtype>) -> String {
@@ -137,9 +150,16 @@ impl<'w> Worded<'w> {
         })
     }
 
+    /// Works like [`Self::paper_words`], and labels a guessed amount as one.
+    pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
+        let [name, day, amount] = self.paper_words(paper);
+        let is_guessed = paper.amount_guessed && paper.amount.is_some();
+        [name, day, self.label_guess(amount, is_guessed)]
+    }
+
     /// Describes another document about the same debt in three texts: its type with its reference
     /// number, its date, and its amount.
-    pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
+    pub fn paper_words(&self, paper: &PaperJson) -> [String; 3] {
         let name = [self.sort(&paper.category, paper.subtype)]
             .into_iter()
             .chain(paper.reference.as_deref().map(crate::plain));
@@ -147,17 +167,10 @@ impl<'w> Worded<'w> {
             .amount
             .as_deref()
             .map(|amount| self.money(amount, paper.currency.as_deref()));
-        let marked = |value| {
-            if paper.amount_guessed {
-                self.locale.text(msg!("documents-guessed", value))
-            } else {
-                value
-            }
-        };
         [
             name.collect_vec().join(" "),
             self.day(paper.date.as_deref().unwrap_or_default()),
-            amount.map(marked).unwrap_or_default(),
+            amount.unwrap_or_default(),
         ]
     }
 
@@ -185,67 +198,34 @@ impl<'w> Worded<'w> {
             })
     }
 
-    /// The id of the message about the document's status, such as due, paid or cancelled. A
-    /// document that is no bill has one only if it is a price notice or could not be read.
-    fn state_id(&self) -> Option<&'static str> {
-        let is_credit = self.category == DocumentCategory::CreditNote.as_str();
+    /// The id of the message that says why nothing is left to pay, if that is so.
+    pub fn paid_id(&self) -> Option<&'static str> {
+        if self.state != BillState::Paid {
+            return None;
+        }
+
+        let credit_note = DocumentCategory::CreditNote.as_str();
         let is_credited = self
             .papers
             .iter()
-            .any(|paper| paper.category == DocumentCategory::CreditNote.as_str());
-        Some(match self.state {
-            BillState::None => match self.subtype? {
-                Subtype::PriceNotice => "documents-price-notice",
-                Subtype::Unread if self.original.is_some() => "documents-unread-file",
-                Subtype::Unread => "documents-unread-mail",
-                _ => return None,
-            },
-            BillState::Credit => "documents-due-back",
-            BillState::Paid
-                if is_credit
-                    || self
-                        .payments
-                        .last()
-                        .is_some_and(|one| one.amount.starts_with('-')) =>
-            {
-                "documents-settled"
-            }
-            BillState::Paid if is_credited && self.payments.is_empty() && !self.marked_paid => {
-                "documents-cancelled"
-            }
-            BillState::Paid if self.is_settled() => "documents-paid-on",
-            BillState::Paid if self.marked_paid => "documents-paid-marked",
-            BillState::Paid if self.payable.is_none() => "documents-settled",
-            BillState::Paid => "documents-paid-itself",
-            BillState::Due if self.direct_debit => "documents-debited",
-            BillState::Due if self.is_late() => "documents-was-due",
-            BillState::Due => "documents-due",
-            BillState::Open if self.direct_debit && self.is_late() => "documents-was-debited",
-            BillState::Open if self.direct_debit => "documents-open-debited",
-            BillState::Open => "documents-open",
+            .any(|paper| paper.category == credit_note);
+        let is_refunded = self
+            .payments
+            .last()
+            .is_some_and(|payment| payment.amount.starts_with('-'));
+        Some(if self.category == credit_note || is_refunded {
+            "documents-settled"
+        } else if is_credited && self.payments.is_empty() && !self.marked_paid {
+            "documents-cancelled"
+        } else if self.is_settled() {
+            "documents-paid-on"
+        } else if self.marked_paid {
+            "documents-paid-marked"
+        } else if self.payable.is_none() {
+            "documents-settled"
+        } else {
+            "documents-paid-itself"
         })
-    }
-
-    /// The ids of the messages about the document's status, followed by those that apply of: the
-    /// amount left, a discount, a reminder, a payment that may have settled it, and a bill that it
-    /// may belong to.
-    pub fn standing_ids(&self) -> Vec<&'static str> {
-        let others = [
-            (self.has_other_rest(), "documents-left"),
-            (self.discount.is_some(), "documents-discount"),
-            (self.reminded.is_some(), "documents-reminded"),
-            (self.is_guessed("paid_by"), "documents-maybe-paid"),
-            (self.maybe_part_of.is_some(), "documents-maybe-part"),
-        ];
-        self.state_id()
-            .into_iter()
-            .chain(
-                others
-                    .into_iter()
-                    .filter(|(is_so, _)| *is_so)
-                    .map(|(_, id)| id),
-            )
-            .collect()
     }
 
     /// The message that says why a bill with a due day is not called due.
@@ -329,10 +309,10 @@ impl<'w> Worded<'w> {
     }
 
     /// Builds the message with this id, and gives it every argument that any message about a
-    /// document may use. The numbers `prices`, `days`, `accounts`, `guesses` and `payees` only
+    /// document may use. The numbers `prices`, `days`, `accounts` and `payees` only
     /// select a variant of the sentence.
     fn message(&self, id: &str) -> Message {
-        let shown = |name| self.shown(name).unwrap_or_default();
+        let formatted = |name| self.formatted(name).unwrap_or_default();
         let paid_on = self
             .payment
             .as_ref()
@@ -345,17 +325,13 @@ impl<'w> Worded<'w> {
         let [other, other_day, other_amount] = self
             .maybe_part_of
             .as_ref()
-            .map(|it| self.paper(it))
+            .map(|it| self.paper_words(it))
             .unwrap_or_default();
         let discount = self.discount.as_ref();
 
         msg!(
             id,
-            sort = self
-                .subtype
-                .map_or(self.category.as_str(), |it| it.as_str())
-                .to_owned(),
-            left = shown("left"),
+            left = formatted("left"),
             amount = self
                 .amount
                 .as_deref()
@@ -388,14 +364,11 @@ impl<'w> Worded<'w> {
             other_amount,
             name = name(),
             sender = self.sender.as_ref().map_or_else(name, Argument::from),
-            due = shown("due"),
-            payable = shown("payable"),
-            account = shown("iban"),
+            account = formatted("iban"),
             accounts = u64::from(self.iban.is_some()),
             paid = paid_on
                 .map(|day| self.locale.date_text(day))
                 .unwrap_or_default(),
-            guesses = u64::from(self.is_guessed("direct_debit")),
             payee,
             payees = u64::from(!payee.is_empty())
         )
@@ -409,30 +382,6 @@ impl<'w> Worded<'w> {
     /// Formats the message with this id about the document, as plain text.
     pub fn text(&self, id: &str) -> String {
         self.locale.text(self.message(id))
-    }
-
-    /// Renders "Bill from X" for a bill or a credit note with a known issuer, and the title for any
-    /// other document.
-    pub fn heading(&self) -> Markup {
-        let has_name = self.company.is_some() || self.author.is_some();
-        if self.is_bill_or_credit() && has_name {
-            self.say("documents-from")
-        } else {
-            bdi(&self.title)
-        }
-    }
-
-    /// Renders the document's warnings, in full if they are alarming and briefly otherwise, and
-    /// then its status.
-    pub fn line(&self) -> Markup {
-        html! {
-            @if self.is_alarming() {
-                @for id in self.warning_ids() { (warning_span(self.say(id))) " " }
-            } @else if !self.warnings.is_empty() {
-                span.soft { "(" (self.short_warnings()) ")" } " "
-            }
-            @for id in self.standing_ids() { (self.say(id)) " " }
-        }
     }
 }
 

@@ -1,18 +1,17 @@
 //! Puts wishes and offers into words for the page, the terminal and letters.
 
-use std::{cmp::Ordering, fmt::Display};
+use std::fmt::Display;
 
 use allod_api::{
-    ChoiceJson, ChoiceState, ComparedJson, EstimateReason, FieldJson, OfferAmount, Word,
+    ChoiceJson, ChoiceState, ComparedJson, EstimateReason, FieldJson, MarketUseJson, Word,
     placeholder_id, value_text,
 };
 use allod_protocol::model::market::ComputedAnswer;
 use itertools::Itertools;
-use rust_decimal::Decimal;
 use serde_json::Value;
 
 pub use crate::selling::category;
-use crate::{Lang, Message, Messages, answers, locale::Locale, plain};
+use crate::{Lang, Message, Messages, answers, plain};
 
 /// The label and the formatted value of a computed answer. A path that is no known answer is
 /// returned with its value as it is.
@@ -31,14 +30,48 @@ pub fn format_number(lang: Lang, number: impl Display) -> String {
     number.to_string().replace('.', lang.pick(".", ","))
 }
 
-/// How an offer compares with what the user pays now.
-pub fn saving_message(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
-    let OfferAmount { number, currency } = offer.saves.as_ref()?;
-    let saves = locale.money(number.abs(), currency);
-    Some(match number.cmp(&Decimal::ZERO) {
-        Ordering::Less => msg!("wishes-offer-dearer", saves),
-        Ordering::Equal => "wishes-offer-same".into(),
-        Ordering::Greater => msg!("wishes-offer-saves", saves),
+/// The id of the message about a market's problem, if it has one. The message takes `market` and
+/// `peer`.
+pub fn market_problem_id(usage: &MarketUseJson) -> Option<&'static str> {
+    Some(match usage.problem.as_deref()? {
+        "of_peer" => "wishes-market-of-peer",
+        "unreachable" => "wishes-market-unreachable",
+        "limit" => "wishes-market-limit",
+        "partly" => "wishes-market-partly",
+        _ => "wishes-market-refused",
+    })
+}
+
+/// Says how far a choice has come, and why it waits or has failed.
+pub fn choice_messages(choice: &ChoiceJson) -> Vec<Message> {
+    let state_id = match choice.state.known() {
+        _ if choice.is_cancelled() => None,
+        Some(ChoiceState::Lent) => Some("wishes-chose-lent"),
+        Some(ChoiceState::Noted) => Some("wishes-chose-noted"),
+        Some(ChoiceState::Failed) => Some("wishes-chose-failed"),
+        Some(ChoiceState::Queued) | None => Some("wishes-chose-queued"),
+    };
+    let reason_id = choice.because.as_deref().and_then(choice_reason_id);
+
+    let ids = state_id.into_iter().chain(reason_id);
+    ids.map(|id| msg!(id, from = &choice.from, name = &choice.name))
+        .collect()
+}
+
+fn choice_reason_id(reason: &str) -> Option<&'static str> {
+    Some(match reason {
+        "unposted" => "wishes-choice-unposted",
+        "seller" => "wishes-choice-seller",
+        "terms" => "wishes-choice-terms",
+        "away" => "wishes-choice-away",
+        "cancelled" => "wishes-choice-cancelled",
+        "late" => "wishes-choice-late",
+        "unproven" => "wishes-choice-unproven",
+        "ended" => "wishes-choice-ended",
+        "declined" => "wishes-choice-declined",
+        "gone" => "wishes-choice-gone",
+        "impossible" => "wishes-choice-impossible",
+        _ => return None,
     })
 }
 

@@ -340,16 +340,6 @@ impl Locale {
         )
     }
 
-    /// Whether it is morning, day or evening.
-    #[must_use]
-    pub fn part_of_day(&self) -> &'static str {
-        match self.now.hour() {
-            4..12 => "morning",
-            12..18 => "day",
-            _ => "evening",
-        }
-    }
-
     /// Renders `until 3 March` with the day in bold, or `with no end`.
     #[must_use]
     pub fn until(&self, time: Option<Timestamp>) -> Markup {

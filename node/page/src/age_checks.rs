@@ -1,28 +1,38 @@
 //! The part of a company's screen that tells a person what it found when it checked their age.
 
 use allod_api::{ListAgeChecks, PeerJson};
-use maud::{Markup, html};
+use maud::{Markup, Render};
 
 use crate::{
     framework::{PageContext, PageError, parts::*},
     rights::new_request::request_path,
 };
 
+/// Renders the result of the company's newest check, if it has made one.
 pub async fn kept_by(context: &PageContext, company: &PeerJson) -> Result<Markup, PageError> {
     // A company's list has its own checks of the peer, and not the peer's.
-    let checks = if context.is_company() {
-        Vec::new()
-    } else {
-        context
-            .list_first_page(ListAgeChecks::new(&company.id))
-            .await?
+    if context.is_company() {
+        return Ok(Markup::default());
+    }
+
+    let checks = context
+        .list_first_page(ListAgeChecks::new(&company.id))
+        .await?;
+    let Some(newest) = checks.first() else {
+        return Ok(Markup::default());
     };
-    Ok(html! {
-        @if let Some(newest) = checks.first() {
-            section.note #checked {
-                p { (say_about(if newest.over_18 { "checked-you-over" } else { "checked-you-under" }, &company.peer)) }
-                (link_line(request_path(&company.id, "erase"), "checked-ask-to-delete"))
-            }
-        }
-    })
+    let result = if newest.over_18 {
+        "checked-you-over"
+    } else {
+        "checked-you-under"
+    };
+
+    let row = Row::new(result)
+        .badge(icon_badge(Tone::Plain, Icon::Person))
+        .line("checked-you-kept")
+        .line(link_to(
+            request_path(&company.id, "erase"),
+            "page-lend-erase",
+        ));
+    Ok(Card::untitled().id("checked").part(rows([row])).render())
 }

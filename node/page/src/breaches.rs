@@ -1,27 +1,32 @@
 //! The screen for a breach notice, and the form that asks a company about an unusual month.
 
 use allod_api::{
-    BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UseTotalsJson,
+    BreachAdvice, BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url,
+    UseTotalsJson,
 };
 use allod_client::ClientError;
 use allod_messages::fields::purpose;
 use allod_protocol::step::command::GrantState;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, company_path,
-        list_own_details, news::interleave_by_sender, not_found_screen, parts::*, peer_mention,
-        redirect, revoke_path, timestamp_of,
+        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi,
+        company_path, labelled_control, list_own_details, news::interleave_by_sender,
+        not_found_screen, parts::*, peer_mention, redirect, revoke_path, timestamp_of,
     },
     rights::new_request::request_path,
 };
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/leaks/{id}", one, done)
+        .get_post("/leaks/{id}", breach_screen, close_breach)
         .post("/companies/{peer}/why", ask_why)
+}
+
+fn breach_path(breach: &BreachJson) -> String {
+    format!("/leaks/{}", breach.breach)
 }
 
 fn describe_leaked_details(breach: &BreachJson) -> Markup {
@@ -33,34 +38,33 @@ fn describe_leaked_details(breach: &BreachJson) -> Markup {
 
 /// Returns a news item for each notice that the person has not dealt with.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let all = reader.list_first_page(ListBreaches::new()).await?;
-    let item = |breach: &BreachJson| {
-        let title = msg!("page-leak-title", peer = &breach.peer);
-        let path = format!("/leaks/{}", breach.breach);
-        NewsItem::new(
-            Rank::Breach,
-            title.clone(),
-            &path,
-            describe_leaked_details(breach),
-        )
-        .action(path, "page-leak-see")
-        .cause(breach.at)
-        .notification(title, "page-leak-see")
-    };
+    let breaches = reader.list_first_page(ListBreaches::new()).await?;
+    let open = breaches.iter().filter(|breach| !breach.done);
+    let in_turns = interleave_by_sender(open, |breach| &breach.peer);
+    Ok(in_turns.into_iter().map(breach_item).collect())
+}
 
-    Ok(
-        interleave_by_sender(all.iter().filter(|breach| !breach.done), |breach| {
-            &breach.peer
-        })
-        .into_iter()
-        .map(item)
-        .collect(),
+fn breach_item(breach: &BreachJson) -> NewsItem {
+    let path = breach_path(breach);
+    NewsItem::new(
+        Rank::Breach,
+        bdi(&breach.peer),
+        &path,
+        describe_leaked_details(breach),
+    )
+    .sent_by(&breach.peer)
+    .tag(Tone::Danger, "page-leak-tag")
+    .action(path, "label-review")
+    .cause(breach.at)
+    .notification(
+        msg!("page-leak-title", peer = &breach.peer),
+        "page-leak-see",
     )
 }
 
-async fn one(context: PageContext, id: String) -> PageResult {
-    let all = context.list_first_page(ListBreaches::new()).await?;
-    let Some(breach) = all.iter().find(|breach| breach.breach == id) else {
+async fn breach_screen(context: PageContext, id: String) -> PageResult {
+    let breaches = context.list_first_page(ListBreaches::new()).await?;
+    let Some(breach) = breaches.iter().find(|breach| breach.breach == id) else {
         return Ok(not_found_screen(context).await);
     };
 
@@ -68,75 +72,98 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let peer = context.load_peer(name).await?;
     let mut loans = context.load_given_grants(Some(name)).await?;
     loans.retain(|loan| breach.grants.contains(&loan.grant));
-    let about = |id: &str| msg!(id, peer = name);
-    context.screen(Tab::Today, about("page-leak-title")).show(html! {
-        (back_link("/", "page-place-today"))
-        div.top {
-            h1 { (msg!("page-leak-title", peer = peer_mention(name))) }
-            p.lead {
-                (describe_leaked_details(breach))
-                @if breach.since.is_some() {
-                    " " (msg!("watching-since", day = breach.since))
-                }
-            }
-            p { (msg!("page-leak-wrote", day = breach.at)) " " (quoted(&breach.text)) }
-            (muted_paragraph(identity(&peer)))
-        }
-        section.part {
-            (subheading("page-leak-loans"))
-            (ledger(&loans, loan_row))
-        }
-        section.part {
-            (subheading("page-leak-do"))
-            ul.terms {
-                @for advice in &breach.advice { (term_item(about(&format!("watching-advice-{advice}")))) }
-                @if !breach.still_lent.is_empty() {
-                    li {
-                        span {
-                            (link_to(revoke_path(name, &breach.still_lent), about("page-leak-take-back"))) " "
-                            (about("page-leak-stays"))
-                        }
-                    }
-                }
-                li { (link_to(request_path(name, "access"), about("page-leak-access"))) }
-                li { (link_to(request_path(name, "erase"), about("page-leak-erase"))) }
-            }
-        }
-        @if !breach.done {
-            (context.post_button("actions", "second", format!("/leaks/{id}"), about("page-leak-done")))
-        }
-    })
+
+    let mut header = PageHeader::new(html! { span.name { (peer_mention(name)) } })
+        .badge(letter_badge(name))
+        .line(identity(&peer));
+    if !breach.done {
+        header = header
+            .action(context.post_form(breach_path(breach), secondary_button("page-leak-done")));
+    }
+    let loans = Card::new("page-leak-loans").part(rows(loans.iter().map(loan_row)));
+
+    context
+        .screen(Tab::Today, msg!("page-leak-title", peer = name))
+        .show(html! {
+            (back_link("/", "page-place-today"))
+            (header)
+            (Notice::warning(describe_leaked_details(breach)).title("page-leak-tag"))
+            (even_sides(html! { (report_card(breach)) (loans) }, html! { (advice_card(breach)) }))
+        })
 }
 
-fn loan_row(loan: &GrantJson) -> Markup {
+fn report_card(breach: &BreachJson) -> Card {
+    Card::new("page-leak-report")
+        .hint(locale().day(&breach.at).render())
+        .padded(html! {
+            p.mail { (quoted(&breach.text)) }
+            @if breach.since.is_some() { (footnote(msg!("watching-since", day = breach.since))) }
+        })
+}
+
+fn loan_row(loan: &GrantJson) -> Row {
     let end = if loan.state == GrantState::Active {
         locale().until(timestamp_of(&loan.until))
     } else {
         say("rules-loan-over")
     };
-    dated_row(
-        msg!(
-            "page-leak-loan",
-            day = loan.from,
-            purpose = purpose(&locale(), &loan.purpose)
-        ),
-        end,
-    )
+    let purpose = purpose(&locale(), &loan.purpose);
+    Row::plain(msg!("page-leak-loan", day = loan.from, purpose))
+        .below(html! { span.hint.sentence { (end) } })
 }
 
-async fn done(context: PageContext, id: String) -> PageResult {
+/// Returns the card with the precautions, and with what the person can ask of the company.
+fn advice_card(breach: &BreachJson) -> Card {
+    let name = &breach.peer;
+    let precautions = breach
+        .advice
+        .iter()
+        .filter_map(|advice| advice.known())
+        .map(advice_id);
+    let mut steps: Vec<Row> = precautions
+        .map(|id| Row::plain(say_about(id, name)))
+        .collect();
+
+    if !breach.still_lent.is_empty() {
+        let take_back = row_link(
+            revoke_path(name, &breach.still_lent),
+            "page-take-back",
+            bdi(name),
+        );
+        steps.push(Row::plain("page-leak-stays").action(take_back));
+    }
+    for (right, id) in [("access", "page-leak-access"), ("erase", "page-leak-erase")] {
+        steps.push(Row::plain(id).action(row_link(
+            request_path(name, right),
+            "page-leak-ask",
+            say(id),
+        )));
+    }
+    Card::new("page-leak-do").part(rows(steps))
+}
+
+const fn advice_id(advice: BreachAdvice) -> &'static str {
+    match advice {
+        BreachAdvice::Messages => "watching-advice-messages",
+        BreachAdvice::Bank => "watching-advice-bank",
+        BreachAdvice::Identity => "watching-advice-identity",
+        BreachAdvice::Others => "watching-advice-others",
+    }
+}
+
+async fn close_breach(context: PageContext, id: String) -> PageResult {
     context.call(CloseBreach::new(&id)).await?;
     Ok(context.redirect_with_success("/", "watching-done"))
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
 pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Markup {
-    let last = totals
+    let latest = totals
         .months
         .iter()
         .rev()
         .find_map(|one| Some((&one.month, one.unusual.as_ref()?)));
-    let Some((month, unusual)) = last else {
+    let Some((month, unusual)) = latest else {
         return html! {};
     };
 
@@ -152,24 +179,24 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
         usual = unusual.usual
     );
 
+    let text_area =
+        html! { textarea #why name="text" maxlength="500" required { (say_text(question)) } };
     let fields = html! {
-        div.field {
-            label for="why" { (with_hint("page-why-text", "page-why-how")) }
-            textarea #why name="text" maxlength="500" required { (say_text(question)) }
-        }
+        (labelled_control("why", &say("page-why-text"), text_area))
+        (footnote("page-why-how"))
     };
     let summary = html! { span { (say_about("page-why", peer)) } };
-    context.drawer_form(
+    context.folded_form(
         summary,
         format!("{}/why", company_path(peer)),
-        "page-why-send",
+        "label-send",
         fields,
     )
 }
 
-async fn ask_why(context: PageContext, name: String, sent: FormData) -> PageResult {
+async fn ask_why(context: PageContext, name: String, form: FormData) -> PageResult {
     let request = RequestRight::new(context.load_peer(&name).await?.id, RightWord::Access)
-        .text(sent.value("text"));
+        .text(form.value("text"));
     let answer = context.call(request).await?;
     Ok(redirect(
         Url::new("/requests").segment(&answer.request.request),

@@ -17,6 +17,7 @@ mod customer_links;
 mod customers;
 mod daily_backups;
 mod file_downloads;
+mod folder_choice;
 mod importing;
 mod insights;
 mod letters;
@@ -41,7 +42,6 @@ use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups,
     ZIP_FORMAT,
 };
-use allod_formats::import::mail::name_key;
 use allod_messages::fields::ME;
 use allod_protocol::{
     model::time::Timestamp,
@@ -53,9 +53,8 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        Features, NewsContext, PageContext, PageError, ReplaceableScreen, Routes, Section,
+        Features, NewsContext, PageContext, PageError, ReplaceableScreen, Routes, Section, Tab,
         features::{CompanySections, FeatureFuture, OtherCompanies},
-        frame::TabLink,
         news::NewsSource,
         parts::*,
         redirect, timestamp_of,
@@ -95,17 +94,31 @@ impl Features for Computer {
             reachability::routes,
             restart::routes,
             restore_review::routes,
+            search::routes,
             selling::routes,
             staff::routes,
             webhooks::routes,
         ])
     }
 
-    fn tabs(&self, is_company: bool) -> &'static [TabLink] {
+    fn tabs(&self, is_company: bool) -> &'static [Tab] {
         if is_company {
-            tabs::OF_A_COMPANY
+            &[
+                Tab::Today,
+                Tab::Customers,
+                Tab::Messages,
+                Tab::Requests,
+                Tab::Offers,
+            ]
         } else {
-            tabs::OF_A_PERSON
+            &[
+                Tab::Today,
+                Tab::Bills,
+                Tab::Contracts,
+                Tab::Spending,
+                Tab::Companies,
+                Tab::Data,
+            ]
         }
     }
 
@@ -134,7 +147,6 @@ impl Features for Computer {
             collected_folders::news(reader).boxed(),
             daily_backups::news(reader).boxed(),
             limits::news(reader).boxed(),
-            companies::news(reader).boxed(),
             companies::newsletters::news(reader).boxed(),
             corrections::news(reader).boxed(),
             companies::disambiguation::news(reader).boxed(),
@@ -210,16 +222,18 @@ impl Features for Computer {
 async fn render_section(context: &PageContext, section: Section<'_>) -> Result<Markup, PageError> {
     let markup = match section {
         Section::GettingStarted => html! {
-            (way("/import", "page-now-import", "page-now-import-how"))
+            @if !importing::has_imported_file(context).await? {
+                (way("/import", "label-import-a-file", "page-now-import-how"))
+            }
             @if context.list_first_page(ListMailboxes::new()).await?.is_empty() {
                 (way("/mail", "page-mailbox-title", "page-mailbox-lead"))
             }
         },
         Section::BelowNews => daily_backups::reminder(context).await,
         Section::Uncomputed(selectors) => answers::not_computed(selectors),
-        Section::FollowUps(id) => letters::follow_ups(id, None),
-        Section::DataNavigation => tabs::data_places("/data"),
-        Section::AboveRecords => search::search_box(""),
+        Section::FollowUps(id) => letters::render_follow_ups(id),
+        Section::DataNavigation => context.data_tabs("/data").await?,
+        Section::AboveRecords if context.is_company() => search::render_records_filter(""),
         Section::AboveFields {
             path,
             title,
@@ -229,19 +243,19 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
                 (customer_links::section(context, path, title).await?)
             }
             (companies::correction_forms::payment(context, path).await?)
-            (bills::of_record(context, path).await?)
         },
         Section::BelowFields(path) if path == ME && !context.is_company() => {
             moving::below_details(context).await?
         }
         Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
-        Section::Settings => settings::sections(context),
+        Section::Settings => settings::render_cards(context),
         Section::Unlocking if context.page.host().is_demo() => Markup::default(),
         Section::Unlocking => restart::setting(context),
-        Section::Exports => settings::export_link(),
-        Section::BelowFields(_) | Section::MarketConsent(_) | Section::BeforeLending(_) => {
-            Markup::default()
-        }
+        Section::Exports => settings::render_export_row(),
+        Section::AboveRecords
+        | Section::BelowFields(_)
+        | Section::MarketConsent(_)
+        | Section::BeforeLending(_) => Markup::default(),
     };
     Ok(markup)
 }
@@ -253,18 +267,26 @@ async fn find_replacement(
 ) -> Result<Option<Response>, PageError> {
     let replacement = match screen {
         ReplaceableScreen::Today if context.is_company() => company_today::today(context).await?,
-        ReplaceableScreen::HoldersOf(detail) => companies::having(context, detail).await?,
+        ReplaceableScreen::HoldersOf(detail) => {
+            companies::list::holders_screen(context, detail).await?
+        }
         ReplaceableScreen::Company(name) => return find_customer_or_assistant(context, name).await,
         ReplaceableScreen::Unconnected(name) => {
-            companies::company_screen::unconnected(context, name).await?
+            companies::company_screen::unconnected_screen(context, name).await?
         }
         ReplaceableScreen::Ask(ask) if ask.agent.is_some() => {
             assistants::question::screen(context, ask, None)?
         }
-        ReplaceableScreen::Request(letter) => letters::one(context, letter),
-        ReplaceableScreen::SearchResults(words) => search::found(context, words).await?,
+        ReplaceableScreen::Request(letter) => letters::request_screen(context, letter),
+        ReplaceableScreen::SearchResults(words) if context.is_company() => {
+            search::show_company_records(context, words).await?
+        }
+        ReplaceableScreen::SearchResults(words) => redirect(search::results_path(words)),
+        ReplaceableScreen::Record(path) if !context.is_company() => {
+            return bills::instead_of_record(context, path).await;
+        }
         ReplaceableScreen::Kind("transaction", records) if !context.is_company() => {
-            search::money(context, records).await?
+            search::show_transactions(context, records).await?
         }
         ReplaceableScreen::Kind(kind, _) if !context.is_company() => {
             // For meter and health readings, this returns the replacement as its error.
@@ -298,30 +320,13 @@ async fn load_other_companies(
     search: &str,
 ) -> Result<OtherCompanies, PageError> {
     let agents = context.list_first_page(ListAgents::new()).await?;
-    let assistants = assistants::section(context, &agents).await?;
+    let mut others = companies::list::load_unconnected(context, search).await?;
 
-    let mut others = companies::without_allod(context).await?;
-    let known_count = others.len();
-    let search_key = name_key(&search.to_lowercase());
-    if !search_key.is_empty() {
-        others.retain(|other| name_key(&other.who.company).contains(&search_key));
-    }
-
-    let requests = if others.is_empty() {
-        Vec::new()
-    } else {
-        companies::open_requests(context).await?
-    };
-    let register = companies::section(context, &others, &requests, search);
-
-    Ok(OtherCompanies {
-        known_count,
-        matching_count: others.len(),
-        // The register can be many screens long, so connected assistants come before it.
-        above_pager: html! { @if !agents.is_empty() { (assistants) } (register) },
-        at_end: html! { @if agents.is_empty() { (assistants) } },
-        peers: agents.into_iter().map(|agent| agent.agent).collect(),
-    })
+    // The register can be many screens long, so connected assistants come before it.
+    others.cards = html! { (assistants::section(context, &agents).await?) (others.cards) };
+    others.menu_items = html! { (others.menu_items) (menu_link("/assistants", "agent-connect")) };
+    others.peers = agents.into_iter().map(|agent| agent.agent).collect();
+    Ok(others)
 }
 
 /// Renders the parts of a peer's screen that come from the register and from buying.
@@ -330,15 +335,15 @@ async fn load_company_sections(
     peer: &PeerJson,
 ) -> Result<CompanySections, PageError> {
     let entry = companies::read(context, &peer.id).await?;
-    let mut sections = companies::company_screen::connected(context, entry).await?;
+    let mut sections = companies::company_screen::load_connected_sections(context, entry).await?;
 
     if !peer.kind.is(NodeKind::Company) {
         // A person is never merged with a company.
-        sections.notes = Markup::default();
-        sections.below_events = Markup::default();
+        sections.notice = Markup::default();
+        sections.menu_items = Markup::default();
     } else if !context.is_company() && peer.state == PeerState::Paired {
         let follow_offers = buying::sources::of_company(context, peer).await?;
-        sections.below_requests = html! { (sections.below_requests) (follow_offers) };
+        sections.side_cards = html! { (sections.side_cards) (follow_offers) };
     }
     Ok(sections)
 }

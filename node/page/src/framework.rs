@@ -16,6 +16,7 @@ pub mod field_writing;
 mod form;
 mod form_data;
 pub mod frame;
+pub mod help;
 pub mod history;
 mod host;
 pub mod live_updates;
@@ -56,18 +57,16 @@ use tokio::sync::watch;
 pub use self::{
     context::PageContext,
     features::{Features, ReplaceableScreen, Section},
-    form::{Choice, Field, Select, TextArea, search_form},
+    form::{Choice, Field, Select, TextArea, labelled_control},
     form_data::{FormData, parse_choice},
     frame::{
-        PageError, PageResult, Tab, back_to_company, company_page_link, is_refusal, lent_row,
-        not_found_screen, peer_mention, redirect, say_about_peers, tally_marks,
+        PageError, PageResult, Tab, back_to_company, company_page_link, is_refusal,
+        not_found_screen, peer_mention, redirect, say_about_peers,
     },
+    help::Topic,
     history::{list_held_details, list_own_details, list_peer_details},
     host::{BrowserInfo, Host, PhoneHost, Visit},
-    navigation::{
-        companies_navigation, company_path, customer_path, payee_company_path, record_path,
-        revoke_path, sub_navigation,
-    },
+    navigation::{company_path, customer_path, payee_company_path, record_path, revoke_path},
     news::{NEAR_DEADLINE, NewsContext, NewsItem, Rank},
     open_grants::{Holding, OpenGrants, selector_covers},
     own_records::{call_with_index, load_own_details, own_detail, set_own_detail_request},

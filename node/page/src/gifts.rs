@@ -1,4 +1,4 @@
-//! Screen and news items that ask whether a gift counts as the person's own.
+//! The sheet and the news items that ask whether a gift counts as the person's own.
 
 use std::cmp::Reverse;
 
@@ -6,150 +6,161 @@ use allod_api::{
     AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url,
 };
 use allod_client::ClientError;
-use allod_messages::fields::{self, field_label, kind_label, split_path};
+use allod_messages::{
+    Message,
+    fields::{self, field_label, kind_label, split_path},
+};
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi,
-        call_with_index, company_path, parts::*, peer_mention, record_path,
+        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, bdi,
+        call_with_index, company_path, parts::*, record_path,
     },
 };
 
 /// How many questions about one giver Today shows at a time. The giver chooses how many kinds it
 /// gives.
-const ASKED_AT_ONCE: usize = 3;
-/// Values that are shown of each example.
+const ITEMS_PER_GIVER: usize = 3;
+/// How many values of each example are shown.
 const VALUES_SHOWN: usize = 6;
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/gifts/{peer}/{kind}", question, decide)
+    Routes::new().get_post("/gifts/{peer}/{kind}", gift_sheet, decide)
 }
 
-/// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
-fn path(gift: &GiftJson) -> Url {
+/// Returns the path of a gift's sheet. It uses the giver's id, which survives a rename.
+fn gift_path(gift: &GiftJson) -> Url {
     Url::new("/gifts").segment(&gift.id).segment(&gift.kind)
 }
 
-fn about_gift(id: &str, gift: &GiftJson) -> Markup {
-    naming(bdi(&gift.peer), id, gift)
+/// Returns the message `id` with the facts of a gift. Its wording may differ for bills.
+fn about_gift(id: &str, gift: &GiftJson) -> Message {
+    msg!(
+        id,
+        peer = &gift.peer,
+        kind = &kind_label(&locale(), &gift.kind),
+        bills = u64::from(gift.kind == INVOICE_KIND),
+        count = gift.records
+    )
 }
 
-fn naming(peer: Markup, id: &str, gift: &GiftJson) -> Markup {
-    let kind = bdi(&kind_label(&locale(), &gift.kind));
-    say(msg!(id, peer, kind, count = gift.records))
-}
-
-/// The gifts that wait for a yes or a no, the largest of each giver first.
+/// Returns an item for each gift that waits for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut waiting = reader.list_first_page(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
     waiting.retain(|gift| gift.awaits_decision() && gift.kind != CHECK_KIND);
     waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
-    let item = |gift: &GiftJson| {
-        let title = if gift.kind == INVOICE_KIND {
-            "page-gifts-billed"
-        } else {
-            "page-gifts-gave"
-        };
-        NewsItem::new(
-            Rank::Waits,
-            about_gift(title, gift),
-            path(gift),
-            Markup::default(),
-        )
-        .caveat("page-gifts-apart")
+
+    let by_giver = waiting.chunk_by(|gift, next| gift.id == next.id);
+    Ok(by_giver
+        .flat_map(|gifts| gifts.iter().take(ITEMS_PER_GIVER))
+        .map(gift_item)
+        .collect())
+}
+
+fn gift_item(gift: &GiftJson) -> NewsItem {
+    let icon = if gift.kind == INVOICE_KIND {
+        Icon::Bill
+    } else {
+        Icon::Mail
+    };
+    let line = about_gift("page-gifts-gave", gift);
+
+    NewsItem::new(Rank::Waits, bdi(&gift.peer), gift_path(gift), line)
+        .sent_by(&gift.peer)
+        .icon(icon)
         .cause(gift.records)
-        .done_label("page-today-ignore")
-        .action(path(gift), "page-gifts-look")
+        .action(gift_path(gift), "label-review")
         .notification(
             msg!("page-gifts-notice", peer = &gift.peer),
             "page-gifts-apart",
         )
-    };
-    let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
-    Ok(by_giver
-        .flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE))
-        .map(item)
-        .collect())
 }
 
-async fn question(context: PageContext, named: String) -> PageResult {
-    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
+async fn gift_sheet(context: PageContext, peer_and_kind: String) -> PageResult {
+    let (peer, kind) = peer_and_kind.rsplit_once('/').unwrap_or_default();
     let gift = call_with_index(&context, ShowGift::new(peer, kind)).await?;
     let giver = context.load_peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
-        examples.push(example(
+        examples.push(example_row(
             record,
             &context.load_fields_or_empty(record).await?,
         ));
     }
 
-    let title = match (gift.accepted, gift.awaits_decision()) {
-        (true, _) => "page-gifts-is-accepted",
-        (false, true) => "page-gifts-question",
-        (false, false) => "page-gifts-is-refused",
-    };
-    let if_yes = if gift.kind == INVOICE_KIND {
-        "page-gifts-if-yes-bills"
+    let mut received = Card::new(about_gift("page-gifts-came", &gift)).part(rows(examples));
+    if gift.accepted {
+        received = received.hint(tag(Tone::Good, "page-gifts-is-accepted"));
+    } else if gift.awaits_decision() {
+        received = received.hint(tag(Tone::Doubt, "label-unchecked"));
     } else {
-        "page-gifts-if-yes"
-    };
-    let may_accept = !gift.accepted && !gift.is_reserved();
-    let may_refuse = !gift.refused;
+        received = received.hint(tag(Tone::Plain, "page-gifts-is-refused"));
+    }
 
-    context.question_screen(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
-        (back_link("/", "page-place-today"))
-        div.top {
-            h1 { (naming(peer_mention(&gift.peer), title, &gift)) }
-            p.lead { (about_gift("page-gifts-came", &gift)) }
-            (muted_paragraph(identity(&giver)))
-        }
-        @if !examples.is_empty() {
-            section.part {
-                (subheading(if gift.records > examples.len() as u64 { "page-gifts-some" } else { "page-gifts-all" }))
-                ul.ledger { @for example in &examples { (example) } }
-            }
-        }
-        @if may_accept { p { (about_gift(if_yes, &gift)) } }
-        @if may_refuse { p { (about_gift("page-gifts-if-no", &gift)) } }
-        (context.actions_form(path(&gift), html! {
-            @if may_accept { (value_button("answer", "yes", "page-gifts-yes")) }
-            @if may_refuse { (value_button("answer", "no", "page-gifts-no")) }
-        }))
-        @if gift.records > 0 { (link_line(company_path(&gift.peer), "page-gifts-to-remove")) }
+    let title = about_gift("page-gifts-question", &gift);
+    context.sheet(&title).show(html! {
+        (back_link(company_path(&gift.peer), bdi(&gift.peer)))
+        (heading(title, identity(&giver)))
+        (received)
+        (render_decision(&context, &gift))
     })
 }
 
-/// A record's first values in one line.
-fn example(record: &str, fields: &[FieldJson]) -> Markup {
+/// Renders what each answer means, and its button. An answer that was already given is replaced by
+/// the way back.
+fn render_decision(context: &PageContext, gift: &GiftJson) -> Markup {
+    let may_accept = !gift.accepted && !gift.is_reserved();
+    let may_refuse = !gift.refused;
+    let consequences = facts(html! {
+        @if may_accept { (fact("page-gifts-yes", say(about_gift("page-gifts-if-yes", gift)))) }
+        @if may_refuse { (fact("label-say-no", say(about_gift("page-gifts-if-no", gift)))) }
+    });
+
+    let no = if may_refuse {
+        value_button("answer", "no", "label-say-no")
+    } else {
+        secondary_button_to(company_path(&gift.peer), "page-not-now")
+    };
+    let yes =
+        html! { @if may_accept { button name="answer" value="yes" { (say("page-gifts-yes")) } } };
     html! {
-        li {
-            a.yours href=(record_path(record)) {
-                @for (place, field) in fields::in_schema_order(fields).iter().take(VALUES_SHOWN).enumerate() {
-                    @let (kind, _, name) = split_path(&field.path);
-                    @if place > 0 { " · " }
-                    @let value = &fields::shortened(&fields::format_field(&locale(), field));
-                    (msg!("page-gifts-value", label = &field_label(&locale(), kind, name), value))
-                }
-            }
-        }
+        (card(consequences))
+        (context.form(gift_path(gift), decision(Markup::default(), no, yes)))
     }
 }
 
-async fn decide(context: PageContext, named: String, sent: FormData) -> PageResult {
-    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
-    let (gift, done) = match sent.value("answer") {
-        "yes" => (
-            context.call(AcceptGift::new(peer, kind)).await?,
-            "page-gifts-accepted",
-        ),
-        _ => (
-            context.call(RefuseGift::new(peer, kind)).await?,
-            "page-gifts-refused",
-        ),
+/// Returns a row with a record's first values.
+fn example_row(record: &str, fields: &[FieldJson]) -> Row {
+    let values = html! {
+        @for (place, field) in fields::in_schema_order(fields).iter().take(VALUES_SHOWN).enumerate() {
+            @let (kind, _, name) = split_path(&field.path);
+            @if place > 0 { " · " }
+            span.soft { (bdi(&field_label(&locale(), kind, name))) } " "
+            (bdi(&fields::shortened(&fields::format_field(&locale(), field))))
+        }
     };
-    Ok(context.redirect_with_success("/", about_gift(done, &gift)))
+    Row::plain(html! { span.small { (values) } }).action(row_link(
+        record_path(record),
+        "page-today-view",
+        values,
+    ))
+}
+
+async fn decide(context: PageContext, peer_and_kind: String, form: FormData) -> PageResult {
+    let (peer, kind) = peer_and_kind.rsplit_once('/').unwrap_or_default();
+    let outcome = if form.value("answer") == "yes" {
+        about_gift(
+            "page-gifts-accepted",
+            &context.call(AcceptGift::new(peer, kind)).await?,
+        )
+    } else {
+        about_gift(
+            "page-gifts-refused",
+            &context.call(RefuseGift::new(peer, kind)).await?,
+        )
+    };
+    Ok(context.redirect_with_success("/", outcome))
 }

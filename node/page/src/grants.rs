@@ -3,67 +3,79 @@
 pub(crate) mod gift;
 
 use allod_api::{
-    FieldJson, GrantJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url,
+    FieldJson, GrantJson, PeerJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url,
     UseTotalsJson,
 };
 use allod_messages::{
     delivery::Progress,
-    fields::{group_fields, selectors_of, text_field},
+    fields::{FieldGroup, group_fields, is_column, selectors_of, text_field},
 };
 use allod_protocol::step::command::{Delivery, Mode, PurgeState};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use crate::framework::{
-    FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, Tab, as_strs,
-    back_to_company, company_path, concerns::describe_unconfirmed_purge, list_held_details,
-    list_own_details, parts::*, redirect, revoke_path, selector_covers, timestamp_of, warning_span,
+use crate::{
+    devices,
+    framework::{
+        FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, as_strs,
+        bdi, company_path, concerns::describe_unconfirmed_purge, list_held_details,
+        list_own_details, marked, parts::*, redirect, revoke_path, selector_covers, timestamp_of,
+    },
+    markets, recipients,
 };
+
+/// How many values the question shows. Its title counts the others.
+const VALUES_SHOWN: usize = 12;
 
 pub fn routes() -> Routes {
     gift::routes()
         .get_post("/take-back", confirm, take_back)
-        .get("/taken-back", taken_back)
+        .get("/taken-back", show_progress)
 }
 
-/// Says what a company downloaded, if it did, and that the file may remain. An empty `only` stands
-/// for everything.
+/// Renders what a company downloaded as a card. An empty `only` stands for everything.
 pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
+    Card::untitled()
+        .id("downloaded")
+        .part(rows(download_row(peer, totals, only)))
+        .render()
+}
+
+/// Says what a company downloaded, if it did, and that the file may remain.
+fn download_row(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Option<Row> {
     let wanted = totals
         .downloads
         .iter()
-        .filter(|one| only.is_empty() || only.contains(&one.path.as_str()));
-    let Some(last) = wanted.clone().map(|one| one.at).max() else {
-        return Markup::default();
-    };
+        .filter(|download| only.is_empty() || only.contains(&download.path.as_str()));
+    let last_at = wanted.clone().map(|download| download.at).max()?;
+    let paths = wanted.map(|download| &download.path).collect_vec();
 
-    let paths = wanted.map(|one| &one.path).collect_vec();
     let downloaded = msg!(
         "page-downloaded",
-        peer,
         things = list_own_details(&paths),
-        day = locale().day(&last)
+        day = locale().day(&last_at)
     );
-    html! {
-        div.note #downloaded {
-            (bold_line(downloaded))
-            (paragraph("page-downloaded-remains"))
-        }
-    }
+    Some(consequence(Icon::Upload, downloaded).line(say_about("page-downloaded-remains", peer)))
 }
 
-async fn confirm(context: PageContext, asked: FormData) -> PageResult {
-    let peer = asked.value("from");
-    let what = asked.values("what");
+/// A row that says one thing which follows from a decision.
+fn consequence(icon: Icon, text: impl Phrase) -> Row {
+    Row::new(text).badge(icon_badge(Tone::Plain, icon))
+}
+
+async fn confirm(context: PageContext, query: FormData) -> PageResult {
+    let peer = query.value("from");
+    let what = query.values("what");
     let lent = OpenGrants::load_for_peer(&context, peer).await?;
     let values = values(&context, &lent).await?;
     let context = context.with_wording_for(peer).await;
+
     let is_taken =
         |selector: &str| what.is_empty() || what.iter().any(|path| selector_covers(selector, path));
-    let values = values
+    let (taken, kept) = values
         .iter()
-        .map(|(selector, value)| (selector.as_str(), value.as_ref()));
-    let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
+        .map(|(selector, value)| (selector.as_str(), value.as_ref()))
+        .partition(|(selector, _)| is_taken(selector));
     let taken = group_fields(&locale(), taken);
     let kept = group_fields(&locale(), kept);
     let has_unlisted = what.is_empty()
@@ -74,48 +86,73 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     }
 
     let selectors = selectors_of(&taken);
+    let ending = lent
+        .grants
+        .iter()
+        .filter(|grant| as_strs(&grant.selectors).into_iter().any(is_taken))
+        .map(AsRef::as_ref)
+        .collect_vec();
     let totals = context.call(ShowUseTotals::new(peer)).await?;
-    let title = if has_unlisted {
-        "page-take-back-all-title"
-    } else {
-        "page-take-back-title"
-    };
-    let title = msg!(title, things = list_own_details(&selectors), peer);
+    let given = context.load_given_grants(Some(peer)).await?;
+    let mut consequences = usual_consequences(peer, &ending);
+    if has_unlisted {
+        consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
+    }
+    consequences.extend(download_row(peer, &totals, &selectors));
+    consequences.extend(recipients::recipient_rows(
+        &context, peer, &given, &selectors,
+    ));
+
     let mut hidden = vec![("from", peer)];
     if !what.is_empty() {
         hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
     }
-
-    let ends = |is_gift: bool| {
-        let mut grants = lent
-            .grants
-            .iter()
-            .filter(|grant| grant.is_gift() == is_gift);
-        grants.any(|grant| as_strs(&grant.selectors).into_iter().any(is_taken))
+    let title = if has_unlisted {
+        msg!("page-take-back-all-title", peer)
+    } else {
+        msg!(
+            "page-take-back-title",
+            things = list_own_details(&selectors),
+            peer
+        )
     };
-    context.question_screen(Tab::Companies, "page-take-back").show(html! {
-        (back_to_company(peer))
-        div.top {
-            h1 { (title) }
-            @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) {
-                p.lead { mark.yours { (thing.value) } }
-            }
-        }
-        ul.terms {
-            (term_item("page-take-back-nothing-new"))
-            @if has_unlisted { (term_item("page-take-back-unlisted")) }
-            @if ends(false) { (term_item("page-take-back-drop")) }
-            @if ends(true) { (term_item(say_about("page-gift-stays", peer))) }
-            (term_item("page-may-remember"))
-        }
-        (downloads(peer, &totals, &selectors))
-        (crate::recipients::reached(&context, peer, &context.load_given_grants(Some(peer)).await?, &selectors))
-        (crate::devices::also_lent(&context, &selectors).await?)
+
+    context.sheet("page-take-back").show(html! {
+        (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::TakeBack)))
+        (render_values(&taken))
+        (card(rows(consequences)))
+        (devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
-            p { (msg!("page-take-back-keeps", peer, things = list_held_details(&selectors_of(&kept)))) }
+            (footnote(msg!("page-take-back-keeps", peer, things = list_held_details(&selectors_of(&kept)))))
         }
-        (context.confirmation_form("/take-back", &hidden, "page-take-back-do", company_path(peer), "page-take-back-leave"))
+        (context.confirmation_form("/take-back", &hidden, "page-take-back", company_path(peer), "page-take-back-leave"))
     })
+}
+
+fn render_values(groups: &[FieldGroup]) -> Markup {
+    let shown = groups
+        .iter()
+        .filter(|group| !group.value.is_empty())
+        .take(VALUES_SHOWN);
+    card(facts(
+        html! { @for group in shown { (fact(bdi(&group.label), marked(&group.value))) } },
+    ))
+}
+
+/// Says what the end of these grants means for what the company has.
+fn usual_consequences(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
+    let mut consequences = Vec::new();
+    if ending.iter().any(|grant| !grant.is_gift()) {
+        consequences
+            .push(consequence(Icon::Trash, "page-take-back-drop").line("page-take-back-drop-then"));
+    }
+    if ending.iter().any(|grant| grant.is_gift()) {
+        consequences.push(consequence(Icon::Offer, say_about("page-gift-stays", peer)));
+    }
+    consequences.push(
+        consequence(Icon::Eye, "page-take-back-remembers").line("page-take-back-nothing-new"),
+    );
+    consequences
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
@@ -124,118 +161,141 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let answer = context
         .call_or_redirect(RevokePeer::new(peer).selectors(what), company_path(peer))
         .await?;
+
     let until = answer.lease_until.map(|until| until.to_string());
     let mut url = Url::new("/taken-back")
         .with_param("from", peer)
         .with_optional_param("until", until.as_deref());
-
     for revoked in &answer.revoked {
         url = url
             .with_param("grant", &revoked.grant)
             .with_param("at", &revoked.at.to_string());
-        url = revoked
-            .selectors
-            .iter()
-            .fold(url, |url, selector| url.with_param("what", selector));
+        for selector in &revoked.selectors {
+            url = url.with_param("what", selector);
+        }
     }
     Ok(redirect(url))
 }
 
-/// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the
-/// peer.
-async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
-    let peer = asked.value("from");
-    let what = asked.values("what");
-    let mut grants = Vec::new();
-    for id in asked.values("grant") {
-        grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
+/// How far the revocation of some grants of one company has come.
+struct Revocation<'r> {
+    company: &'r PeerJson,
+    grants: &'r [GrantJson],
+    progress: Progress,
+}
+
+impl Revocation<'_> {
+    fn is_delivered(&self) -> bool {
+        self.progress.delivery >= Delivery::Delivered
     }
 
-    let view = context.load_peer(peer).await?;
+    /// Whether the company says that it has deleted its copy.
+    fn is_confirmed(&self) -> bool {
+        self.is_delivered()
+            && !self.grants.is_empty()
+            && self
+                .grants
+                .iter()
+                .all(|grant| grant.purge != PurgeState::Awaited)
+    }
+
+    fn delivery_step(&self) -> Row {
+        let peer = &self.company.peer;
+        if self.is_delivered() {
+            return finished_step(say_about("page-taken-heard", peer));
+        }
+
+        let reason = if self.company.unrecognised.is_some() {
+            say_about("unrecognised-taken", peer)
+        } else {
+            say(self
+                .progress
+                .revocation_message(peer, &self.company.markets))
+        };
+        let tone = if self.progress.delivery == Delivery::Queued {
+            Tone::Bad
+        } else {
+            Tone::Ask
+        };
+        Row::new(say_about("page-taken-unheard", peer))
+            .badge(icon_badge(tone, Icon::Clock))
+            .line(reason)
+    }
+
+    /// `lease_end` is the time until which the company can read its copy if it hears nothing.
+    fn deletion_step(&self, lease_end: &str) -> Row {
+        let peer = &self.company.peer;
+        if self.grants.is_empty() {
+            return consequence(Icon::Question, say_about("page-taken-unlisted", peer));
+        }
+        if self.grants.iter().all(GrantJson::is_gift) {
+            return finished_step(say_about("page-gift-stays", peer));
+        }
+
+        let obstacle = describe_unconfirmed_purge(self.grants);
+        if self.is_confirmed() {
+            return finished_step(say_about("page-taken-dropped", peer))
+                .line(obstacle.unwrap_or_default());
+        }
+
+        let lease = timestamp_of(lease_end).map(|day| say(msg!("page-taken-until", day)));
+        consequence(Icon::Clock, say_about("page-taken-waiting", peer))
+            .line(obstacle.or(lease).unwrap_or_default())
+    }
+}
+
+fn finished_step(text: impl Phrase) -> Row {
+    Row::new(text).badge(icon_badge(Tone::Good, Icon::Check))
+}
+
+/// Shows the three steps of a revocation: revoked here, received by the peer, and deleted by the
+/// peer.
+async fn show_progress(context: PageContext, query: FormData) -> PageResult {
+    let peer = query.value("from");
+    let what = query.values("what");
+    let mut grants = Vec::new();
+    for id in query.values("grant") {
+        grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
+    }
+    let company = context.load_peer(peer).await?;
     let totals = context.call(ShowUseTotals::new(peer)).await?;
     let context = context.with_wording_for(peer).await;
-    let progress = Progress::from_revocations(&grants, &view);
-    let heard = progress.delivery >= Delivery::Delivered;
-    let dropped = heard
-        && !grants.is_empty()
-        && grants
-            .iter()
-            .all(|grant| grant.purge != PurgeState::Awaited);
-    let at = timestamp_of(asked.value("at"))
-        .map(|at| locale().moment(at))
-        .unwrap_or_default();
-    let until = match timestamp_of(asked.value("until")) {
-        Some(day) if !dropped => Some(say(msg!("page-taken-until", day))),
-        _ => None,
-    };
-    let why = describe_unconfirmed_purge(&grants)
-        .or(until)
-        .unwrap_or_default();
-    let when = if at.is_empty() {
-        html! {}
-    } else {
-        say(msg!("page-taken-you-at", at))
-    };
 
+    let revocation = Revocation {
+        company: &company,
+        grants: &grants,
+        progress: Progress::from_revocations(&grants, &company),
+    };
+    let revoked_at = timestamp_of(query.value("at")).map(|at| locale().moment(at));
     let steps = [
-        (true, "page-taken-you", when),
-        if heard {
-            (true, "page-taken-heard", html! {})
-        } else if view.unrecognised.is_some() {
-            (
-                false,
-                "page-taken-unheard",
-                say_about("unrecognised-taken", peer),
-            )
-        } else {
-            (
-                false,
-                "page-taken-unheard",
-                warning_span(say(progress.revocation_message(peer, &view.markets))),
-            )
-        },
-        if grants.is_empty() {
-            (false, "page-taken-unlisted", html! {})
-        } else if grants.iter().all(GrantJson::is_gift) {
-            (true, "page-gift-stays", html! {})
-        } else {
-            (
-                dropped,
-                if dropped {
-                    "page-taken-dropped"
-                } else {
-                    "page-taken-waiting"
-                },
-                why,
-            )
-        },
+        finished_step("page-taken-you").line(revoked_at.unwrap_or_default().render()),
+        revocation.delivery_step(),
+        revocation.deletion_step(query.value("until")),
     ];
-    let done = steps.iter().take_while(|(done, ..)| *done).count();
-    let title = if what.is_empty() {
-        "page-taken-title-all"
+    let mut leftovers = recipients::recipient_rows(&context, peer, &grants, &what);
+    leftovers.extend(download_row(peer, &totals, &what));
+    let (title, badge) = if revocation.is_delivered() {
+        ("page-taken-title", icon_badge(Tone::Good, Icon::Check))
     } else {
-        "page-taken-title"
+        ("label-taking-back", icon_badge(Tone::Ask, Icon::Clock))
     };
+    let details =
+        html! { @if !what.is_empty() { span.hint.sentence { (list_own_details(&what)) } } };
 
-    context.question_screen(Tab::Companies, "page-take-back").show(html! {
-        (headline(msg!(title, things = list_own_details(&what))))
-        ol.way aria-live="polite" {
-            @for (place, (_, id, more)) in steps.iter().enumerate() {
-                li.now[place + 1 == done && done < steps.len()].ahead[place >= done] {
-                    b { (msg!(id, peer)) } span.soft { (more) }
-                }
-            }
+    context.sheet(title).show(html! {
+        (PageHeader::new(title).badge(badge).line(details))
+        div.card #steps aria-live="polite" { (rows(steps)) }
+        @if company.needs_sweep() && !what.is_empty() && !context.is_company() {
+            (Notice::new(Icon::TakeBack, say_about("loans-unlisted", peer))
+                .link(revoke_path(peer, &[]), "page-take-back-all"))
         }
-        @if !heard { (crate::markets::offer(&context, &view)) }
-        @if view.needs_sweep() && !what.is_empty() && !context.is_company() {
-            p { (say_about("loans-unlisted", peer)) }
-            (link_line(revoke_path(peer, &[]), "page-take-back-all"))
-        }
-        (downloads(peer, &totals, &what))
-        (crate::recipients::reached(&context, peer, &grants, &what))
+        @if !revocation.is_delivered() && let Some(offer) = markets::offer(&context, &company) { (offer) }
+        (card(rows(leftovers)))
         div.actions {
-            a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }
-            @if !dropped { (link_to(context.current_uri.to_string(), "page-look-again")) }
+            @if !revocation.is_confirmed() {
+                (secondary_button_to(context.current_uri.to_string(), "page-look-again"))
+            }
+            (button_to(company_path(peer), "page-taken-done"))
         }
     })
 }
@@ -250,7 +310,6 @@ pub async fn values(
         .into_iter()
         .flat_map(|holding| holding.selectors)
         .collect_vec();
-    let is_column = allod_messages::fields::is_column;
     let single = selectors
         .iter()
         .map(String::as_str)

@@ -6,142 +6,168 @@ use allod_api::{
     StopMarketBackup, Text,
 };
 use allod_client::ClientError;
-use allod_core::http_client::host_of;
 use allod_protocol::step::command::PeerState;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
 use crate::framework::{
-    Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank,
-    ReplaceableScreen, Routes, Tab, parts::*, warning_span,
+    Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank,
+    ReplaceableScreen, Routes, bdi, parts::*,
 };
 
 pub const HERE: &str = "/settings/backup";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(HERE, choose, set)
+        .get_post(HERE, choice_sheet, set_markets)
         .post("/settings/backup/stop", stop)
 }
 
-/// Says how the backup stands.
-pub fn state(kept: &MarketBackupJson) -> Markup {
+/// Says in a few sentences how the backup stands.
+pub fn state(backup: &MarketBackupJson) -> Markup {
     html! {
-        p { (msg!(kept.message_id(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
-        @for market in &kept.also { (paragraph(msg!("market-backup-also", market))) }
-        @if !kept.shortened.is_empty() {
-            (paragraph(msg!("market-backup-shortened", peers = join_short_names(kept.shortened.iter().collect_vec()))))
+        (describe_state(backup))
+        @for market in &backup.also { " " (msg!("market-backup-also", market)) }
+        @if !backup.shortened.is_empty() {
+            " " (msg!("market-backup-shortened", peers = join_short_names(&backup.shortened)))
         }
-        @for market in &kept.deleting { (warning_line(msg!("market-backup-deleting", market))) }
+        @for market in &backup.deleting { " " (failure_text(msg!("market-backup-deleting", market))) }
     }
 }
 
-async fn choose(context: PageContext) -> PageResult {
+fn describe_state(backup: &MarketBackupJson) -> Markup {
+    let kept = u64::from(backup.last.is_some());
+    say(msg!(
+        backup.message_id(),
+        market = backup.market.as_text(),
+        kept
+    ))
+}
+
+async fn choice_sheet(context: PageContext) -> PageResult {
     context
         .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
         .await?;
-    let kept = context.call(ShowMarketBackup::new()).await?;
-    let mut peers = context.list_first_page(ListPeers::new()).await?;
-    peers.retain(|peer| peer.state != PeerState::Closed);
-    let ours = context
-        .list_first_page(ListMarkets::new())
-        .await?
-        .into_iter()
-        .map(|one| one.market)
-        .collect_vec();
+    let backup = context.call(ShowMarketBackup::new()).await?;
+    let choices = load_market_choices(&context, &backup).await?;
 
-    let in_use = kept
-        .market
-        .iter()
-        .chain(&kept.also)
-        .chain(&ours)
-        .collect_vec();
-    let known = in_use
-        .iter()
-        .copied()
-        .chain(peers.iter().flat_map(|peer| &peer.markets))
-        .unique();
-    let known = known.collect_vec();
-
-    let option = |(place, market): (usize, &String)| {
-        let users = peers
-            .iter()
-            .filter(|peer| !ours.contains(market) && peer.markets.contains(market));
-        let users = users.map(|peer| &peer.peer).collect_vec();
-        let hint = html! {
-            (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
-            @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = join_short_names(&users))) }
-        };
-        Choice::checkbox("market", &format!("market{place}"), market)
-            .checked(in_use.contains(&market) || in_use.is_empty() && known.len() <= 2)
-            .label_with_title(market.render(), hint)
-    };
-
-    context.question_screen(Tab::Settings, "market-backup-title").show(html! {
+    let no = secondary_button_to("/", "page-not-now");
+    context.sheet("market-backup-question").show(html! {
         (back_link("/settings", "page-place-settings"))
-        (heading("market-backup-title", "market-backup-lead"))
-        @if kept.state != MarketBackupState::Off || !kept.deleting.is_empty() { div.note { (state(&kept)) } }
-        @if kept.state == MarketBackupState::Restored { (warning_line("market-backup-thief")) }
+        (heading("market-backup-question", "market-backup-lead"))
+        (render_notice(&backup))
         form.stack method="post" action=(context.form_action(HERE)) data-still {
-            fieldset.part {
+            fieldset.stack {
                 (legend("market-backup-which"))
-                div.choices { @for known in known.iter().copied().enumerate() { (option(known)) } }
-                (Field::text("other", with_hint("market-backup-other", "market-backup-other-who"), ""))
+                div.fields { (choices) (Field::text("other", "market-backup-other", "")) }
             }
-            (untitled_note("market-backup-words"))
-            (submit_or("market-backup-do", "/", "page-not-now"))
+            (decision("market-backup-risk", no, main_button("label-back-up")))
         }
-        @if kept.market.is_some() {
-            (context.post_button("actions", "second", "/settings/backup/stop", "market-backup-stop"))
+        div.actions {
+            (link_to("/settings#copies", "market-backup-file"))
+            @if backup.market.is_some() {
+                (context.post_form("/settings/backup/stop", secondary_button("market-backup-stop")))
+            }
         }
-        (link_line("/settings#copies", "market-backup-file"))
     })
 }
 
-async fn set(context: PageContext, sent: FormData) -> PageResult {
+/// Renders the notice with the backup's state, unless there never was one.
+fn render_notice(backup: &MarketBackupJson) -> Markup {
+    html! {
+        @if backup.state == MarketBackupState::Restored {
+            (Notice::warning(html! { (state(backup)) " " (say("market-backup-thief")) }))
+        } @else if backup.state != MarketBackupState::Off || !backup.deleting.is_empty() {
+            (Notice::new(Icon::Upload, state(backup)))
+        }
+    }
+}
+
+/// Renders a checkbox for each market that the person or one of her companies uses.
+async fn load_market_choices(
+    context: &PageContext,
+    backup: &MarketBackupJson,
+) -> Result<Markup, PageError> {
+    let mut peers = context.list_first_page(ListPeers::new()).await?;
+    peers.retain(|peer| peer.state != PeerState::Closed);
+    let own_markets = context.list_first_page(ListMarkets::new()).await?;
+    let own_markets = own_markets.into_iter().map(|own| own.market).collect_vec();
+
+    let in_use = backup
+        .market
+        .iter()
+        .chain(&backup.also)
+        .chain(&own_markets)
+        .collect_vec();
+    let of_peers = peers.iter().flat_map(|peer| &peer.markets);
+    let known = in_use
+        .iter()
+        .copied()
+        .chain(of_peers)
+        .unique()
+        .collect_vec();
+    let suggests_all = in_use.is_empty() && known.len() <= 2;
+
+    let render_choice = |place: usize, market: &String| {
+        let chosen_by = peers
+            .iter()
+            .filter(|peer| !own_markets.contains(market) && peer.markets.contains(market))
+            .map(|peer| &peer.peer)
+            .collect_vec();
+        let hint = html! {
+            (say("market-backup-unchecked"))
+            @if !chosen_by.is_empty() { " " (msg!("market-backup-named-by", peers = join_short_names(&chosen_by))) }
+        };
+        Choice::checkbox("market", &format!("market{place}"), market)
+            .checked(suggests_all || in_use.contains(&market))
+            .label_with_title(bdi(market), hint)
+    };
+    Ok(
+        html! { @for (place, market) in known.iter().enumerate() { (render_choice(place, market)) } },
+    )
+}
+
+async fn set_markets(context: PageContext, form: FormData) -> PageResult {
     context
         .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
         .await?;
-    let mut chosen = sent
+    let mut chosen = form
         .non_empty("other")
         .into_iter()
-        .chain(sent.values("market"));
+        .chain(form.values("market"));
     let Some(market) = chosen.next() else {
-        return Ok(
-            context.redirect_with_message(HERE, warning_span(say("market-backup-none-chosen")))
-        );
+        return Ok(context.redirect_with_message(HERE, failure_text("market-backup-none-chosen")));
     };
 
     let also = chosen.map(str::to_owned).collect_vec();
-    let kept = context
+    let backup = context
         .call_or_redirect(SetMarketBackup::new(market).also(also), HERE)
         .await?;
-    Ok(context.redirect_with_success(
-        "/",
-        msg!("market-backup-restore-how", market = kept.market.as_text()),
-    ))
+    let message = msg!(
+        "market-backup-restore-how",
+        market = backup.market.as_text()
+    );
+    Ok(context.redirect_with_success("/", message))
 }
 
 async fn stop(context: PageContext) -> PageResult {
-    let kept = context.call(StopMarketBackup::new()).await?;
-    Ok(context.redirect_with_message(
-        "/settings",
-        if kept.deleting.is_empty() {
-            say("market-backup-stopped")
-        } else {
-            state(&kept)
-        },
-    ))
+    let backup = context.call(StopMarketBackup::new()).await?;
+    let message = if backup.deleting.is_empty() {
+        say("market-backup-stopped")
+    } else {
+        state(&backup)
+    };
+    Ok(context.redirect_with_message("/settings", message))
 }
 
 /// Says what becomes of the backup when something is removed.
 pub async fn holding(context: &PageContext) -> Markup {
-    let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else {
+    let Ok(backup) = context.try_call(ShowMarketBackup::new()).await else {
         return Markup::default();
     };
 
     let is_renewed = !matches!(
-        kept.state.known(),
+        backup.state.known(),
         Some(MarketBackupState::Restored | MarketBackupState::Superseded)
     );
     let id = if is_renewed {
@@ -149,33 +175,26 @@ pub async fn holding(context: &PageContext) -> Markup {
     } else {
         "market-backup-holds"
     };
-    html! { @if let Some(market) = &kept.market { (term_item(msg!(id, market))) } }
+    html! { @if let Some(market) = &backup.market { (paragraph(msg!(id, market))) } }
 }
 
 /// Returns a news item while the market has a backup that differs from the home.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let kept = reader.call(ShowMarketBackup::new()).await?;
-    let is_well = kept.deleting.is_empty() && (kept.is_healthy() || kept.market.is_none());
-    let (path, action) = match kept.state.known() {
-        Some(MarketBackupState::TooLarge) => ("/settings#copies", "market-backup-file"),
-        _ => (HERE, "market-backup-see"),
-    };
-    let market = kept.market.as_text();
-    let line = match kept.deleting.first() {
-        Some(market) if kept.is_healthy() || kept.market.is_none() => {
-            msg!("market-backup-deleting", market)
-        }
-        _ => msg!(
-            kept.message_id(),
-            market,
-            kept = u64::from(kept.last.is_some())
-        ),
-    };
+    let backup = reader.call(ShowMarketBackup::new()).await?;
+    let is_failing = !backup.is_healthy() && backup.market.is_some();
+    if !is_failing && backup.deleting.is_empty() {
+        return Ok(Vec::new());
+    }
 
-    let item = || {
-        NewsItem::new(Rank::Waits, "market-backup-news", path, line)
-            .action(path, action)
-            .without_done_button()
+    let (line, path) = match backup.state.known() {
+        _ if !is_failing => ("market-backup-news-deleting", HERE),
+        Some(MarketBackupState::TooLarge) => ("market-backup-news-too-large", "/settings#copies"),
+        Some(MarketBackupState::Superseded) => ("market-backup-news-superseded", HERE),
+        _ => ("market-backup-news-behind", HERE),
     };
-    Ok(Vec::from_iter((!is_well).then(item)))
+    let item = NewsItem::new(Rank::Waits, "market-backup-news", path, line)
+        .icon(Icon::Upload)
+        .action(path, "label-review")
+        .without_done_button();
+    Ok(vec![item])
 }

@@ -2,16 +2,20 @@
 //! them.
 
 use allod_api::{
-    AddMarket, FollowMarkets, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket,
+    AddMarket, FollowMarkets, ListCodes, ListMarkets, ListPeers, MarketJson, PeerJson,
+    RemoveMarket, ShowStatus, Word,
 };
-use allod_messages::markets;
-use allod_protocol::model::market::{Category, MarketUrl};
+use allod_messages::{markets, selling};
+use allod_protocol::{
+    model::market::{Category, MarketUrl},
+    step::command::Via,
+};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
 use crate::framework::{
-    Choice, Field, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
-    PageResult, Rank, Routes, Tab, company_path, parts::*, warning_span,
+    Choice, Field, FormData, LINES_PER_PAGE, NewsItem, PageContext, PageError, PageResult, Rank,
+    Routes, Tab, bdi, company_path, parts::*, warning_span,
 };
 
 const HERE: &str = "/settings/markets";
@@ -26,15 +30,19 @@ pub fn routes() -> Routes {
         .post("/companies/{peer}/markets", follow)
 }
 
-/// The entry on the Settings screen. `reach` is the word of `status`.
+/// The entry on the Settings screen. `reach` is the word of `status`, or `phone`.
 pub fn setting(reach: &str) -> Markup {
-    html! {
-        section.part {
-            (subheading("page-markets-title"))
-            p { (say(format!("markets-reach-{reach}"))) }
-            (link_line(HERE, "page-markets-link"))
-        }
-    }
+    let state = match reach {
+        "phone" => "markets-reach-phone",
+        "direct" => "markets-reach-direct",
+        "market" => "markets-reach-market",
+        _ => "markets-reach-none",
+    };
+    let row = Row::new("page-markets-title")
+        .badge(icon_badge(Tone::Plain, Icon::Shop))
+        .line(state)
+        .action(row_link(HERE, "page-open", say("page-markets-title")));
+    card(rows([row]))
 }
 
 /// Tells somebody whom others can't reach that a market would help.
@@ -45,25 +53,35 @@ pub fn suggestion(why: impl Phrase) -> Markup {
 /// Says which way a connection takes, or what it lacks.
 pub fn way(peer: &PeerJson) -> Markup {
     html! {
-        @if let Some(via) = &peer.via {
-            (muted_paragraph(say(format!("page-markets-via-{via}"))))
-        } @else if peer.needs_market && peer.offered_markets.is_empty() {
-            p.soft { (say("page-markets-between")) " " (link_to(HERE, "page-markets-link")) }
+        @match peer.via.as_ref().and_then(Word::known) {
+            Some(Via::Direct) => (footnote("page-markets-via-direct")),
+            Some(Via::Market) => (footnote("page-markets-via-market")),
+            None => @if peer.needs_market && peer.offered_markets.is_empty() {
+                (footnote(suggestion("page-markets-between")))
+            },
         }
     }
 }
 
-/// The note that offers the markets which a company has newly named, if they are worth following.
-pub fn offer(context: &PageContext, peer: &PeerJson) -> Markup {
-    html! {
-        @if !peer.offered_markets.is_empty() {
-            div.note #offered {
-                (bold_line(offer_title(peer)))
-                p { (say_about("markets-offered-why", &peer.peer)) }
-                (follow_button(context.form_action(follow_path(peer)), peer))
-            }
-        }
+/// The notice that offers the markets which a company has newly named, if they are worth following.
+pub fn offer(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
+    if peer.offered_markets.is_empty() {
+        return None;
     }
+
+    // The form holds the addresses that were shown, so that the company can't change them before
+    // the tap.
+    let form = html! {
+        @for market in &peer.offered_markets { (hidden_field("market", market)) }
+        (row_button("markets-follow", bdi(&peer.peer)))
+    };
+    let notice = Notice::new(
+        Icon::Mail,
+        html! { (say("markets-offered-why")) " " (say("page-markets-sees")) },
+    )
+    .title(offer_title(peer))
+    .action(context.post_form(format!("{}/markets", company_path(&peer.peer)), form));
+    Some(notice)
 }
 
 /// The same as items of Today.
@@ -76,22 +94,18 @@ pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
     let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES_PER_PAGE));
     let peers = crate::peers::views(context, &names).await?;
 
-    let reader = NewsContext::for_screen(context);
     let item = |peer: &PeerJson| {
-        NewsItem::new(
-            Rank::Waits,
-            offer_title(peer),
-            company_path(&peer.peer),
-            say_about("markets-offered-why", &peer.peer),
-        )
-        .action_control(follow_button(reader.form_action(follow_path(peer)), peer))
-        // It comes back once a revocation depends on it.
-        .cause(format!(
-            "{:?} {}",
-            peer.offered_markets,
-            peer.untold.is_some()
-        ))
-        .done_label("page-today-ignore")
+        let path = company_path(&peer.peer);
+        NewsItem::new(Rank::Waits, bdi(&peer.peer), &path, offer_title(peer))
+            .sent_by(&peer.peer)
+            .icon(Icon::Mail)
+            .action(path, "label-review")
+            // It comes back once a revocation depends on it.
+            .cause(format!(
+                "{:?} {}",
+                peer.offered_markets,
+                peer.untold.is_some()
+            ))
     };
     Ok(peers
         .iter()
@@ -103,24 +117,8 @@ pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
 fn offer_title(peer: &PeerJson) -> Markup {
     say(msg!(
         "markets-offered",
-        peer = &peer.peer,
         market = join_all_names(&peer.offered_markets)
     ))
-}
-
-fn follow_path(peer: &PeerJson) -> String {
-    format!("{}/markets", company_path(&peer.peer))
-}
-
-/// The form holds the addresses that were shown, so that the company can't change them before the
-/// tap.
-fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
-    html! {
-        form method="post" action=(action) {
-            @for market in &peer.offered_markets { (hidden_field("market", market)) }
-            (secondary_button(html! { span { (say_about("markets-follow", &peer.peer)) } }))
-        }
-    }
 }
 
 async fn follow(context: PageContext, name: String, sent: FormData) -> PageResult {
@@ -145,7 +143,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     let markets = context.list_first_page(ListMarkets::new()).await?;
     // Finding the markets that others have named takes reading every relationship.
     let counts = if context.is_company() {
-        context.call(allod_api::ShowStatus::new()).await?.peers
+        context.call(ShowStatus::new()).await?.peers
     } else {
         None
     };
@@ -156,79 +154,108 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
         context.list_first_page(ListPeers::new()).await?
     };
     let by_invitation = markets::named_by_invitations(&markets, &peers);
-    let none = if by_invitation.is_empty() && !is_large {
-        "page-markets-none"
+
+    let own_rows = markets.iter().map(|market| market_row(&context, market));
+    let invited_rows = by_invitation.iter().map(|(market, names)| {
+        Row::new(market.render())
+            .badge(icon_badge(Tone::Plain, Icon::Mail))
+            .line(msg!(
+                "page-markets-by-invitation",
+                peers = join_short_list(names)
+            ))
+    });
+    let all_rows = rows(own_rows.chain(invited_rows));
+    let list = if all_rows.0.is_empty() {
+        empty_state(Icon::Mail, "page-markets-none", Markup::default())
     } else {
-        "page-markets-none-own"
+        all_rows
+    };
+    let line = if context.is_phone() {
+        "markets-reach-phone"
+    } else {
+        "page-markets-lead"
     };
 
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back_link("/settings", "page-place-settings"))
-        (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))
-        @if markets.is_empty() {
-            (paragraph(none))
-            @for market in markets::shipped() {
-                p { (msg!("markets-suggested", market = market.as_str())) }
-            }
-        } @else {
-            (ledger(&markets, |market| row(&context, market)))
-        }
-        @if context.is_company() && markets.len() < 2 { (paragraph("markets-two")) }
-        @for (market, names) in &by_invitation {
-            p { (msg!("page-markets-by-invitation", market, peers = join_short_list(names))) }
-        }
-        (form(&context, &given))
+        (heading("page-markets-title", line))
+        @if context.is_company() && markets.len() < 2 { (Notice::new(Icon::Mail, "markets-two")) }
+        (even_sides(card(list), render_add_form(&context, &given, markets.is_empty())))
     })
 }
 
-fn row(context: &PageContext, one: &MarketJson) -> Markup {
-    let things = join_full_list(
-        one.sells
-            .iter()
-            .map(|word| say(format!("wishes-category-{word}"))),
-    );
-    let selling = msg!(
-        "page-markets-sells",
-        things,
-        areas = one.areas.join(", ").render()
-    );
+fn market_row(context: &PageContext, market: &MarketJson) -> Row {
+    let remove =
+        html! { (hidden_field("market", &market.market)) (main_button("page-markets-remove")) };
+    let menu =
+        Menu::new(bdi(&market.market)).item(context.post_form("/settings/markets/remove", remove));
+    let mut row = Row::new(bdi(&market.market)).badge(icon_badge(Tone::Plain, Icon::Mail));
 
-    html! {
-        div.row {
-            h3 { (one.market) }
-            (context.remove_button("/settings/markets/remove", "market", &one.market, "page-markets-remove"))
-        }
-        @if one.online { (paragraph("page-markets-answers")) } @else { (warning_line("page-markets-silent")) }
-        @if !one.sells.is_empty() { p { (selling) } }
-        @if let Some(proxy) = &one.proxy { (muted_paragraph(msg!("page-markets-through", proxy))) }
+    if !market.sells.is_empty() {
+        let things = join_full_list(market.sells.iter().map(category_name));
+        row = row.line(msg!(
+            "page-markets-sells",
+            things,
+            areas = market.areas.join(", ").render()
+        ));
+    }
+    if let Some(proxy) = &market.proxy {
+        row = row.line(msg!("page-markets-through", proxy));
+    }
+
+    if market.online {
+        row.tag(Tone::Good, "page-markets-online").menu(menu)
+    } else {
+        row.tag(Tone::Bad, "page-markets-offline").menu(menu)
     }
 }
 
+fn category_name(word: impl std::fmt::Display) -> Markup {
+    selling::category(lang(), &word.to_string()).render()
+}
+
 /// The proxy is never filled in again, since it may hold a password.
-fn form(context: &PageContext, given: &FormData) -> Markup {
-    let sells = given.values("sells");
-    html! {
+fn render_add_form(context: &PageContext, given: &FormData, is_first_market: bool) -> Markup {
+    let proxy = Field::text("proxy", "page-markets-proxy-address", "");
+    let form = html! {
         form.part method="post" action=(context.form_action(HERE)) data-still {
-            (subheading("page-markets-add"))
             (Field::text("market", "page-markets-address", given.value("market")))
-            @if context.is_company() {
-                fieldset {
-                    (legend("page-markets-what"))
-                    div.choices {
-                        @for word in Category::iter().map(Category::as_str) {
-                            (Choice::checkbox("sells", &format!("sells-{word}"), word)
-                                .checked(sells.contains(&word))
-                                .label(say(format!("wishes-category-{word}"))))
-                        }
-                    }
+            @if is_first_market {
+                @for market in markets::shipped() { (footnote(msg!("markets-suggested", market = market.as_str()))) }
+            } @else {
+                (footnote("page-markets-replaces"))
+            }
+            div {
+                @if context.is_company() { (render_selling_fields(given)) }
+                @if !context.is_phone() {
+                    (fold("page-markets-proxy", html! { (proxy) (footnote("page-markets-proxy-how")) }))
                 }
+            }
+            (footnote("page-markets-sees"))
+            (submit("page-markets-do"))
+        }
+    };
+    Card::new("page-markets-add").part(form).render()
+}
+
+fn render_selling_fields(given: &FormData) -> Markup {
+    let sells = given.values("sells");
+    let categories = html! {
+        @for word in Category::iter().map(Category::as_str) {
+            (Choice::checkbox("sells", &format!("sells-{word}"), word)
+                .checked(sells.contains(&word))
+                .label(category_name(word)))
+        }
+    };
+
+    html! {
+        details.fold open[!sells.is_empty()] {
+            summary { (say("page-markets-selling")) }
+            div.part {
+                (footnote("page-markets-selling-needs"))
+                (choice_group("page-markets-what", categories))
                 (Field::text("areas", "page-markets-where", given.value("areas")))
             }
-            @if !context.is_phone() {
-                (collapsible("page-markets-proxy", Field::text("proxy", "page-markets-proxy-address", "")))
-            }
-            (untitled_note("page-markets-sees"))
-            (submit("page-markets-do"))
         }
     }
 }
@@ -273,7 +300,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let peers = context.list_first_page(ListPeers::new()).await?;
     let given = context.load_given_grants(None).await?;
     let codes = if context.is_company() {
-        context.list_first_page(allod_api::ListCodes::new()).await?
+        context.list_first_page(ListCodes::new()).await?
     } else {
         Vec::new()
     };

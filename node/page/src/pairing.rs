@@ -23,15 +23,17 @@ use axum::{
     response::{IntoResponse, Response},
     routing,
 };
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
+    asks::render_asker,
     domain::{self, identity},
     framework::{
         Choice, Field, FormData, LINES_PER_PAGE, Locale, Page, PageContext, PageError, PageResult,
-        Routes, Section, Tab, back_to_company, bdi, companies_navigation, company_path,
-        customer_path, document::bare_screen, get, locked, parts::*, redirect, warning_span,
+        Routes, Section, Tab, bdi, company_path, customer_path, document::bare_screen, get,
+        labelled_control, locked, parts::*, redirect, warning_span,
     },
+    markets,
     peers::undelivered_revocations::moved_path,
 };
 
@@ -79,135 +81,137 @@ fn beginning(is_device: bool) -> (&'static str, &'static str) {
 
 pub fn routes() -> Routes {
     Routes::new()
-        .route("/connect", get(choose).post(read))
-        .post("/connect/show", show)
+        .route("/connect", get(connect).post(read_code))
+        .post("/connect/show", invite)
         .post("/connect/retries", retries::begin)
         .post("/connect/retries/{id}/stop", retries::stop)
         .post("/connect/{id}/stop", stop)
-        .route("/connect/frame", routing::post(camera))
-        .get("/connect/{id}", stage)
-        .get("/connect/{id}/code", shown)
-        .post("/connect/{id}/words", words)
+        .route("/connect/frame", routing::post(read_camera_frame))
+        .get("/connect/{id}", show_stage)
+        .get("/connect/{id}/code", show_code)
+        .post("/connect/{id}/words", answer_words)
         .route("/link", routing::get(link))
         .body_limit(qr::PICTURE_SIZE_MAX_BYTES)
 }
 
-async fn choose(context: PageContext, given: FormData) -> PageResult {
-    choose_page(
-        &context,
-        given.untrimmed("text").trim_start_matches("web+allod:"),
-        given.non_empty("moved"),
-        None,
-    )
-    .await
+async fn connect(context: PageContext, query: FormData) -> PageResult {
+    let typed = query.untrimmed("text").trim_start_matches("web+allod:");
+    match query.non_empty("moved") {
+        Some(peer) => show_reconnect_screen(&context, peer, typed, None).await,
+        None => show_connect_screen(&context, typed, None).await,
+    }
 }
 
 /// Renders the fields for entering the other side's code.
 pub fn code_fields(typed: &str) -> Markup {
+    let photo =
+        html! { input type="file" id="photo" name="photo" accept="image/*" capture="environment"; };
+    let text = html! {
+        input id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed);
+    };
+
     html! {
-        div.field data-camera=(say_text("page-connect-camera"))
-            data-failed=(say_text("page-connect-no-camera"))
-        {
-            label for="photo" { (say("page-connect-picture")) }
-            input type="file" id="photo" name="photo" accept="image/*" capture="environment";
+        div.stack data-camera=(say_text("page-connect-camera")) data-failed=(say_text("page-connect-no-camera")) {
+            (labelled_control("photo", &say("page-connect-picture"), photo))
         }
-        div.field {
-            label for="text" { (say("page-connect-text")) }
-            input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed);
+        (labelled_control("text", &say("page-connect-text"), text))
+    }
+}
+
+/// Renders a form that sends a code, which may be a picture.
+fn render_code_form(context: &PageContext, content: Markup) -> Markup {
+    html! {
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
+            (content)
         }
     }
+}
+
+/// Renders why a code or a pairing has failed.
+fn render_failure(text: impl Phrase) -> Markup {
+    html! { div role="alert" { (Notice::warning(text)) } }
 }
 
 /// Offers the companies that are unreachable. The list is the same for any code, so an inviter
 /// cannot steer the choice.
-async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
+async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
     // A company has too many customers to list those that it can't reach.
-    let mut missed = if context.is_company() {
-        Vec::new()
-    } else {
-        context.list_first_page(ListPeers::new()).await?
+    if context.is_company() {
+        return Ok(Markup::default());
+    }
+
+    let peers = context.list_first_page(ListPeers::new()).await?;
+    let code = Some(typed).filter(|typed| !typed.is_empty());
+    let row = |company: &PeerJson| {
+        let name = &company.peer;
+        let path = moved_path(name).with_optional_param("text", code);
+        Row::new(bdi(name))
+            .badge(letter_badge(name))
+            .action(row_link(path, "page-relocated-choose", bdi(name)))
     };
-    missed.retain(PeerJson::is_unreachable_company);
-    let link = |peer| {
-        moved_path(peer).with_optional_param("text", Some(typed).filter(|typed| !typed.is_empty()))
-    };
-    Ok(html! {
-        @if !missed.is_empty() {
-            div.note {
-                p { (bold("page-relocated-which")) " " (say("page-relocated-which-how")) }
-                @for one in missed.iter().take(LINES_PER_PAGE) {
-                    (link_line(link(&one.peer), say_about("page-relocated-choose", &one.peer)))
-                }
-            }
-        }
-    })
+    let unreachable = peers.iter().filter(|peer| peer.is_unreachable_company());
+    let list = rows(unreachable.take(LINES_PER_PAGE).map(row));
+    Ok(Card::new("page-relocated-which").part(list).render())
 }
 
-/// Asks for the new code of a known company, and explains what using it reveals.
-async fn moved_page(
+/// Asks for the new code of a known company, and says what using it reveals.
+async fn show_reconnect_screen(
     context: &PageContext,
     peer: &str,
     typed: &str,
-    wrong: Option<String>,
+    mistake: Option<String>,
 ) -> PageResult {
     let peer = &context.load_peer(peer).await?.peer;
-    context.question_screen(Tab::Companies, msg!("page-relocated-title", peer)).bad_request_if(wrong.is_some()).show(html! {
-        (back_to_company(peer))
-        (heading(msg!("page-relocated-title", peer), msg!("page-relocated-lead", peer)))
-        @if let Some(wrong) = &wrong {
-            div.note.bad role="alert" { p { b { (wrong) } } p { (say_about("page-relocated-new-code", peer)) } }
-        }
-        ul.terms {
-            (term_item(say_about("page-relocated-proof", peer)))
-            (term_item(say_about("page-relocated-shows", peer)))
-        }
-        form.part method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
+    let title = msg!("page-relocated-title", peer);
+    let no = secondary_button_to(company_path(peer), "page-not-now");
+
+    context.sheet(&title).bad_request_if(mistake.is_some()).show(html! {
+        (heading(title, "page-relocated-lead"))
+        @if let Some(mistake) = &mistake { (render_failure(mistake.render())) }
+        (render_code_form(context, html! {
             (hidden_field("moved", peer))
             (code_fields(typed))
-            (submit_or(html! { span { (say_about("page-relocated-do", peer)) } }, company_path(peer), "page-later"))
-        }
+            (decision(say_about("page-relocated-shows", peer), no, main_button("page-relocated-choose")))
+        }))
     })
 }
 
-async fn choose_page(
+async fn show_connect_screen(
     context: &PageContext,
     typed: &str,
-    moved: Option<&str>,
-    wrong: Option<String>,
+    mistake: Option<String>,
 ) -> PageResult {
-    if let Some(peer) = moved {
-        return moved_page(context, peer, typed, wrong).await;
-    }
-
-    let missed = missed(context, typed).await?;
-    context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
-        div.top {
-            h1 { (say("page-connect-title")) }
-            (companies_navigation("/connect"))
-            (lead_line("page-connect-lead"))
-        }
-        @if let Some(wrong) = &wrong {
-            div.note.bad role="alert" { p { b { (wrong) } } (paragraph("page-connect-wrong")) }
-        }
-        (missed)
+    let their_code = Card::new("page-connect-theirs").padded(render_code_form(
+        context,
+        html! { (code_fields(typed)) (submit("page-go-on")) },
+    ));
+    let our_code = Card::new("page-connect-ours")
+        .hint("page-connect-ours-how")
+        .part(show_form(context, Aim::Company).await?);
+    let other_ways = html! {
+        (render_unreachable(context, typed).await?)
         (retries::under_way(context).await?)
-        div.sides.even data-still {
-            section.part {
-                (subheading("page-connect-theirs"))
-                (paragraph("page-connect-where"))
-                form.part method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) {
-                    (code_fields(typed))
-                    (submit("page-go-on"))
-                }
-                @if !context.is_phone() { p.small.soft { (say("page-connect-link")) } }
-            }
-            section.part {
-                (subheading("page-connect-ours"))
-                (paragraph("page-connect-ours-how"))
-                (show_form(context, Aim::Company).await?)
-            }
-        }
-    })
+        (our_code)
+    };
+
+    context
+        .screen(Tab::Companies, "page-connect-title")
+        .bad_request_if(mistake.is_some())
+        .show(html! {
+            (back_link(companies_path(context), "page-place-companies"))
+            (heading("page-connect-title", "page-connect-lead"))
+            @if let Some(mistake) = &mistake { (render_failure(mistake.render())) }
+            (even_sides(their_code.render(), other_ways))
+        })
+}
+
+/// The list of those that the user is connected with.
+fn companies_path(context: &PageContext) -> &'static str {
+    if context.is_company() {
+        "/customers"
+    } else {
+        "/companies"
+    }
 }
 
 /// Renders the form that shows our own code, with what that needs.
@@ -219,11 +223,11 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
         } else {
             "phone-own-code"
         };
-        return Ok(html! { p { (crate::markets::suggestion(id)) } });
+        return Ok(html! { div.part { (footnote(markets::suggestion(id))) } });
     }
 
     let is_device = aim == Aim::Device;
-    let needed = if is_device {
+    let needs_market = if is_device {
         context
             .list_first_page(ListMarkets::new())
             .await?
@@ -233,10 +237,9 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
     };
     let fields = html! {
         @if is_device { (hidden_field("device", "yes")) }
-        @if needed {
-            p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) }
+        @if needs_market {
+            (footnote(markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })))
         }
-        @if status.reach == NodeReach::Market { (muted_paragraph("invite-reach-market")) }
         @if !status.can_be_reached() && context.is_owner() {
             (Choice::checkbox("reach", "reach", "yes")
                 .required(true)
@@ -248,7 +251,7 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
 }
 
 /// Accepts a code that was sent as a picture or as text.
-async fn read(context: PageContext, form: Multipart) -> PageResult {
+async fn read_code(context: PageContext, form: Multipart) -> PageResult {
     let (sent, mut files) = FormData::from_multipart(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
         return accept(
@@ -271,8 +274,8 @@ async fn read(context: PageContext, form: Multipart) -> PageResult {
 /// Shows the form for a code again, with what was wrong.
 pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: String) -> PageResult {
     match aim {
-        Aim::Company => choose_page(context, typed, None, Some(why)).await,
-        Aim::Moved(peer) => moved_page(context, peer, typed, Some(why)).await,
+        Aim::Company => show_connect_screen(context, typed, Some(why)).await,
+        Aim::Moved(peer) => show_reconnect_screen(context, peer, typed, Some(why)).await,
         Aim::Device => Ok(context.redirect_with_message(DEVICES, warning_span(why))),
     }
 }
@@ -285,17 +288,16 @@ pub async fn markets_question(
     markets: &[&str],
 ) -> PageResult {
     let title = msg!("page-markets-accept-title", count = markets.len());
-    let (before, back_to) = beginning(aim == Aim::Device);
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(back_to, before))
-        (headline(title))
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
-            (named_markets(context, typed, markets).await?)
-            @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
-            @if aim == Aim::Device { (hidden_field("device", "yes")) }
-            (submit_or("page-markets-accept-do", back_to, "page-stop"))
-        }
-    })
+    let (_, back_path) = beginning(aim == Aim::Device);
+    let form = html! {
+        (named_markets(context, typed, markets).await?)
+        @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
+        @if aim == Aim::Device { (hidden_field("device", "yes")) }
+        (submit_or("page-markets-accept-do", back_path, "page-not-now"))
+    };
+    context
+        .sheet(&title)
+        .show(html! { (headline(title)) (render_code_form(context, form)) })
 }
 
 /// Renders the markets of a code, what they learn, and the hidden fields that agree to them.
@@ -312,15 +314,17 @@ pub async fn named_markets(
             .into_iter()
             .chain(markets.iter().map(|&market| market.to_owned())),
     );
+    let row = |market: &&str| {
+        Row::new(bdi(market))
+            .badge(icon_badge(Tone::Plain, Icon::Mail))
+            .line("page-markets-accept-lead")
+    };
+
     Ok(html! {
-        div.part {
-            (paragraph(if context.is_phone() { "phone-markets-lead" } else { "page-markets-accept-lead" }))
-            ul.terms { @for market in markets { li { b { (market) } } } }
-            (untitled_note("page-markets-sees"))
-            (context.section(Section::MarketConsent(&hosts)).await?)
-            (hidden_field("text", typed))
-            @for market in markets { (hidden_field("market", market)) }
-        }
+        (Card::untitled().id("markets").part(rows(markets.iter().map(row))).footer(footnote("page-markets-sees")))
+        (context.section(Section::MarketConsent(&hosts)).await?)
+        (hidden_field("text", typed))
+        @for market in markets { (hidden_field("market", market)) }
     })
 }
 
@@ -398,7 +402,7 @@ fn counter_silence(view: &PairingJson) -> Option<ErrorBody> {
 }
 
 /// Returns the code in a camera frame, if there is one.
-async fn camera(context: PageContext, picture: Bytes) -> Response {
+async fn read_camera_frame(context: PageContext, picture: Bytes) -> Response {
     context
         .page
         .host()
@@ -411,7 +415,7 @@ async fn camera(context: PageContext, picture: Bytes) -> Response {
 }
 
 /// Creates an invitation, and redirects to its code.
-async fn show(context: PageContext, sent: FormData) -> PageResult {
+async fn invite(context: PageContext, sent: FormData) -> PageResult {
     if sent.value("reach") == "yes" && context.is_owner() {
         context.call(LetOthersReach::new()).await?;
     }
@@ -455,7 +459,7 @@ pub fn drawn(text: &str) -> Markup {
     )
 }
 
-async fn shown(context: PageContext, id: String) -> PageResult {
+async fn show_code(context: PageContext, id: String) -> PageResult {
     let invited = locked(&context.page.screen_state::<Codes>().0)
         .iter()
         .find(|code| code.id == id)
@@ -470,30 +474,22 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     }
 
     let invitation = &invited.invitation;
-    let (title, back_to) = beginning(invited.device);
     let time = locale().time_of_day(invited.expires.0);
-    let (how, name) = match invited.device {
-        true => (
-            heading("devices-page-scan", msg!("devices-page-until", time)),
-            "devices-page-scan",
-        ),
-        false => (
-            heading("page-connect-scan", msg!("page-connect-until", time)),
-            "page-connect-code",
-        ),
+    let (title, line) = if invited.device {
+        ("devices-page-scan", msg!("devices-page-until", time))
+    } else {
+        ("page-connect-ours", msg!("page-connect-until", time))
     };
+    let has_no_market = parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty());
 
-    context.question_screen(Tab::Companies, title).show(html! {
-        (back_link(back_to, title))
-        (how)
-        @if invited.device && parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
-            div.note.bad { p { (crate::markets::suggestion("code-no-phones")) } }
-        }
-        div.qr role="img" aria-label=(say_text(name)) data-wait { (drawn(invitation)) }
-        details { (summary_line("page-connect-as-text")) p.opened.code { (invitation) } }
+    context.sheet(title).show(html! {
+        (heading(title, line))
+        @if invited.device && has_no_market { (Notice::warning(markets::suggestion("code-no-phones"))) }
+        div.qr role="img" aria-label=(say_text("page-connect-ours")) data-wait { (drawn(invitation)) }
+        (card(fold("page-connect-as-text", html! { p.code { (invitation) } })))
         div.actions {
-            (button_to(format!("/connect/{id}/code"), "page-look-again"))
-            (context.post_button("", "plain", format!("/connect/{id}/stop"), "page-stop"))
+            (context.post_form(format!("/connect/{id}/stop"), secondary_button("page-stop")))
+            (secondary_button_to(format!("/connect/{id}/code"), "page-look-again"))
         }
     })
 }
@@ -524,7 +520,7 @@ async fn poll(
 
 /// Shows a pairing's current stage. The query's `name` is the company's new petname, since the
 /// pairing only knows the initial one.
-async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
+async fn show_stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
     let mut view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     let (title, _) = beginning(view.device);
     let patience = if view.by_code {
@@ -543,7 +539,7 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         .non_empty("name")
         .unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
-        Some(PairingState::Comparing) if view.device => compare(
+        Some(PairingState::Comparing) if view.device => render_comparison(
             &context,
             &id,
             &view,
@@ -553,11 +549,16 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         Some(PairingState::Paired) if view.device => return Ok(redirect(DEVICES)),
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
-            html! { (compare(&context, &id, &view, &company, view.peer.as_text())) (missed(&context, "").await?) }
+            html! {
+                (render_comparison(&context, &id, &view, &company, view.peer.as_text()))
+                (render_unreachable(&context, "").await?)
+            }
         }
-        Some(PairingState::Waiting) if !view.by_code => {
-            waiting(&context.current_uri.to_string(), peer, view.device)
-        }
+        Some(PairingState::Waiting) if !view.by_code => render_waiting(
+            &context,
+            say_about("page-waiting-title", peer),
+            companies_path(&context),
+        ),
         // An employee may open a customer's screen by its id, and not by the address that has the
         // name.
         Some(PairingState::Paired) if !context.is_owner() => {
@@ -584,21 +585,17 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         Some(PairingState::Ended) => {
             let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
                 .map_err(|error| context.error_screen(&error))?;
-            stopped(
-                "page-connect-failed",
-                html! { b { (context.error_text(&error)) } },
-                &view,
-            )
+            let reason = context.error_text(&error).render();
+            let next_step = if error.id == "code-withdrawn" {
+                "page-connect-other-code"
+            } else {
+                "page-try-again"
+            };
+            render_ended(&context, reason, next_step, &view)
         }
-        _ => html! {
-            (heading("page-connect-calling", "page-connect-calling-how"))
-            div.actions data-wait {
-                (button_to(context.current_uri.to_string(), "page-look-again"))
-                (link_to("/connect", "page-stop"))
-            }
-        },
+        _ => render_waiting(&context, "page-connect-calling", "/connect"),
     };
-    context.question_screen(Tab::Companies, title).show(content)
+    context.sheet(title).show(content)
 }
 
 /// Waits for an open ask of this company, and returns its id.
@@ -622,7 +619,7 @@ async fn device_name(context: &PageContext) -> Result<String, PageError> {
     let kind = say_text(if context.is_phone() {
         "devices-page-computer"
     } else {
-        "devices-page-phone"
+        "label-phone"
     });
     let devices = context.list_first_page(ListDevices::new()).await?;
     let mut names =
@@ -632,59 +629,57 @@ async fn device_name(context: &PageContext) -> Result<String, PageError> {
         .unwrap_or_default())
 }
 
-fn compare(
+/// Asks whether the other side shows the same six words. After a counter code, which has no words
+/// to compare, it asks whether to connect.
+fn render_comparison(
     context: &PageContext,
     id: &str,
     view: &PairingJson,
     company: &PeerJson,
-    suggested: &str,
+    suggested_name: &str,
 ) -> Markup {
     let peer = view.peer.as_text();
-    let others = view.others_tried;
-    let [yes, no] = if view.by_code {
-        ["page-by-code-yes", "page-by-code-no"]
+    let (header, line) = if view.device {
+        (headline("devices-page-words"), "devices-warning")
+    } else if view.by_code {
+        (
+            heading(msg!("page-by-code-title", peer), render_asker(company)),
+            "page-connect-lead",
+        )
     } else {
-        ["page-words-same", "page-words-differ"]
+        (
+            heading(msg!("page-words-title", peer), identity(company)),
+            "page-words-how",
+        )
     };
-    let label = if view.by_code {
-        say("page-company-call")
+    let (no, yes) = if view.by_code {
+        ("label-say-no", "label-connect")
     } else {
-        with_hint("page-company-call", identity(company))
+        ("page-words-differ", "page-words-same")
     };
-    let (title, back_to) = beginning(view.device);
+    let yes = html! { button name="same" value="yes" { (say(yes)) } };
 
     html! {
-        (back_link(back_to, title))
-        @if view.by_code {
-            (heading(msg!("page-by-code-title", peer), identity(company)))
-            (untitled_note("page-by-code-sticker"))
-        } @else {
-            @if view.device {
-                (headline("devices-page-words"))
-                (untitled_note("devices-warning"))
-            } @else {
-                (heading(msg!("page-words-title", peer), "page-words-how"))
-            }
-            @if let Some(account) = &view.account {
-                (untitled_note(msg!("page-words-account", account)))
-            }
-            ol.words lang="en" { @for word in &view.words { li { (word) } } }
+        (header)
+        @if !view.by_code {
+            (render_words(&view.words))
+            @if let Some(account) = &view.account { (Notice::new(Icon::Person, msg!("page-words-account", account))) }
         }
-        @if others > 0 {
-            div.note.bad role="alert" { p { (msg!("page-words-others", count = others)) } }
-        }
-        (context.part_form(format!("/connect/{id}/words"), html! {
+        @if view.others_tried > 0 { (render_failure(msg!("page-words-others", count = view.others_tried))) }
+        (context.form(format!("/connect/{id}/words"), html! {
+            (no_default_button())
             (hidden_field("peer", peer))
-            @if context.is_owner() { (Field::text("name", label, suggested)) } @else { (muted_paragraph(identity(company))) }
-            div.actions {
-                button name="same" value="yes" { (say(yes)) }
-                (value_button("same", "no", no))
-            }
+            @if context.is_owner() { (Field::text("name", "page-company-call", suggested_name)) }
+            (decision(line, value_button("same", "no", no), yes))
         }))
     }
 }
 
-async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
+fn render_words(words: &[String]) -> Markup {
+    html! { ol.words lang="en" { @for word in words { li { (word) } } } }
+}
+
+async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageResult {
     let same = sent.value("same") == "yes";
     let answer = context
         .try_call(ConfirmPairing::new(&id, ConfirmRequest { same }))
@@ -694,10 +689,8 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
         if view.by_code {
             return Ok(redirect(format!("/connect/{id}")));
         }
-        let content = stopped("page-words-stopped", "page-words-stopped-why", &view);
-        return context
-            .question_screen(Tab::Companies, beginning(view.device).0)
-            .show(content);
+        let content = render_ended(&context, "page-words-stopped-why", "page-try-again", &view);
+        return context.sheet(beginning(view.device).0).show(content);
     }
 
     let view = answer.map_err(|error| context.error_screen(&error))?;
@@ -717,36 +710,38 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
     ))
 }
 
-fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
+/// Renders a stage at which the other side has to act. The script moves on once it has.
+fn render_waiting(context: &PageContext, title: impl Phrase, leave_path: &str) -> Markup {
     html! {
-        (heading(msg!("page-waiting-title", peer), "page-waiting-how"))
-        ol.way aria-live="polite" data-wait {
-            li { (bold("page-waiting-you")) }
-            li.now { b { (say_about("page-waiting-them", peer)) } (muted_text("page-waiting-open")) }
-            li.ahead { (bold("page-waiting-then")) @if !is_device { (muted_text("page-waiting-nothing")) } }
+        div aria-live="polite" {
+            (PageHeader::new(title).badge(icon_badge(Tone::Ask, Icon::Clock)).line("page-waiting-open"))
         }
-        div.actions {
-            (button_to(here, "page-look-again"))
-            (link_to("/companies", "page-later"))
+        div.actions data-wait {
+            (secondary_button_to(leave_path, "page-not-now"))
+            (button_to(context.current_uri.to_string(), "page-look-again"))
         }
     }
 }
 
-fn stopped(title: impl Phrase, why: impl Phrase, view: &PairingJson) -> Markup {
-    let by_code = view.by_code;
-    let nothing_lent = if by_code {
-        "page-by-code-nothing-lent"
+/// Renders a pairing that ended without a connection.
+fn render_ended(
+    context: &PageContext,
+    reason: impl Phrase,
+    next_step: &'static str,
+    view: &PairingJson,
+) -> Markup {
+    let (_, first_path) = beginning(view.device);
+    let line = if view.by_code || view.device {
+        Markup::default()
     } else {
-        "page-connect-nothing-lent"
+        say("page-connect-new-code")
     };
+    let leave = secondary_button_to(companies_path(context), "page-not-now");
+
     html! {
-        (headline(title))
-        div.note.bad role="alert" { p { (why.markup()) " " (say(nothing_lent)) } }
-        @if !by_code && !view.device { (paragraph("page-connect-new-code")) }
-        div.actions {
-            (button_to(beginning(view.device).1, if by_code { "page-by-code-again" } else { "page-connect-again" }))
-            (link_to("/companies", "page-place-companies"))
-        }
+        (heading("page-connect-failed", "page-connect-nothing-lent"))
+        (render_failure(reason))
+        (decision(line, leave, button_to(first_path, next_step)))
     }
 }
 
@@ -771,11 +766,10 @@ async fn link(State(page): State<Page>, uri: Uri) -> Response {
 pub fn six_words(peer: &PeerJson) -> Markup {
     html! {
         @if peer.by_code && peer.state != PeerState::Closed {
-            section.part {
-                (subheading("page-code-words"))
-                p { (say_about("page-code-words-how", &peer.peer)) }
-                ol.words lang="en" { @for word in &peer.words { li { (word) } } }
-            }
+            (fold("page-code-words", html! {
+                (render_words(&peer.words))
+                (footnote(say_about("page-code-words-how", &peer.peer)))
+            }))
         }
     }
 }

@@ -1,114 +1,193 @@
-//! Notes and actions on the page for doubts about who restored a backup.
+//! What the page says of doubts about who restored a backup, and what the person can do about them.
 
 pub(crate) mod lost_relationship;
 pub(crate) mod undelivered_revocations;
 
 use allod_api::{AcceptBackup, DoubtJson, PeerJson};
-use allod_protocol::step::command::{GrantState, PeerState};
+use allod_protocol::step::command::GrantState;
+use futures::future::try_join_all;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, PageContext, PageError, PageResult, Routes, company_path, overview::has_notable_doubts,
-    parts::*, revoke_path,
+    Field, NewsItem, PageContext, PageError, PageResult, Rank, Routes, address_on_shard, bdi,
+    company_path, customer_path, overview::has_notable_doubts, parts::*, revoke_path,
 };
+
+/// How many doubted companies Today lists, and how many whose loans are paused.
+const ITEMS_PER_KIND: usize = 3;
+/// Concurrent requests are limited, because the control socket has other callers too.
+const CONCURRENT_REQUESTS_MAX: usize = 10;
 
 pub fn routes() -> Routes {
     Routes::new().post("/companies/{peer}/accept-backup", accept_backup)
 }
 
-/// The sentence of a company's first doubt, for lists.
-pub fn first(peer: &PeerJson) -> Option<Markup> {
-    // That her own loans are paused matters more than that the company's are.
-    let is_first = has_notable_doubts(peer) || peer.state != PeerState::Restored;
-    let doubt = || {
-        if !is_first {
-            return None;
-        }
-        peer.doubts.first().map(|doubt| sentence(&peer.peer, doubt))
-    };
-    lost_relationship::short(peer).or_else(doubt)
+/// Renders the tag of a company that is in doubt, for lists.
+pub fn doubt_tag(peer: &PeerJson) -> Option<Markup> {
+    has_notable_doubts(peer).then(|| tag(Tone::Bad, "page-doubt-tag"))
 }
 
-fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
-    say(msg!(
-        format!("page-{}", doubt.id),
-        peer = name,
-        at = locale().day(&doubt.at)
-    ))
+fn describe_doubt(name: &str, doubt: &DoubtJson) -> Markup {
+    let id = match doubt.id.as_str() {
+        DoubtJson::PAUSED => "page-doubt-paused",
+        DoubtJson::BACKUP_WAITS => "page-doubt-backup-waits",
+        "doubt-rival" => "page-doubt-rival",
+        "doubt-rival-let-in" => "page-doubt-rival-let-in",
+        "doubt-contested" => "page-doubt-contested",
+        "doubt-we-are-older" => "page-doubt-we-are-older",
+        "doubt-we-are-replaced" => "page-doubt-we-are-replaced",
+        "doubt-we-are-contested" => "page-doubt-we-are-contested",
+        "doubt-we-have-a-rival" => "page-doubt-we-have-a-rival",
+        "doubt-we-are-paused" => "page-doubt-we-are-paused",
+        "doubt-we-are-connected" => "page-doubt-we-are-connected",
+        "doubt-we-need-a-yes" => "page-doubt-we-need-a-yes",
+        _ => "page-doubt-tag",
+    };
+    say(msg!(id, peer = name, at = locale().day(&doubt.at)))
 }
 
-/// A note for each doubt, with what the person can do about it.
-pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
-    let name = &peer.peer;
-    let path = |action: &str| format!("{}/{action}", company_path(name));
-    let yes = |action| {
-        context.post_button(
-            "actions",
-            "second",
-            path(action),
-            html! { span { (say_about("page-doubt-yes", name)) } },
-        )
-    };
-
+/// Renders the sentences of all doubts about a peer.
+fn describe_doubts(context: &PageContext, peer: &PeerJson) -> Markup {
     html! {
-        (lost_relationship::note(peer))
-        @if let Some(market) = &peer.lost_box_at { (untitled_note(msg!("markets-lost-peer", peer = name, market))) }
-        @if let Some(check) = peer.restore_check.as_ref().filter(|check| check.confirmed.is_some()) {
-            @let at = locale().day(&check.confirmed);
-            (untitled_note(msg!("domain-restore-confirmed", peer = name, site = check.site(), at)))
-        }
         @for doubt in &peer.doubts {
-            div.note {
-                p { (sentence(name, doubt)) }
-                @if let Some(check) = &peer.restore_check
-                    && [DoubtJson::PAUSED, DoubtJson::BACKUP_WAITS].contains(&doubt.id.as_str())
-                {
-                    (paragraph(msg!("domain-restore-awaited", site = check.site())))
-                }
-                @match doubt.id.as_str() {
-                    DoubtJson::PAUSED => (yes("resume")),
-                    DoubtJson::BACKUP_WAITS => (yes("accept-backup")),
-                    "doubt-we-are-paused" if context.is_company() => (paragraph("page-doubt-publish")),
-                    "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => {
-                        @if peer.needs_sweep() && !context.is_company() {
-                            (link_line(revoke_path(name, &[]), "page-take-back-all"))
-                        }
-                        (link_line(path("end"), "page-doubt-end"))
-                    }
-                }
+            (describe_doubt(&peer.peer, doubt)) " "
+            @if let Some(check) = &peer.restore_check && approval_path(peer, doubt).is_some() {
+                (msg!("domain-restore-awaited", site = check.site())) " "
             }
+            @if doubt.id == "doubt-we-are-paused" && context.is_company() { (say("page-doubt-publish")) " " }
         }
     }
 }
 
-/// Renders the notes of the first few doubted companies for Today.
-pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
-    const SHOWN: usize = 3;
-    let overview = context.load_overview().await?;
-    let doubted = overview
-        .companies
-        .iter()
-        .filter(|(_, company)| company.is_doubted);
-    let names = Vec::from_iter(doubted.map(|(name, _)| name.as_str()).take(SHOWN));
-    let peers = views(context, &names).await?;
-    let paused = overview.companies.iter().filter(|(_, company)| {
-        !company.is_doubted
-            && company
-                .grants
-                .iter()
-                .any(|grant| grant.state == GrantState::Suspended)
-    });
+/// The path of the form with which the person vouches for a peer, if that ends this doubt.
+fn approval_path(peer: &PeerJson, doubt: &DoubtJson) -> Option<String> {
+    let action = match doubt.id.as_str() {
+        DoubtJson::PAUSED => "resume",
+        DoubtJson::BACKUP_WAITS => "accept-backup",
+        _ => return None,
+    };
+    Some(format!("{}/{action}", company_path(&peer.peer)))
+}
 
-    Ok(html! {
-        @for peer in &peers { (notes(context, peer)) }
-        @for (name, _) in paused.take(SHOWN) {
-            div.note {
-                p { (say_about("page-company-paused", name)) }
-                (link_line(company_path(name), "page-paused-see"))
-            }
+/// Whether the doubt ends neither with time nor with a yes from either side.
+fn is_lasting(doubt: &DoubtJson) -> bool {
+    !matches!(
+        doubt.id.as_str(),
+        DoubtJson::PAUSED
+            | DoubtJson::BACKUP_WAITS
+            | "doubt-we-are-paused"
+            | "doubt-we-are-connected"
+            | "doubt-we-need-a-yes"
+    )
+}
+
+/// Returns the notice about a peer's doubts, lost messages or restore, with what the person can do.
+pub fn doubt_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
+    let name = &peer.peer;
+    let problems = html! {
+        @if let Some(market) = &peer.lost_box_at { (msg!("markets-lost-peer", peer = name, market)) " " }
+        (describe_doubts(context, peer))
+    };
+    if problems.0.is_empty() {
+        let check = peer.restore_check.as_ref()?;
+        let at = locale().day(check.confirmed.as_ref()?);
+        let text = msg!(
+            "domain-restore-confirmed",
+            peer = name,
+            site = check.site(),
+            at
+        );
+        return Some(Notice::new(Icon::Check, text));
+    }
+
+    // Every peer pauses after our own restore, so that alone is not red.
+    let notice = if has_notable_doubts(peer) || peer.lost_box_at.is_some() {
+        Notice::warning(problems)
+    } else {
+        Notice::new(Icon::Clock, problems)
+    };
+    Some(notice.action(render_doubt_actions(context, peer)))
+}
+
+fn render_doubt_actions(context: &PageContext, peer: &PeerJson) -> Markup {
+    let name = &peer.peer;
+    html! {
+        @for path in peer.doubts.iter().filter_map(|doubt| approval_path(peer, doubt)) {
+            (context.post_form(path, html! { button.quiet { span { (say_about("page-doubt-yes", name)) } } }))
         }
-    })
+        @if peer.doubts.iter().any(is_lasting) {
+            @if peer.needs_sweep() && !context.is_company() {
+                (row_link(revoke_path(name, &[]), "page-take-back-all", bdi(name)))
+            }
+            (row_link(company_path(name) + "/end", "page-end-link", bdi(name)))
+        }
+    }
+}
+
+/// Loads Today's items for the first few companies that are in doubt, or whose loans are paused.
+pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
+    let overview = context.load_overview().await?;
+    let mut doubted = Vec::new();
+    let mut paused = Vec::new();
+    for (name, company) in &overview.companies {
+        if company.is_doubted {
+            doubted.push(name.as_str());
+        } else if company
+            .grants
+            .iter()
+            .any(|grant| grant.state == GrantState::Suspended)
+        {
+            paused.push(name.as_str());
+        }
+    }
+    doubted.truncate(ITEMS_PER_KIND);
+    paused.truncate(ITEMS_PER_KIND);
+
+    let mut items = Vec::new();
+    for peer in views(context, &doubted).await? {
+        items.extend(doubt_item(context, &peer, None));
+        if lost_relationship::is_suspected(&peer) {
+            let item = pinned_item(&peer.peer, company_path(&peer.peer), "unrecognised-line");
+            items.push(item.icon(Icon::Warning));
+        }
+    }
+    for name in paused {
+        items.push(pinned_item(name, company_path(name), "page-paused-line"));
+    }
+    Ok(items)
+}
+
+/// Returns Today's item for a peer that is in doubt. `shard` is that of a company's customer.
+pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> Option<NewsItem> {
+    if peer.doubts.is_empty() {
+        return None;
+    }
+
+    let name = &peer.peer;
+    let link = if context.is_company() {
+        address_on_shard(shard, &customer_path(&peer.id))
+    } else {
+        company_path(name)
+    };
+    let mut item = pinned_item(name, link, describe_doubts(context, peer)).icon(Icon::Warning);
+    for path in peer
+        .doubts
+        .iter()
+        .filter_map(|doubt| approval_path(peer, doubt))
+    {
+        let text = html! { span { (say_about("page-doubt-yes", name)) } };
+        item = item.menu_item(context.menu_button(address_on_shard(shard, &path), text));
+    }
+    Some(item)
+}
+
+/// Returns an item that can't be hidden. It is due today, so it stands near the top and can't be
+/// postponed.
+fn pinned_item(name: &str, link: String, line: impl Phrase) -> NewsItem {
+    NewsItem::new(Rank::Overdue, bdi(name), &link, line)
+        .action(link, "label-review")
+        .deadline(locale().day_ahead(0))
+        .without_done_button()
 }
 
 async fn accept_backup(context: PageContext, name: String) -> PageResult {
@@ -118,28 +197,23 @@ async fn accept_backup(context: PageContext, name: String) -> PageResult {
 
 /// Fetches the current state of these peers.
 pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson>, PageError> {
-    /// Concurrent requests are limited, because the control socket has other callers too.
-    const AT_ONCE: usize = 10;
-    let mut views = Vec::new();
-    for some in names.chunks(AT_ONCE) {
-        views.extend(
-            futures::future::try_join_all(some.iter().map(|name| context.load_peer(name))).await?,
-        );
+    let mut peers = Vec::new();
+    for batch in names.chunks(CONCURRENT_REQUESTS_MAX) {
+        peers.extend(try_join_all(batch.iter().map(|name| context.load_peer(name))).await?);
     }
-    Ok(views)
+    Ok(peers)
 }
 
-/// The field for a peer's name. On a company's node it never starts with a name that the peer
-/// chose.
+/// Renders the field for a peer's name. On a company's node it never starts with a name that the
+/// peer chose.
 pub fn name_field(peer: &PeerJson) -> Markup {
     html! {
-        @if let Some(account) = &peer.account {
-            p { (msg!("page-company-account", account)) }
-        }
         @if peer.self_named {
-            (Field::text("chosen", with_hint("page-company-call", "page-company-self-named"), ""))
+            (Field::text("chosen", "page-company-call", ""))
+            (footnote("page-company-self-named"))
         } @else {
             (Field::text("name", "page-company-call", &peer.peer))
         }
+        @if let Some(account) = &peer.account { (footnote(msg!("page-company-account", account))) }
     }
 }

@@ -16,8 +16,8 @@ use maud::Markup;
 use crate::{
     framework::{
         Features, FormData, NewsContext, PageContext, PageResult, ReplaceableScreen, Routes,
-        Section, Tab, features::FeatureFuture, frame::TabLink, news::NewsSource, parse_choice,
-        redirect, warning_span,
+        Section, Tab, features::FeatureFuture, news::NewsSource, parse_choice, redirect,
+        warning_span,
     },
     rights::new_request::{choose_company, choose_right},
     screens, terms,
@@ -35,8 +35,8 @@ impl Features for Phone {
             .get("/requests/new", new_request)
     }
 
-    fn tabs(&self, _: bool) -> &'static [TabLink] {
-        &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, Tab::SETTINGS]
+    fn tabs(&self, _: bool) -> &'static [Tab] {
+        &[Tab::Today, Tab::Companies, Tab::Data]
     }
 
     fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>> {

@@ -3,10 +3,10 @@
 
 use allod_api::{GrantJson, RecipientJson};
 use allod_messages::fields::groups_of_selectors;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
-    framework::{PageContext, list_own_details, parts::*},
+    framework::{PageContext, bdi, list_own_details, parts::*},
     rights::new_request::request_path,
 };
 
@@ -19,59 +19,71 @@ fn list_all_details(selectors: &[String]) -> Markup {
     )
 }
 
-pub fn names(all: &[RecipientJson]) -> Markup {
-    join_all_names(all.iter().map(|one| &one.name))
-}
-
-/// On an ask, before the person says yes.
-pub fn asked(peer: &str, all: &[RecipientJson]) -> Markup {
-    html! {
-        @if !all.is_empty() {
-            section.note #recipients {
-                (subheading("recipients-title"))
-                @for one in all {
-                    @let things = list_all_details(&one.selectors);
-                    (bold_line(msg!("recipients-would-get", peer, things, name = &one.name, site = &one.site)))
-                }
-                p { (msg!("recipients-only-lent", peer, names = names(all))) }
-            }
+/// The fact of an ask that says who else would get which details.
+pub fn passed_to_fact(recipients: &[RecipientJson]) -> Markup {
+    let value = html! {
+        @for recipient in recipients {
+            (name_and_site(recipient)) " "
+            span.hint.sentence { (list_all_details(&recipient.selectors)) }
         }
-    }
+    };
+    html! { @if !recipients.is_empty() { (fact("recipients-passed-to", value)) } }
 }
 
-/// Says what these loans allow and have handed over. An empty `only` stands for all that they lend.
+fn name_and_site(recipient: &RecipientJson) -> Markup {
+    html! { (bdi(&recipient.name)) " (" (bdi(&recipient.site)) ")" }
+}
+
+/// Renders [`recipient_rows`] as a card.
 pub fn reached<'g>(
     context: &PageContext,
     peer: &str,
     loans: impl IntoIterator<Item = &'g GrantJson>,
     only: &[&str],
 ) -> Markup {
-    let all = RecipientJson::merge_all(loans.into_iter().flat_map(|loan| &loan.recipients));
+    Card::new("recipients-title")
+        .id("recipients")
+        .part(rows(recipient_rows(context, peer, loans, only)))
+        .render()
+}
+
+/// Says what these loans allow and have handed over. An empty `only` stands for all that they lend.
+pub fn recipient_rows<'g>(
+    context: &PageContext,
+    peer: &str,
+    loans: impl IntoIterator<Item = &'g GrantJson>,
+    only: &[&str],
+) -> Vec<Row> {
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
-    let all = Vec::from_iter(
-        all.into_iter()
-            .filter_map(|one| one.restricted_to(is_wanted)),
-    );
-    html! {
-        @if !all.is_empty() {
-            section.note #recipients {
-                (subheading("recipients-title"))
-                @for one in &all {
-                    @let name = &one.name;
-                    @let site = &one.site;
-                    @let rest = one.unreported();
-                    p {
-                        @if !one.passed.is_empty() {
-                            @let things = list_all_details(&one.passed);
-                            (bold(msg!("recipients-gave", peer, things, name, day = one.passed_at))) " "
-                        }
-                        @if !rest.is_empty() { (msg!("recipients-unreported", peer, things = list_all_details(&rest), name)) " " }
-                        (msg!("recipients-beyond", name, site))
-                    }
-                    // A phone writes no letters.
-                    @if !context.is_phone() { (link_line(request_path(name, "erase"), msg!("recipients-write", name))) }
-                }
+    RecipientJson::merge_all(loans.into_iter().flat_map(|loan| &loan.recipients))
+        .into_iter()
+        .filter_map(|recipient| recipient.restricted_to(is_wanted))
+        .map(|recipient| recipient_row(context, peer, &recipient))
+        .collect()
+}
+
+fn recipient_row(context: &PageContext, peer: &str, recipient: &RecipientJson) -> Row {
+    let name = &recipient.name;
+    let unreported = recipient.unreported();
+    let row = Row::new(name_and_site(recipient))
+        .badge(icon_badge(Tone::Plain, Icon::Truck))
+        .line(html! {
+            @if !recipient.passed.is_empty() {
+                @let things = list_all_details(&recipient.passed);
+                (msg!("recipients-gave", peer, things, name, day = recipient.passed_at)) " "
             }
-        }
+            @if !unreported.is_empty() {
+                (msg!("recipients-allowed", things = list_all_details(&unreported))) " "
+            }
+            (say("recipients-out-of-reach"))
+        });
+
+    // A phone writes no letters.
+    if context.is_phone() {
+        return row;
     }
+    row.line(link_to(
+        request_path(name, "erase"),
+        msg!("recipients-write", name),
+    ))
 }

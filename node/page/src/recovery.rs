@@ -15,13 +15,13 @@ use maud::{Markup, html};
 use rand_core::Rng;
 
 use crate::framework::{
-    Field, FormData, PageContext, document::bare_screen, parts::*, warning_span,
+    Field, FormData, PageContext, document::bare_screen, labelled_control, parts::*, warning_span,
 };
 
 impl PageContext {
     /// Renders the status message of the previous step.
     pub fn said_first(&self) -> Markup {
-        html! { @if let Some(said) = &self.flash { p.said #said role="status" { (said) } } }
+        html! { @if let Some(said) = &self.flash { div.note #said role="status" { (said) } } }
     }
 }
 
@@ -41,24 +41,27 @@ pub fn three_of_24() -> [usize; 3] {
         .expect("three numbers were taken")
 }
 
+/// Renders the 24 words, and how to treat them.
 pub fn words_list(words: &str) -> Markup {
+    let list =
+        html! { ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } } };
     html! {
-        ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
-        (note("page-first-words-once", "page-first-words-care"))
+        (Card::untitled().padded(list))
+        (Notice::new(Icon::Eye, "page-first-words-care").title("page-first-words-once"))
     }
 }
 
 /// Renders a field for each word that is asked for.
 pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
+    let is_retry = context.flash.is_some();
     html! {
         @for number in asked {
             @let name = format!("w{number}");
-            div.field {
-                label for=(name) { (msg!("page-first-word", number)) }
-                input id=(name) name=(name) autofocus[context.flash.is_some() && number == asked[0]]
-                    aria-describedby=[context.flash.as_ref().map(|_| "said")] autocomplete="off"
+            (labelled_control(&name, &say(msg!("page-first-word", number)), html! {
+                input id=(name) name=(name) autofocus[is_retry && number == asked[0]]
+                    aria-describedby=[is_retry.then_some("said")] autocomplete="off"
                     autocapitalize="none" spellcheck="false";
-            }
+            }))
         }
     }
 }
@@ -72,33 +75,32 @@ pub fn are_right(words: &str, asked: [usize; 3], sent: &FormData) -> bool {
     })
 }
 
+/// Renders the field for all 24 words.
 pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
-    html! {
-        div.field {
-            label for="words" { (say("page-restore-words")) }
-            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
-                autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
-            {
-                (typed)
-            }
+    let area = html! {
+        textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+            autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
+        {
+            (typed)
         }
-    }
+    };
+    labelled_control("words", &say("page-words-word"), area)
 }
 
-/// Asks for a backup and the words, and for whatever `more` has.
-pub fn restore_screen(context: &PageContext, more: Markup) -> Response {
+/// Asks for a backup and the words, and for whatever `more_fields` has.
+pub fn restore_screen(context: &PageContext, more_fields: Markup) -> Response {
+    let file = html! { input #file type="file" name="file"; };
     let content = html! {
-        (back_link("/first", "page-first-back"))
+        (headline("page-restore-title"))
         (context.said_first())
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/first/restore")) {
-            div.part {
-                (heading("page-restore-title", "page-restore-lead"))
-                div.field { label for="file" { (say("page-restore-file")) } input #file type="file" name="file"; }
+            div.fields {
+                (labelled_control("file", &say("page-restore-file"), file))
                 (Field::text("market", "page-restore-market", ""))
-                (words_field("", false))
-                (more)
             }
-            (submit("page-restore-do"))
+            (words_field("", false))
+            (more_fields)
+            (submit_or("page-restore-do", "/first", "page-first-back"))
         }
     };
     bare_screen(StatusCode::OK, "page-restore-title", &content)

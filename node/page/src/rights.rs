@@ -3,6 +3,7 @@
 pub(crate) mod new_request;
 mod outcome;
 pub(crate) mod queue;
+pub(crate) mod summary;
 mod unlinked_records;
 
 use std::cmp::Reverse;
@@ -13,213 +14,234 @@ use allod_api::{
 };
 use allod_messages::{
     fields::{kind_label, split_path},
-    rights::{last_day, path, state_text, subject},
+    rights::{letter_of, path, state_text},
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
+use self::summary::{StateLabel, deadline_text, topic};
 use crate::framework::{
     LINES_PER_PAGE, PageContext, PageResult, ReplaceableScreen, Routes, Section, Tab, bdi,
-    companies_navigation, company_path, list_own_details, parts::*, redirect,
+    company_path, help::Topic, list_own_details, parts::*, redirect,
 };
 
 /// The most requests that the list loads.
 const LISTED_MAX: usize = 10_000;
+/// A company's page shows this many requests, and folds the others away.
+const UNFOLDED_MAX: usize = 5;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/requests", all)
-        .get("/requests/{id}", one)
+        .get("/requests", show_list)
+        .get("/requests/{id}", show_request)
         .post("/requests/{id}/withdraw", withdraw)
         .merge([outcome::routes, queue::routes])
 }
 
-async fn all(context: PageContext) -> PageResult {
+async fn show_list(context: PageContext) -> PageResult {
     if context.is_company() {
-        return queue::queue(context).await;
+        return queue::show_open(context).await;
     }
 
-    let mut requests = context
-        .list_at_least(
-            LISTED_MAX,
-            ListRights::new().direction(RequestDirection::Out),
-        )
-        .await?;
+    let listing = ListRights::new().direction(RequestDirection::Out);
+    let mut requests = context.list_at_least(LISTED_MAX, listing).await?;
     requests.reverse();
-    requests.retain(counts);
+    requests.retain(is_listed);
 
     // Open requests come first, the most urgent on top.
     requests.sort_by_key(|request| {
-        (
-            request.next.is_none(),
-            request.next.as_ref().map(|next| next.on),
-        )
+        let next_day = request.next.as_ref().map(|next| next.on);
+        (next_day.is_none(), next_day)
     });
-    let open = requests
-        .iter()
-        .filter(|request| request.next.is_some() && request.state != RequestState::Draft)
-        .count();
 
-    context.screen(Tab::Companies, "page-requests").show(html! {
-        div.top {
-            h1 { (msg!("page-requests-title", count = open)) } (companies_navigation("/requests"))
-        }
-        @if requests.is_empty() { (paragraph("page-requests-none")) }
-        @for group in context.current_page(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
-            section.part {
-                @if group[0].next.is_none() { (subheading("letter-list-closed")) }
-                ul.ledger {
-                    @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (subject(request, lang())) } };
-                        li {
-                            div.row {
-                                @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
-                                p.end { (addressee(request)) }
-                            }
-                            p.late[request.state == RequestState::Overdue] { (state_text(&locale(), request)) }
-                        }
-                    }
-                }
+    let table = Table::new("label-requests", "label-company")
+        .column("rights-column-request")
+        .column("request-deadline")
+        .state_column("page-status")
+        .lines(context.current_page(&requests).iter().map(table_line));
+    let header = PageHeader::new("page-place-companies")
+        .action(button_to("/requests/new", "page-request-new"));
+
+    context
+        .screen(Tab::Companies, "label-requests")
+        .show(html! {
+            (header)
+            (context.companies_tabs("/requests").await?)
+            @if requests.is_empty() {
+                (card(empty_state(Icon::Mail, "page-requests-none", help_link(Topic::Letters))))
             }
-        }
-        (context.pager(requests.len()))
-        (action_row_to("/requests/new", "page-request-new"))
-    })
+            (card(table))
+            (context.pager(requests.len()))
+        })
 }
 
-/// A draft that was dropped was never a request.
-fn counts(one: &RequestJson) -> bool {
-    one.state != RequestState::Withdrawn
-        || one
-            .letter
-            .iter()
-            .all(|letter| !letter.proceeding.posted_letters().is_empty())
+fn table_line(request: &RequestJson) -> TableLine {
+    let link = path(&request.request);
+    let subject = html! { (bdi(&request.who)) ", " (say(topic(request))) };
+    let menu = Menu::new(subject).link(addressee_path(request), "request-see-company");
+
+    TableLine::new(name_link(&link, &request.who))
+        .badge(letter_badge(&request.who))
+        .cell(say(topic(request)))
+        .cell(deadline_text(request))
+        .cell(StateLabel::of(request))
+        .menu(menu)
 }
 
-/// The name of the company to which a request went, as a link to its page.
-fn addressee(request: &RequestJson) -> Markup {
-    name_link(
-        request
-            .letter
-            .as_ref()
-            .map_or_else(|| company_path(&request.who), company_of),
-        &request.who,
-    )
+/// Whether lists show the request. A draft that was discarded was never one.
+fn is_listed(request: &RequestJson) -> bool {
+    let was_sent = |letter: &LetterJson| !letter.proceeding.posted_letters().is_empty();
+    request.state != RequestState::Withdrawn || request.letter.as_ref().is_none_or(was_sent)
+}
+
+/// The page of the company to which a request went.
+fn addressee_path(request: &RequestJson) -> String {
+    letter_of(request).map_or_else(|| company_path(&request.who), company_of)
 }
 
 /// The page of the company that a letter is about.
-pub fn company_of(
-    LetterJson {
-        proceeding,
-        over_allod,
-        ..
-    }: &LetterJson,
-) -> String {
-    if *over_allod {
-        company_path(&proceeding.who)
+pub fn company_of(view: &LetterJson) -> String {
+    if view.over_allod {
+        company_path(&view.proceeding.who)
     } else {
-        company_path(&proceeding.addressee())
+        company_path(&view.proceeding.addressee())
     }
 }
 
-/// Renders the requests to one company, for its page: the open ones first, and then the newest.
+/// Renders the card of requests on a company's page: the open ones first, and then the newest.
 pub fn sent(requests: &[RequestJson]) -> Markup {
-    const SHOWN: usize = 5;
-    let mut all = Vec::from_iter(requests.iter().filter(|request| counts(request)));
-    all.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
-    all.truncate(LINES_PER_PAGE);
-    let (first, rest) = all.split_at(all.len().min(SHOWN));
-    let line = |request: &&RequestJson| {
-        html! {
-            (dated_row(name_link(path(&request.request), &subject(request, lang())), locale().day(&request.asked)))
-            p.late[request.state == RequestState::Overdue] { (bdi(&state_text(&locale(), request))) }
-        }
-    };
+    let mut listed = Vec::from_iter(requests.iter().filter(|request| is_listed(request)));
+    listed.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
+    listed.truncate(LINES_PER_PAGE);
+    let (first, rest) = listed.split_at(listed.len().min(UNFOLDED_MAX));
 
-    html! {
-        @if !first.is_empty() {
-            section.part {
-                (subheading("company-page-sent"))
-                (ledger(first, line))
-                @if !rest.is_empty() { (collapsible(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
-            }
-        }
+    let row = |request: &&RequestJson| {
+        Row::new(link_to(path(&request.request), topic(request)))
+            .line(locale().day(&request.asked).render())
+            .end(StateLabel::of(request))
+    };
+    let mut section = Card::new("label-requests").part(rows(first.iter().map(row)));
+    if !rest.is_empty() {
+        section = section.part(fold("page-queue-earlier", rows(rest.iter().map(row))));
     }
+    section.render()
 }
 
-async fn one(context: PageContext, id: String) -> PageResult {
+async fn show_request(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
     if !request.is_ours() {
-        return queue::one(&context, &request, None).await;
+        return queue::show_request(&context, &request, None).await;
     }
-    if let Some(letter) = allod_messages::rights::letter_of(&request) {
+    if let Some(letter) = letter_of(&request) {
         context
             .allow_replacement(ReplaceableScreen::Request(letter))
             .await?;
     }
 
-    let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
-    // The note is an addition, so the request is shown even if its company can't be read.
+    // The notice is an addition, so the request is shown even if its company can't be read.
     let company = if request.next.is_some() {
         context.load_peer(&request.who).await.ok()
     } else {
         None
     };
-    let day = |at: &Time| html! { span.soft { (locale().day(at)) } };
-    let quotation = |words: &str| html! { @if !words.is_empty() { p { (quoted(words)) } } };
-    let explained = |one: &ExplanationJson| {
-        html! {
-            (day(&one.at)) (quotation(&one.ground)) (quotation(&one.text))
-            @if !one.passed_to.is_empty() {
-                p { (say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
-            }
-        }
-    };
 
-    context.screen(Tab::Companies, say_text(request.right.message("right"))).show(html! {
-        (back_link("/requests", "page-requests"))
-        div.top {
-            h1 { (state_text(&locale(), &request)) }
-            p.lead { (addressee(&request)) " · " (say(request.right.message("right"))) }
-            @if !request.paths.is_empty() {
-                p { (msg!("rights-only", paths = in_words(&request.paths))) }
-            }
-            @if request.corrects_check() { (bold_line("checked-needs-new")) }
-            @if let Some(company) = &company { (crate::peers::lost_relationship::note(company)) }
-        }
-        ol.way {
-            li { b { (about("page-request-sent")) } (day(&request.asked)) (quotation(&request.text)) }
-            @if let Some(at) = &request.received { li { b { (about("page-request-received")) } (day(at)) } }
-            @if let Some(extension) = &request.extension {
-                li { b { (about("page-request-longer")) } (explained(extension)) }
-            }
-            @if let Some(answer) = &request.answer {
-                li { b { (state_text(&locale(), &request)) } (explained(answer)) }
-            } @else {
-                li.now {
-                    b { (about("page-request-today")) }
-                    @if request.received.is_none() { span.soft { (about("rights-no-receipt")) } }
-                }
-                @let is_late = request.state == RequestState::Overdue;
-                li.ahead { b { (about(if is_late { "rights-late" } else { "page-request-last-day" })) } }
-            }
-        }
-        (outcome::outcome(&context, &request).await?)
-        @if request.state.is_unsatisfied() {
-            (context.section(Section::FollowUps(&request.request)).await?)
-        }
-        @if request.next.is_some() {
-            (context.drawer_form(
-                about("page-request-withdraw"),
-                path(&request.request) + "/withdraw",
-                "page-request-withdraw-do",
-                paragraph(about("page-request-withdraw-what")),
-            ))
-        }
+    let company_link = name_link(addressee_path(&request), &request.who);
+    let mut header = PageHeader::new(topic(&request))
+        .line(html! { (company_link) " " (StateLabel::of(&request)) });
+    if request.state.is_unsatisfied() {
+        header = header.action(
+            context
+                .section(Section::FollowUps(&request.request))
+                .await?,
+        );
+    }
+
+    let main = html! {
+        (outcome::render_outcome(&context, &request).await?)
+        (history_card(&request))
+    };
+    context.screen(Tab::Companies, topic(&request)).show(html! {
+        (back_link("/requests", "label-requests"))
+        (header)
+        @if let Some(company) = &company { (crate::peers::lost_relationship::note(company)) }
+        (sides(main, facts_card(&context, &request).render()))
     })
 }
 
+fn facts_card(context: &PageContext, request: &RequestJson) -> Card {
+    let is_open = request.next.is_some();
+    let list = facts(html! {
+        @if is_open { (fact("rights-column-due", deadline_text(request))) }
+        (fact("rights-column-request", html! { q { (say(request.right.subject_id())) } }))
+        @if !request.paths.is_empty() { (fact("rights-column-paths", name_paths(&request.paths))) }
+        (outcome::render_proof_fact(request))
+    });
+
+    Card::untitled()
+        .part(list)
+        .padded(html! { @if request.corrects_check() { (footnote("checked-needs-new")) } })
+        .part(html! {
+            @if is_open {
+                (context.folded_form(
+                    "page-request-withdraw",
+                    path(&request.request) + "/withdraw",
+                    "page-request-withdraw-do",
+                    footnote(say_about("page-request-withdraw-what", &request.who)),
+                ))
+            }
+        })
+        .footer(help_link(Topic::Letters))
+}
+
+fn history_card(request: &RequestJson) -> Card {
+    let peer = &request.who;
+    let mut asked =
+        event_row("page-request-sent", &request.asked).line(quote_if_any(&request.text));
+    if request.received.is_none() && request.answer.is_none() {
+        asked = asked.line(say_about("page-request-no-receipt", peer));
+    }
+
+    let mut events = vec![asked];
+    if let Some(at) = &request.received {
+        events.push(event_row(say_about("page-request-received", peer), at));
+    }
+    if let Some(extension) = &request.extension {
+        events.push(explained_row(
+            say_about("page-request-longer", peer),
+            extension,
+        ));
+    }
+    if let Some(answer) = &request.answer {
+        events.push(explained_row(
+            state_text(&locale(), request).render(),
+            answer,
+        ));
+    }
+    Card::new("label-history").part(rows(events))
+}
+
+fn event_row(event: impl Phrase, at: &Time) -> Row {
+    Row::plain(event).end(html! { span.hint { (locale().day(at)) } })
+}
+
+fn explained_row(event: Markup, explanation: &ExplanationJson) -> Row {
+    event_row(event, &explanation.at)
+        .line(quote_if_any(&explanation.ground))
+        .line(quote_if_any(&explanation.text))
+        .line(render_passed_to(&explanation.passed_to))
+}
+
+/// Somebody's own words in quotation marks, or nothing if there are none.
+pub fn quote_if_any(words: &str) -> Markup {
+    html! { @if !words.is_empty() { (quoted(words)) } }
+}
+
+/// Says to whom a company passed a request on, if to anybody.
+pub fn render_passed_to(names: &[String]) -> Markup {
+    html! { @if !names.is_empty() { (say("rights-column-passed")) " " (bdi(&names.join(", "))) } }
+}
+
 /// Names the paths of the person's request in words.
-fn in_words(paths: &[String]) -> Markup {
+fn name_paths(paths: &[String]) -> Markup {
     join_full_list(paths.iter().map(|path| match split_path(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),

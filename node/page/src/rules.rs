@@ -1,21 +1,20 @@
 //! The screen of rules, the news items for their loans, and the warnings above an ask.
 
 use allod_api::{
-    AddRule, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans, ListRules,
-    OptionalWord, PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson,
-    Text, Url,
+    AddRule, AskFlag, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans,
+    ListRules, OptionalWord, PeerJson, RemoveRule, RuleAction, RuleJson, RuleLoanJson, Text, Url,
 };
 use allod_client::ClientError;
 use allod_messages::fields::{kind_label, purpose};
 use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab,
-        as_strs, bdi, companies_navigation, company_path, list_held_details, list_own_details,
-        parts::*, peer_mention, revoke_path, timestamp_of,
+        Choice, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes,
+        Tab, as_strs, bdi, company_path, labelled_control, list_held_details, list_own_details,
+        parts::*, peer_mention, revoke_path,
     },
 };
 
@@ -34,62 +33,56 @@ const ADS: [&str; 2] = ["DirectMarketing", "TargetedAdvertising"];
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/rules", all, add)
-        .post("/rules/{id}/end", end)
-        .post("/rules/keep/{id}", keep)
+        .get_post("/rules", rules_screen, add_rule)
+        .post("/rules/{id}/end", remove_rule)
+        .post("/rules/keep/{id}", keep_loan)
 }
 
-async fn all(context: PageContext) -> PageResult {
+async fn rules_screen(context: PageContext) -> PageResult {
     let rules = context.list_first_page(ListRules::new()).await?;
-    let (lending, refusing): (Vec<_>, Vec<_>) = rules
-        .iter()
-        .partition(|rule| rule.action == RuleAction::Lend);
     let peers = context.list_first_page(ListPeers::new()).await?;
-    let candidates = context.list_first_page(ListRuleCandidates::new()).await?;
-    let without_rule = candidates
-        .iter()
-        .filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
-    let peer_of = |one: &RuleCandidateJson| peers.iter().find(|peer| peer.peer == one.who);
-    let offered: Vec<_> = without_rule
-        .filter_map(|one| Some((peer_of(one)?, &one.selectors[..])))
-        .collect();
-    let title = match (refusing.len(), lending.len()) {
-        (0, 0) => say("rules-none"),
-        (no, yes) => say(msg!("page-rules-title", no, yes)),
+    let rows_of = |action: RuleAction| {
+        let of_action = rules.iter().filter(|rule| rule.action == action);
+        rows(of_action.flat_map(|rule| rule_rows(&context, rule)))
     };
 
+    let refusing = Card::new("rules-refuses")
+        .part(rows_of(RuleAction::Refuse))
+        .part(refuse_form(&context, &peers));
+    let lending = Card::new("rules-lends")
+        .part(rows_of(RuleAction::Lend))
+        .part(lend_form(&context, &rules, &peers).await?);
+
     context.screen(Tab::Companies, "page-rules").show(html! {
-        div.top { h1 { (title) } (companies_navigation("/rules")) (lead_line("page-rules-lead")) }
-        section.part {
-            (subheading("rules-refuses")) (listed(&context, &refusing)) (refuse_form(&context, &peers))
-        }
-        section.part {
-            (subheading("rules-lends"))
-            (listed(&context, &lending))
-            (muted_paragraph(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" }))
-            @if !offered.is_empty() { (lend_form(&context, &offered)) }
-        }
+        (heading("page-rules", "page-rules-lead"))
+        (context.companies_tabs("/rules").await?)
+        (even_sides(refusing.render(), lending.render()))
     })
 }
 
-fn thing(what: &str) -> Markup {
-    match what.matches('/').count() {
-        _ if what == "contact/*" => say("page-rules-what-contacts"),
-        0 if REFUSABLE_SELECTORS.contains(&what) => say(format!("page-rules-what-{what}")),
-        0 => bdi(&kind_label(&locale(), what)),
-        1 => bdi(what),
-        _ => list_own_details(&[what]),
+/// Names what a rule's selector covers.
+fn describe_selector(selector: &str) -> Markup {
+    match selector {
+        "contact/*" => say("page-rules-what-contacts"),
+        "identity" => say("page-rules-what-identity"),
+        "account" => say("page-rules-what-account"),
+        "transaction" => say("page-rules-what-transaction"),
+        _ => match selector.matches('/').count() {
+            0 => bdi(&kind_label(&locale(), selector)),
+            1 => bdi(selector),
+            _ => list_own_details(&[selector]),
+        },
     }
 }
 
-fn purposes(terms: &[&str]) -> Markup {
+fn describe_purposes(terms: &[&str]) -> Markup {
     if terms == ADS {
         return say("page-rules-ads");
     }
-    either(terms.iter().map(|term| purpose(&locale(), term)))
+    join_with_or(terms.iter().map(|term| purpose(&locale(), term)))
 }
 
-fn either(parts: impl Iterator<Item = Markup>) -> Markup {
+fn join_with_or(parts: impl Iterator<Item = Markup>) -> Markup {
     html! {
         @for (place, part) in parts.enumerate() {
             @if place > 0 { " " (say("page-rules-or")) " " } (part)
@@ -97,111 +90,121 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
     }
 }
 
-/// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
-fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
-    let what = &rule.what;
+/// Names a rule, such as "Toits d’Avril" or "Anyone who asks for your phone".
+fn describe_rule(rule: &RuleJson, render_peer: fn(&str) -> Markup) -> Markup {
     let terms = as_strs(&rule.purposes);
-    let things = if what.is_empty() {
+    let things = if rule.what.is_empty() {
         say("page-rules-something")
     } else {
-        either(what.iter().map(|what| thing(what)))
+        join_with_or(rule.what.iter().map(|selector| describe_selector(selector)))
     };
-    let wish = html! { (things) " " (purposes(&terms)) };
+    let wish = html! { (things) " " (describe_purposes(&terms)) };
+
     match rule.who.as_deref() {
-        Some(who) if what.is_empty() && terms.is_empty() => peer(who),
-        Some(who) => say(msg!("page-rules-when", peer = peer(who), wish)),
+        Some(who) if rule.what.is_empty() && terms.is_empty() => render_peer(who),
+        Some(who) => say(msg!("page-rules-when", peer = render_peer(who), wish)),
         None if rule.relationship.is_some() => say("rules-stranger"),
         None => say(msg!("page-rules-whoever", wish)),
     }
 }
 
-fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
-    let line = |rule: &&RuleJson| {
-        let name = name(rule, bdi);
-        let lends = &rule.selectors;
-        let day = rule.last;
-        html! {
-            div.row {
-                h3.name { (self::name(rule, peer_mention)) }
-                form.end method="post" action=(
-                    context.form_action(Url::new("/rules").segment(&rule.rule).literal_segment("end"))
-                ) {
-                    (secondary_button(with_screen_reader_text("page-rules-end", name)))
-                }
-            }
-            p {
-                @if !lends.is_empty() {
-                    (msg!("page-rules-gets", things = list_held_details(lends))) " "
-                } @else if rule.action == RuleAction::Lend {
-                    (say("page-rules-idle")) " "
-                }
-                (msg!("page-rules-answered", count = rule.answered, peer = rule.last_peer.as_text(), day))
-            }
-            @for waiting in &rule.waiting {
-                @let ask = Url::new("/asks").segment(&waiting.ask);
-                (bold_line(msg!("page-rules-waiting", peer = peer_mention(&waiting.peer))))
-                @let decline = say_about("page-rules-waiting-no", &waiting.peer);
-                (context.confirmation_form(ask.clone().literal_segment("why"), &[], decline, ask, "page-ask-see"))
-            }
-        }
-    };
-    html! { @if !rules.is_empty() { (ledger(rules, line)) } }
+/// Renders a rule, and below it each waiting ask that it would have refused.
+fn rule_rows(context: &PageContext, rule: &RuleJson) -> Vec<Row> {
+    let remove_url = Url::new("/rules")
+        .segment(&rule.rule)
+        .literal_segment("end");
+    let remove = context.post_form(
+        remove_url,
+        row_button("page-remove", describe_rule(rule, bdi)),
+    );
+
+    let mut row = Row::new(describe_rule(rule, peer_mention)).action(remove);
+    if !rule.selectors.is_empty() {
+        row = row.line(msg!(
+            "page-rules-gets",
+            things = list_held_details(&rule.selectors)
+        ));
+    } else if rule.action == RuleAction::Lend {
+        row = row.line("page-rules-idle");
+    }
+    let uses = msg!(
+        "page-rules-answered",
+        count = rule.answered,
+        peer = rule.last_peer.as_text(),
+        day = rule.last
+    );
+
+    let mut lines = vec![row.line(uses)];
+    for waiting in &rule.waiting {
+        let ask = Url::new("/asks").segment(&waiting.ask);
+        let decline = row_button("label-say-no", bdi(&waiting.peer));
+        let row = Row::new(name_link(&ask, &waiting.peer))
+            .line("page-rules-waiting")
+            .action(context.post_form(ask.literal_segment("why"), decline));
+        lines.push(row);
+    }
+    lines
 }
 
 fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
-    let peers = peers
+    let companies = peers
         .iter()
         .filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
-    let fields = html! {
-        div.field {
-            label for="no" { (with_hint("page-rules-who", "page-rules-who-hint")) }
-            select #no name="no" required {
-                option value="" { (say("page-rules-choose")) }
-                @for peer in peers {
-                    option value={ "who " (peer.id) } { (peer.peer) }
-                }
-                optgroup label=(say_text("page-rules-by-thing")) {
-                    @for what in REFUSABLE_SELECTORS { option value={ "what " (what) } { (thing(what)) } }
-                }
-                optgroup label=(say_text("page-rules-by-purpose")) {
-                    option value={ "for " (ADS.join(" ")) } { (purposes(&ADS)) }
-                    @for term in Purpose::all().filter(|term| !ADS.contains(term)) {
-                        option value={ "for " (term) } { (purposes(&[term])) }
-                    }
+    let select = html! {
+        select #no name="no" required {
+            option value="" { (say("label-choose")) }
+            @for peer in companies { option value={ "who " (peer.id) } { (peer.peer) } }
+            optgroup label=(say_text("page-rules-by-thing")) {
+                @for what in REFUSABLE_SELECTORS { option value={ "what " (what) } { (describe_selector(what)) } }
+            }
+            optgroup label=(say_text("page-rules-by-purpose")) {
+                option value={ "for " (ADS.join(" ")) } { (describe_purposes(&ADS)) }
+                @for term in Purpose::all().filter(|term| !ADS.contains(term)) {
+                    option value={ "for " (term) } { (describe_purposes(&[term])) }
                 }
             }
         }
     };
 
-    context.drawer_form(
-        "page-rules-refuse",
-        "/rules",
-        "page-rules-refuse-do",
-        fields,
-    )
+    let field = labelled_control("no", &say("page-rules-who"), select);
+    context.folded_form("page-rules-add", "/rules", "page-rules-refuse-do", field)
 }
 
-fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Markup {
-    let fields = html! {
-        fieldset.part {
-            (legend("page-rules-which"))
-            (paragraph("rules-limits"))
-            div.choices {
-                @for (peer, selectors) in offered {
-                    @let id = &peer.id;
-                    @let hint = html! {
-                        (msg!("page-rules-gets", things = list_held_details(selectors))) " "
-                        (identity(peer))
-                    };
-                    (Choice::radio("again", id, id).required(true).label_with_title(bdi(&peer.peer), hint))
-                }
+/// Renders the choice among the companies that were lent something and have no rule yet.
+async fn lend_form(
+    context: &PageContext,
+    rules: &[RuleJson],
+    peers: &[PeerJson],
+) -> Result<Markup, PageError> {
+    let mut candidates = context.list_first_page(ListRuleCandidates::new()).await?;
+    candidates.retain(|candidate| {
+        rules
+            .iter()
+            .all(|rule| rule.who.as_ref() != Some(&candidate.who))
+    });
+    let choices = html! {
+        @for candidate in &candidates {
+            @if let Some(peer) = peers.iter().find(|peer| peer.peer == candidate.who) {
+                @let gets = msg!("page-rules-gets", things = list_held_details(&candidate.selectors));
+                (Choice::radio("again", &peer.id, &peer.id)
+                    .required(true)
+                    .label_with_title(bdi(&peer.peer), html! { (gets) ". " (identity(peer)) }))
             }
         }
     };
-    context.drawer_form("page-rules-lend", "/rules", "page-rules-lend-do", fields)
+    if choices.0.is_empty() {
+        return Ok(html! { div.part { (footnote("page-rules-lend-first")) } });
+    }
+
+    let fields = html! {
+        (no_default_button())
+        (choice_group("label-company", choices))
+        (footnote("rules-limits"))
+    };
+    Ok(context.folded_form("page-rules-add", "/rules", "page-rules-lend-do", fields))
 }
 
-async fn add(context: PageContext, sent: FormData) -> PageResult {
+async fn add_rule(context: PageContext, sent: FormData) -> PageResult {
     let refuse = AddRule::new(RuleAction::Refuse);
     let rule = match sent.value("no").split_once(' ') {
         Some(("who", who)) => refuse.who(who),
@@ -213,12 +216,12 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_success("/rules", "page-rules-added"))
 }
 
-async fn end(context: PageContext, id: String) -> PageResult {
+async fn remove_rule(context: PageContext, id: String) -> PageResult {
     context.call(RemoveRule { id }).await?;
     Ok(context.redirect_with_success("/rules", "rules-ended"))
 }
 
-async fn keep(context: PageContext, id: String) -> PageResult {
+async fn keep_loan(context: PageContext, id: String) -> PageResult {
     context.call(KeepRuleLoan { id }).await?;
     Ok(context.redirect_with_success("/", "rules-kept"))
 }
@@ -226,59 +229,49 @@ async fn keep(context: PageContext, id: String) -> PageResult {
 /// Returns a news item for each loan by a rule, until the person keeps or revokes it.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let loans = reader.list_first_page(ListRuleLoans::new()).await?;
-    let item = |loan: &RuleLoanJson| {
-        let peer = &loan.peer;
-        let grant = &loan.grant;
-        let things = list_held_details(&loan.selectors);
-        let day = loan.at;
-        let line = msg!(
-            "page-rules-lent-what",
-            things,
-            purpose = purpose(&locale(), &loan.purpose),
-            day
-        );
-
-        let actions = html! {
-            @if loan.active {
-                (button_to(revoke_path(peer, &loan.selectors), "page-rules-take-back"))
-            }
-            form method="post" action=(reader.form_action(format!("/rules/keep/{grant}"))) {
-                button.plain[loan.active] { (say("page-rules-keep")) }
-            }
-            (link_to("/rules", "page-rules"))
-        };
-
-        let end = if loan.active {
-            locale().until(timestamp_of(&loan.until))
-        } else {
-            say("rules-loan-over")
-        };
-
-        // Each loan has a link of its own, so that each is notified.
-        NewsItem::new(
-            Rank::ByRule,
-            say_about("page-rules-lent", peer),
-            format!("{}#{grant}", company_path(peer)),
-            line,
-        )
-        .trailing_text(end)
-        .further_actions(actions)
-        .without_done_button()
-        .notification(msg!("page-rules-lent", peer), "page-rules-notice")
-    };
-    Ok(loans.iter().map(item).collect())
+    Ok(loans.iter().map(|loan| loan_item(reader, loan)).collect())
 }
 
-/// Renders the warnings about an ask, which go above the question.
-pub fn flags(flags: &[AskFlagJson]) -> Markup {
+fn loan_item(reader: &NewsContext, loan: &RuleLoanJson) -> NewsItem {
+    let peer = &loan.peer;
+    let line = msg!(
+        "page-rules-lent-what",
+        things = list_held_details(&loan.selectors),
+        purpose = purpose(&locale(), &loan.purpose)
+    );
+    // Each loan has a link of its own, so that each is notified.
+    let link = format!("{}#{}", company_path(peer), loan.grant);
+    let keep_path = format!("/rules/keep/{}", loan.grant);
+
+    let item = NewsItem::new(Rank::ByRule, bdi(peer), link, line)
+        .sent_by(peer)
+        .icon(Icon::Settings)
+        .without_done_button()
+        .notification(msg!("page-rules-lent", peer), "page-rules-notice");
+    let item = if loan.active {
+        item.action(revoke_path(peer, &loan.selectors), "page-take-back")
+            .menu_item(reader.menu_button(keep_path, "page-rules-keep"))
+    } else {
+        item.tag(Tone::Plain, "label-ended")
+            .action_control(reader.post_button(keep_path, "page-rules-keep"))
+    };
+    item.menu_link("/rules", "page-rules")
+}
+
+/// Says in which ways an ask goes beyond the usual. This is the text of the notice on its sheet.
+fn describe_flags(flags: &[AskFlagJson]) -> Markup {
     html! {
-        @if !flags.is_empty() {
-            section.note {
-                (subheading("page-rules-flags"))
-                @for flag in flags {
-                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things = bold(list_own_details(&flag.selectors)))) }
-                }
-            }
+        @for flag in flags {
+            @let id = match flag.beyond.known() {
+                Some(AskFlag::Before) => "rules-beyond-before",
+                Some(AskFlag::Purpose) | None => "rules-beyond-purpose",
+            };
+            (msg!(id, things = bold(list_own_details(&flag.selectors)))) " "
         }
     }
+}
+
+/// Renders the notice about an ask that goes beyond the usual, if it does.
+pub fn flags(flags: &[AskFlagJson]) -> Markup {
+    html! { @if !flags.is_empty() { (Notice::new(Icon::Warning, describe_flags(flags))) } }
 }

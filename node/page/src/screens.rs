@@ -11,7 +11,7 @@ pub mod news;
 pub mod settings;
 pub mod today;
 
-use crate::framework::{Routes, agenda, history, live_updates};
+use crate::framework::{Routes, agenda, help, history, live_updates};
 
 /// The routes of the screens that all devices share.
 pub fn routes() -> Routes {
@@ -32,6 +32,7 @@ pub fn routes() -> Routes {
         crate::threads::routes,
         today::routes,
         agenda::routes,
+        help::routes,
         history::routes,
         data::routes,
         editing::routes,

@@ -4,8 +4,8 @@
 //! notification.
 
 use allod_api::{
-    Items, ListThreads, MessageJson, MutePeer, OptionalWord, PeerJson, SendMessage, SettleThread,
-    ShowThread, ThreadJson, UnmutePeer, Url,
+    Items, ListThreads, MessageJson, MessagesJson, MutePeer, OptionalWord, PeerJson, SendMessage,
+    SettleThread, ShowThread, ThreadJson, UnmutePeer, Url,
 };
 use allod_client::ClientError;
 use allod_messages::customers::time_element;
@@ -19,77 +19,84 @@ use crate::{
     domain::identity,
     framework::{
         FormData, LINES_PER_PAGE, Locale, NewsContext, NewsItem, PageContext, PageResult, Rank,
-        Routes, Tab, TextArea, bdi, companies_navigation, company_path, customer_path, parts::*,
-        redirect, warning_span,
+        Routes, Tab, TextArea, bdi, company_path, customer_path, parts::*, redirect, warning_span,
     },
 };
 
 pub const HERE: &str = "/messages";
-/// Letters of any script fit the engine's limit in bytes.
+/// This many letters of any script fit the engine's limit in bytes.
 const LETTERS_MAX: u16 = 600;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get(HERE, all)
-        .get_post("/messages/{id}", one, send)
+        .get(HERE, threads_screen)
+        .get_post("/messages/{id}", thread_screen, send)
         .post("/messages/{id}/done", settle)
         .post("/messages/{id}/mute", mute)
         .post("/messages/{id}/unmute", unmute)
 }
 
+/// The path of the thread with the peer that has this id.
 pub fn path(id: &str) -> String {
     Url::new(HERE).segment(id).as_str().to_owned()
 }
 
-/// The way to the thread from a company's screen.
+/// Renders the link from a company's screen to its thread.
 pub fn button(peer: &PeerJson) -> Markup {
-    secondary_action_row_to(path(&peer.id), "threads-place")
+    secondary_button_to(path(&peer.id), "threads-place")
 }
 
 /// Returns an item for each thread that awaits the person, or one for all that await a company.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let Items { items, next } = reader
-        .call(ListThreads::new().awaiting(true).limit(LINES_PER_PAGE))
-        .await?;
-    if locale().for_company {
-        let count = items.len();
-        let newest = items.first().map(|thread| thread.at);
-        let title = if next.is_some() {
-            msg!("threads-await-more", count)
-        } else {
-            msg!("threads-await", count)
-        };
-        let item = |at| {
-            NewsItem::new(
-                Rank::Waits,
-                title,
-                HERE,
-                join_short_list(items.iter().map(name)),
-            )
-            .cause(at)
-            .without_done_button()
-        };
-        return Ok(Vec::from_iter(newest.map(item)));
+    let request = ListThreads::new().awaiting(true).limit(LINES_PER_PAGE);
+    let Items {
+        items: threads,
+        next,
+    } = reader.call(request).await?;
+    if !locale().for_company {
+        return Ok(threads
+            .iter()
+            .map(|thread| thread_item(reader, thread))
+            .collect());
     }
 
-    let item = |thread: &ThreadJson| {
-        let title = msg!("threads-wrote", peer = &thread.peer);
-        let here = path(&thread.id);
-        let item = NewsItem::new(
-            Rank::Waits,
-            title,
-            &here,
-            time_element(&locale(), thread.at),
-        )
-        .cause(thread.at)
-        .without_done_button();
-        item.action(&here, "threads-read")
-            .further_actions(reader.post_button(format!("{here}/done"), "threads-settle"))
+    let Some(newest) = threads.first() else {
+        return Ok(Vec::new());
     };
-    Ok(items.iter().map(item).collect())
+    let title_id = if next.is_some() {
+        "threads-await-more"
+    } else {
+        "threads-await"
+    };
+    let names = join_short_list(threads.iter().map(render_peer_name));
+    let item = NewsItem::new(
+        Rank::Waits,
+        msg!(title_id, count = threads.len()),
+        HERE,
+        names,
+    )
+    .icon(Icon::Message)
+    .action(HERE, "threads-read")
+    .cause(newest.at)
+    .without_done_button();
+    Ok(vec![item])
 }
 
-fn name(thread: &ThreadJson) -> Markup {
+fn thread_item(reader: &NewsContext, thread: &ThreadJson) -> NewsItem {
+    let thread_path = path(&thread.id);
+    let line = html! { (say("threads-wrote")) " · " (time_element(&locale(), thread.at)) };
+
+    NewsItem::new(Rank::Waits, bdi(&thread.peer), &thread_path, line)
+        .sent_by(&thread.peer)
+        .icon(Icon::Message)
+        .action(&thread_path, "threads-read")
+        .menu_item(reader.menu_button(format!("{thread_path}/done"), "threads-settle"))
+        .cause(thread.at)
+        .without_done_button()
+}
+
+/// Renders the peer's name, in quotation marks if the peer chose it.
+fn render_peer_name(thread: &ThreadJson) -> Markup {
     if thread.self_named {
         quoted(&thread.peer)
     } else {
@@ -97,134 +104,158 @@ fn name(thread: &ThreadJson) -> Markup {
     }
 }
 
-/// The link to the next page of the screen at `path`.
-fn older(path: &str, next: Option<&str>) -> Markup {
-    html! { @if let Some(next) = next { (link_line(Url::new(path).with_param("after", next), "threads-older")) } }
+/// Renders the link to the next page of the screen at `path`, if there is one.
+fn render_older_link(path: &str, next: Option<&str>) -> Markup {
+    html! { @if let Some(next) = next { (link_to(Url::new(path).with_param("after", next), "threads-older")) } }
 }
 
-async fn all(context: PageContext) -> PageResult {
-    let Items { items, next } = context
-        .call(
-            ListThreads::new()
-                .limit(LINES_PER_PAGE)
-                .after(context.query.non_empty("after")),
-        )
-        .await?;
-    context.screen(Tab::Companies, "threads-place").show(html! {
-        (companies_navigation(HERE))
-        (heading("threads-place", "threads-lead"))
-        @if items.is_empty() {
-            @if context.have_all_shards_answered() { (paragraph("threads-none")) }
-        } @else {
-            (ledger(&items, |thread| html! {
-                (titled_row(link_to(path(&thread.id), name(thread)), time_element(&locale(), thread.at)))
-                @if let Some(standing) = thread.state_message_id() { (bold_line(standing)) }
-            }))
-        }
-        (older(HERE, next.as_deref()))
+async fn threads_screen(context: PageContext) -> PageResult {
+    let request = ListThreads::new()
+        .limit(LINES_PER_PAGE)
+        .after(context.query.non_empty("after"));
+    let Items {
+        items: threads,
+        next,
+    } = context.call(request).await?;
+
+    let mut list = Card::untitled()
+        .part(rows(threads.iter().map(thread_row)))
+        .footer(render_older_link(HERE, next.as_deref()));
+    if threads.is_empty() && context.have_all_shards_answered() {
+        let companies = secondary_button_to("/companies", "page-place-companies");
+        list = list.part(empty_state(Icon::Message, "threads-lead", companies));
+    }
+
+    context.screen(Tab::Messages, "threads-place").show(html! {
+        (headline("threads-place"))
+        (context.companies_tabs(HERE).await?)
+        (list)
     })
 }
 
-async fn one(context: PageContext, id: String) -> PageResult {
-    thread(&context, &id, "").await
+fn thread_row(thread: &ThreadJson) -> Row {
+    let thread_path = path(&thread.id);
+    let mut row = Row::new(link_to(&thread_path, render_peer_name(thread)))
+        .badge(letter_badge(&thread.peer))
+        .line(time_element(&locale(), thread.at))
+        .action(row_link(thread_path, "threads-read", bdi(&thread.peer)));
+
+    if let Some(state) = thread.state_message_id() {
+        let tone = if thread.awaits_answer {
+            Tone::Ask
+        } else {
+            Tone::Plain
+        };
+        row = row.tag(tone, state);
+    }
+    row
 }
 
-async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
+async fn thread_screen(context: PageContext, id: String) -> PageResult {
+    show_thread(&context, &id, "").await
+}
+
+/// Shows a thread. `refused_text` is a message that could not be sent, and stays in the form.
+async fn show_thread(context: &PageContext, id: &str, refused_text: &str) -> PageResult {
     let peer = context.load_peer(id).await?;
     Locale::set_of_person(!peer.kind.is(NodeKind::Company));
-    let page = context
-        .call(
-            ShowThread::new(&peer.id)
-                .limit(LINES_PER_PAGE)
-                .after(context.query.non_empty("after")),
-        )
-        .await?;
-    let here = path(&peer.id);
+    let request = ShowThread::new(&peer.id)
+        .limit(LINES_PER_PAGE)
+        .after(context.query.non_empty("after"));
+    let thread = context.call(request).await?;
+
+    // Only the newest message stands above the form, so that both are in view on a phone.
     let name = &peer.peer;
-    let above = if context.is_company() {
+    let (newest, earlier) = thread.items.split_at(thread.items.len().min(1));
+    let render_messages =
+        |messages: &[MessageJson]| rows(messages.iter().map(|message| message_row(name, message)));
+    let earlier = Card::untitled()
+        .id("messages")
+        .part(render_messages(earlier))
+        .footer(render_older_link(&path(&peer.id), thread.next.as_deref()));
+    let has_received = thread
+        .items
+        .iter()
+        .any(|message| message.state == MessageState::Received);
+
+    context
+        .screen(Tab::Messages, "threads-place")
+        .bad_request_if(!refused_text.is_empty())
+        .show(html! {
+            (back_link(HERE, "threads-place"))
+            (thread_header(context, &peer, &thread))
+            @if thread.muted { (Notice::new(Icon::Message, say_about("threads-muted", name))) }
+            div.card {
+                div aria-live="polite" hidden[newest.is_empty()] { (render_messages(newest)) }
+                (render_send_form(context, &peer, refused_text))
+            }
+            (earlier)
+            @if has_received { (footnote("threads-beware")) }
+        })
+}
+
+fn thread_header(context: &PageContext, peer: &PeerJson, thread: &MessagesJson) -> PageHeader {
+    let name = &peer.peer;
+    let peer_path = if context.is_company() {
         customer_path(&peer.id)
     } else {
         company_path(name)
     };
-    let (newest, earlier) = page.items.split_first().unzip();
+    let action_path = |action: &str| format!("{}/{action}", path(&peer.id));
 
-    let action = |action: &str, text: Markup| {
-        context.post_button(
-            "",
-            "second",
-            format!("{here}/{action}"),
-            html! { span { (text) } },
-        )
+    let mut header = PageHeader::new(html! { span.name { (name_link(peer_path, name)) } })
+        .badge(letter_badge(name));
+    if peer.self_named || !context.is_company() {
+        header = header.line(identity(peer));
+    }
+    if thread.awaits_answer {
+        header = header
+            .action(context.post_form(action_path("done"), secondary_button("threads-settle")));
+    }
+
+    let mute_button = if thread.muted {
+        context.menu_button(action_path("unmute"), "threads-unmute")
+    } else {
+        context.menu_button(action_path("mute"), "threads-mute")
     };
+    header.menu(Menu::new(bdi(name)).item(mute_button))
+}
 
-    context.screen(Tab::Companies, "threads-place").bad_request_if(!typed.is_empty()).show(html! {
-        (back_link(above, bdi(name)))
-        div.top {
-            h1 { (say_about("threads-title", name)) }
-            @if peer.self_named || !context.is_company() { (muted_paragraph(identity(&peer))) }
-            @if page.muted { (untitled_note(say_about("threads-muted", name))) }
-        }
-        // On a phone the form would push the message that she came to read off the screen.
-        div aria-live="polite" { @if let Some(newest) = newest { ul.happened { (line(name, newest)) } } }
-        @if page.items.iter().any(|message| message.state == MessageState::NotDelivered) {
-            (muted_paragraph(say_about("threads-not-delivered-how", name)))
-        }
-        @if peer.state == PeerState::Paired {
-            (context.part_form(&here, html! {
-                (TextArea::new("text", label_with_hint("threads-text", "how"), typed).rows(3).max_length(LETTERS_MAX))
-                (submit("threads-send"))
-            }))
-        } @else {
-            (paragraph(say_about("threads-cannot-write", name)))
-        }
-        div.actions {
-            @if page.awaits_answer { (action("done", say("threads-settle"))) }
-            @if page.muted {
-                (action("unmute", say_about("threads-unmute", name)))
-            } @else {
-                (action("mute", say_about("threads-mute", name)))
-            }
-        }
-        section.part #messages {
-            @if page.items.is_empty() {
-                (paragraph("threads-none"))
-            } @else {
-                @if let Some(earlier) = earlier.filter(|earlier| !earlier.is_empty()) {
-                    ul.happened { @for message in earlier { (line(name, message)) } }
-                }
-                (footnote("threads-beware"))
-            }
-            (older(&here, page.next.as_deref()))
-        }
+fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Markup {
+    if peer.state != PeerState::Paired {
+        return html! { div.part { (footnote(say_about("threads-cannot-write", &peer.peer))) } };
+    }
+
+    context.part_form(path(&peer.id), html! {
+        (TextArea::new("text", "threads-text", text).rows(3).max_length(LETTERS_MAX))
+        p.hint { (say("threads-text-how")) @if context.is_phone() { " " (say("threads-keep-open")) } }
+        (submit("label-send"))
     })
 }
 
-fn line(peer: &str, message: &MessageJson) -> Markup {
-    let is_theirs = message.state == MessageState::Received;
+fn message_row(peer: &str, message: &MessageJson) -> Row {
     let lines = message.text.lines().filter(|line| !line.trim().is_empty());
     let text =
         html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
-    html! {
-        li {
-            (time_element(&locale(), message.at))
-            div {
-                @if is_theirs {
-                    (bold_line(bdi(peer)))
-                    p { q { (text) } }
-                } @else {
-                    p {
-                        (bold("threads-you")) " · "
-                        span.late[message.state == MessageState::NotDelivered] { (say(message.state_message_id())) }
-                    }
-                    p.yours { (text) }
-                }
-            }
-        }
+    let time = time_element(&locale(), message.at);
+
+    if message.state == MessageState::Received {
+        return Row::new(bdi(peer))
+            .below(html! { p { q { (text) } } })
+            .line(time);
+    }
+
+    let row = Row::new("threads-you").below(paragraph(text)).line(time);
+    if message.state == MessageState::NotDelivered {
+        row.line(say_about("threads-not-delivered-how", peer))
+            .tag(Tone::Bad, message.state_message_id())
+    } else {
+        row.tag(Tone::Plain, message.state_message_id())
     }
 }
 
-async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let text = sent.value("text").replace('\r', "");
+async fn send(mut context: PageContext, id: String, form: FormData) -> PageResult {
+    let text = form.value("text").replace('\r', "");
     match context.try_call(SendMessage::new(&id, &text)).await {
         Ok(message) if message.state == MessageState::NotDelivered => {
             Ok(context.redirect_with_message(path(&id), failure_text(message.state_message_id())))
@@ -232,7 +263,7 @@ async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResul
         Ok(message) => Ok(context.redirect_with_message(path(&id), message.state_message_id())),
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            thread(&context, &id, &text).await
+            show_thread(&context, &id, &text).await
         }
     }
 }
@@ -252,8 +283,5 @@ async fn mute(context: PageContext, id: String) -> PageResult {
 
 async fn unmute(context: PageContext, id: String) -> PageResult {
     context.call(UnmutePeer::new(&id)).await?;
-    Ok(context.redirect_with_success(
-        path(&id),
-        say_about("threads-unmuted", &context.load_peer(&id).await?.peer),
-    ))
+    Ok(redirect(path(&id)))
 }

@@ -99,8 +99,9 @@ export function screens(request) {
   });
   document.addEventListener("submit", (event) => {
     event.preventDefault();
-    if (posts) return;
     const [form, button] = [event.target, event.submitter];
+    // A form that Enter must not send begins with a button that has the method "dialog".
+    if (posts || button?.getAttribute("formmethod") === "dialog") return;
     const fields = new FormData(form, button);
     const here = new URL(history.state?.path ?? "/", location.origin);
     const url = new URL(button?.getAttribute("formaction") ?? form.getAttribute("action") ?? here, here);

@@ -22,7 +22,7 @@ function end(id, detail) {
   for (const note of notes.querySelectorAll("p")) note.hidden = note.id !== id;
   Object.assign(notes.querySelector("#detail"), { hidden: !detail, textContent: detail });
   notes.querySelector("#again").hidden = id === "lacking" || id === "shared-address";
-  Object.assign(document.body, { className: "frame asking", ariaBusy: null }).replaceChildren(notes);
+  Object.assign(document.body, { className: "sheet bare", ariaBusy: null }).replaceChildren(notes);
 }
 
 // An iPhone drops the database's connection while the app is out of sight, and a reload mends that. If the person has

@@ -412,6 +412,17 @@ impl Browser {
         panic!("the keyboard does not reach {selector}");
     }
 
+    /// Presses Enter while this control has the focus.
+    #[track_caller]
+    pub fn press_enter_on(&self, selector: &str) {
+        self.find(selector);
+        self.run_script(&format!(
+            "document.querySelector({}).focus()",
+            json!(selector)
+        ));
+        self.press(ENTER);
+    }
+
     /// Ticks a box, opens a drawer or presses a button.
     #[track_caller]
     pub fn click(&self, selector: &str) {
@@ -425,6 +436,8 @@ impl Browser {
                 ENTER
             });
         } else {
+            // The buttons of a decision ignore the pointer until their animation has ended.
+            self.run_script("document.getAnimations().forEach(animation => animation.finish())");
             self.run_script(&format!(
                 "document.querySelector({}).scrollIntoView({{ block: 'center' }})",
                 json!(selector)

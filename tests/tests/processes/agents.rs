@@ -333,7 +333,7 @@ fn the_page_connects_an_assistant_and_asks_for_the_passphrase_before_it_lends() 
     let ana = ana(&world);
     let mut page = page(&ana);
     let pass = format!("pass={PASSPHRASE}");
-    assert!(page.get("/companies").body.contains("href=\"/assistants\""));
+    assert!(page.get("/settings").body.contains("href=\"/assistants\""));
     page.submit(
         "/assistants",
         "/assistants",
@@ -378,7 +378,7 @@ fn the_page_connects_an_assistant_and_asks_for_the_passphrase_before_it_lends() 
     );
     let week = page.get("/assistants/Max").body;
     assert!(
-        week.contains("read 1 detail in the last 7 days") && week.contains("Read 2 times"),
+        week.contains("1 detail read in 7 days") && week.contains("Read 2 times"),
         "{week}"
     );
     page.submit("/assistants/Max", "/assistants/Max/end", "");

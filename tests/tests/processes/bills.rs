@@ -82,7 +82,7 @@ fn id(node: &Node, reference: &str) -> String {
         .to_owned()
 }
 
-/// The text of each item of Today that links to documents.
+/// The name, line and tag of each row of Today that links to documents.
 fn today(node: &Node) -> Vec<String> {
     let mut page = enter(node);
     let whole = eventually("all the news", 30, || {
@@ -99,7 +99,8 @@ fn today(node: &Node) -> Vec<String> {
         .filter_map(|item| item.split("</li>").next());
     items
         .filter(|item| item.contains("href=\"/documents") && item.contains("id=\"item-"))
-        .map(text)
+        .filter_map(|item| item.split("<div class=\"actions\"").next())
+        .map(|item| text(item).trim().to_owned())
         .collect()
 }
 
@@ -132,7 +133,33 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     server.connect(&ana, ANA);
     ana.run("mail sync");
     assert_eq!(ana.items("documents").len(), 5);
-    Today::of(&ana).item("€50.00");
+    let today = Today::of(&ana);
+    assert_eq!(today.item("2 new senders"), today.item("eauvive.example"));
+    today.item("5 bills · €150.00 · first due");
+    today.says("To payTo check 5 bills not counted yet", 1);
+    today.says("OverdueTo check 4 bills not counted yet", 1);
+    let list = crate::insights::read(&mut enter(&ana), "/documents");
+    assert!(list.contains("4 bills · €100.00 · first due"), "{list}");
+    assert!(!list.contains("Nothing"), "{list}");
+
+    // Forgeries push neither the question nor a real bill out of sight.
+    ana.run(&format!("documents confirm {} --yes", id(&ana, "N-5")));
+    let forgeries = Vec::from_iter((1..=6).map(|number| {
+        let days = [day(-2), day(2)];
+        let file = invoice("Eauvive", &format!("X-{number}"), "99.00", days, ACCOUNT).factur_x();
+        mail("Compta", "compta.example", "pass", &file)
+    }));
+    server.put_many(ANA, "INBOX", &forgeries);
+    ana.run("mail sync");
+    let today = Today::of(&ana);
+    today.item("recouvrement.example 4 bills · €100.00");
+    today.says("To pay€50.00 1 bill · 10 more not counted yet", 1);
+    let found = crate::insights::read(&mut enter(&ana), "/search?q=eauvive");
+    assert!(found.contains("€50.00"), "{found}");
+    let company = enter(&ana).get("/companies/Compta").body;
+    let (_, header) = company.split_once("<h1").expect(&company);
+    let (header, _) = header.split_once("</header>").expect(&company);
+    assert!(header.contains("Possible scam"), "{header}");
 }
 
 #[test]
@@ -225,9 +252,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
         [7, 4]
     );
     let company = crate::insights::read(&mut enter(&ana), "/companies/OVHcloud");
-    let (own, claimed) = company
-        .split_once("2 documents use this name")
-        .expect(&company);
+    let (own, claimed) = company.split_once("2 more in this name").expect(&company);
     assert!(
         own.contains("A-1")
             && ["A-2", "A-5"]
@@ -245,12 +270,38 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
             .any(|line| line.contains("€32.00") && line.contains("different bank account")),
         "{table}"
     );
+    let forged = "ovhcloud.example €31.00 · Uses the name of OVHcloud, which writes from ovhcloud.com Possible scam";
+    assert!(news.contains(forged), "{news}");
+
+    // Only what is really suspect is red, and no bill with a warning is in a total.
+    let list = crate::insights::read(&mut enter(&ana), "/documents");
+    assert_eq!(list.matches("Possible scam").count(), 4, "{list}");
     assert!(
-        news.contains(
-            "€31.00You’ve paid OVHcloud, but never confirmed that ovhcloud.example belongs"
-        ),
-        "{news}"
+        list.contains("To payTo check") && list.contains("Do you know belvoir.example?"),
+        "{list}"
     );
+    assert!(
+        !list.contains("(guessed)") && !company.contains("Total to pay"),
+        "{list}"
+    );
+
+    // Neither the search nor My data shows a bill without its warning.
+    let mut page = enter(&ana);
+    let found = crate::insights::read(&mut page, "/search?q=ovhcloud");
+    assert!(found.contains("Possible scam"), "{found}");
+    assert!(
+        !page
+            .get("/search?q=ovhcloud")
+            .body
+            .contains("/data/document/")
+    );
+    assert!(
+        page.get("/data/document")
+            .head
+            .contains("location: /documents")
+    );
+    let record = page.get(&format!("/data/{}", id(&ana, "A-3"))).head;
+    assert!(record.contains("location: /documents/"), "{record}");
 
     assert_eq!(
         ana.expect_refusal(&format!("documents confirm {}", id(&ana, "A-3")))
@@ -361,10 +412,11 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
         day(-30)
     ));
     assert_eq!(ana.items("documents --due").len(), 2);
+    let news = today(&ana);
+    assert_eq!(news[0], "Ondelle €30.00 left to pay 20 days late");
     assert!(
-        today(&ana)
-            .concat()
-            .contains("2 older bills may still be unpaid")
+        news[1].contains("Unknown sender") && news[1].contains("Ondelle"),
+        "{news:?}"
     );
 
     let imports = ana.items("imports");
@@ -410,7 +462,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     ana.run(&format!("documents confirm {id} --yes"));
     let news = today(&ana).concat();
     assert!(
-        news.starts_with("Check a bill") && news.contains("It looks like it will be taken"),
+        news.starts_with("Belvoir Ltd €64.20, probably by direct debit · unchecked"),
         "{news}"
     );
 
@@ -419,7 +471,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     assert!(
         today(&ana)
             .concat()
-            .starts_with("A bill from Belvoir Ltd is due")
+            .starts_with("Belvoir Ltd €64.20 left to pay Due")
     );
     ana.run(&format!("documents correct {id} --direct-debit true"));
     assert_eq!(today(&ana), [""; 0]);
@@ -471,19 +523,11 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let news = monday(0, &|ana| {
         drop(ana.run(&format!("documents confirm {} --yes", id(ana, "F-3"))))
     });
-    let never = |sender| {
-        format!(
-            "Allod has no record of a payment to {sender}, and you’ve never confirmed this sender."
-        )
-    };
-    assert_eq!(
-        news,
-        [format!(
-            "New bill from Ondelle€29.90{} Due on {}. ViewIgnoreLater",
-            never("ondelle.example"),
-            named(11)
-        )]
+    let question = format!(
+        "ondelle.example €29.90 · due {} · as “Ondelle” New sender",
+        named(11)
     );
+    assert_eq!(news, [question]);
 
     let water = invoice("Belvoir", "W-1", "64.20", [on(3), on(18)], "");
     arrives(
@@ -503,22 +547,14 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         ))
     });
     assert_eq!(
-        news[0],
-        format!(
-            "A bill from Ondelle is due€29.90Due on {}. Mark as paidLater",
-            named(11)
-        )
-    );
-    let debited = format!(
-        "The bill says it will be taken by direct debit, due on {}.",
-        named(18)
-    );
-    assert_eq!(
-        news[1..],
-        [format!(
-            "New bill from Belvoir€64.20{} {debited} ViewIgnoreLater",
-            never("belvoir.example")
-        )]
+        news,
+        [
+            format!("Ondelle €29.90 left to pay Due {}", named(11)),
+            format!(
+                "belvoir.example €64.20 · due {} · as “Belvoir” New sender",
+                named(18)
+            ),
+        ]
     );
 
     arrives(
@@ -530,7 +566,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let news = monday(2, &|ana| {
         drop(ana.run(&format!("remove {} --yes", id(ana, "F12"))))
     });
-    let warning = "Check a bill from ondelle.example€290.00The bank account is different from the one Allod has for Ondelle.";
+    let warning = "ondelle.example €290.00 · Not the usual bank account of Ondelle Possible scam";
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
 
     arrives(
@@ -541,9 +577,6 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     );
     assert_eq!(
         monday(3, &|_| ()),
-        [format!(
-            "New bill from Ondelle€34.90Due on {}. Mark as paidLater",
-            named(33)
-        )]
+        [format!("Ondelle €34.90 left to pay Due {}", named(33))]
     );
 }

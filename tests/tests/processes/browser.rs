@@ -43,7 +43,8 @@ const RUNS: [u8; 6] = [0b00000, 0b01111, 0b10011, 0b10101, 0b11010, 0b01100];
 const ANA: &str = "Ana Martin";
 /// It ends with a space, which is part of it.
 const PASSPHRASE: &str = "four words of mine ";
-const BUTTON: &str = "main .actions button";
+/// A screen's main button. A decision's no and the actions of rows and menus may come before it.
+const BUTTON: &str = "main .actions button:not(.decide .second, .quiet, .more *)";
 
 /// How a company's code gets to the page.
 #[derive(Clone, Copy)]
@@ -135,11 +136,7 @@ fn the_screens_of_money_and_energy() {
             "insights/energy",
         ] {
             browser.go(&format!("/{screen}"));
-            browser.find(if screen == "contracts" {
-                ".ledger"
-            } else {
-                "table"
-            });
+            browser.find("table");
             browser.audit_screen(&screen.replace('/', "-"));
         }
     }
@@ -180,7 +177,7 @@ fn type_the_words_back(browser: &Browser) -> Vec<String> {
     browser.follow(BUTTON);
     browser.audit_screen("first-check");
     for label in browser.texts("label[for^=w]") {
-        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+        let number: usize = label.split_whitespace().last().unwrap().parse().unwrap();
         browser.fill(&format!("#w{number}"), &words[number - 1]);
     }
     browser.follow(BUTTON);
@@ -211,6 +208,8 @@ impl Visit {
         browser.fill("#p2", PASSPHRASE);
         browser.follow(BUTTON);
         self.words = type_the_words_back(browser);
+        browser.audit_screen("first-backup");
+        browser.follow("main a[href='/first/details']");
         browser.audit_screen("first-details");
         if browser.audits {
             self.see("/", "today-empty");
@@ -221,7 +220,7 @@ impl Visit {
         browser.fill("#phone", "06 39 98 12 34");
         browser.fill("#email", "ana@example.org");
         browser.follow(BUTTON);
-        browser.wait_for_text("h1", self.says("What’s next", "Et maintenant"));
+        browser.wait_for_text("#start", self.says("Get started", "Pour commencer"));
         browser.audit_screen("first-now");
     }
 
@@ -304,12 +303,15 @@ impl Visit {
              --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason '{}'",
             self.says("To bring you your lamp.", "Pour vous livrer votre lampe.")
         ));
-        browser.wait_for_text(".needs", self.says("5 details", "5 informations"));
-        browser.follow(".needs .button");
+        browser.wait_for_text("#todo", self.says("5 details", "5 informations"));
+        browser.follow("#todo .button");
+
+        // If Enter sent the form, the request would be answered and the next steps would fail.
+        browser.press_enter_on("input[value$=phone]");
         browser.click("input[value$=phone]");
         browser.click("input[value$=email]");
         browser.audit_screen("ask");
-        browser.follow("button.counts");
+        browser.follow("#lend");
         browser.wait_for_text("#said mark", "mail");
         browser.audit_screen("ask-lent");
         browser.follow("a.brand");
@@ -318,7 +320,7 @@ impl Visit {
             .wait_for_value("contact/me/email", ANA, "ana@example.org");
         self.shop
             .wait_for_refusal("contact/me/phone", ANA, "no_grant");
-        browser.wait_for_text(".happened", self.says("Ponts used", "Ponts a utilisé"));
+        browser.wait_for_text("#activity", self.says("Ponts used", "Ponts a utilisé"));
         browser.audit_screen("today-quiet");
     }
 
@@ -330,13 +332,13 @@ impl Visit {
         browser.run_script("document.querySelector('#on').value = '2024-01-15'");
         browser.follow(BUTTON);
         self.shop.wait_for_value("contact/me/city", ANA, "Lyon");
-        browser.wait_for_text(".ledger .best", "");
+        browser.wait_for_text("main .tag.good", "");
         browser.audit_screen("move-checklist");
     }
 
     fn take_back(&self) {
         let browser = &self.browser;
-        browser.follow(".ledger a");
+        browser.follow("main a[href^='/companies/Trois']");
         browser.audit_screen("company");
         browser.follow("a[href$=email]");
         browser.audit_screen("take-back");
@@ -344,7 +346,7 @@ impl Visit {
         self.shop
             .wait_for_refusal("contact/me/email", ANA, "revoked");
         self.shop.wait_for_value("contact/me/name", ANA, ANA);
-        browser.wait_for_text(".way li:last-child:not(.ahead)", "");
+        browser.wait_for_text("#steps li:last-child .good", "");
         browser.audit_screen("taken-back");
     }
 }
@@ -398,7 +400,7 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
     // Even with the token.
     let (port, requests) = site(
         browser
-            .run_script("const form = document.forms[0]; form.action += ''; return form.outerHTML")
+            .run_script("const form = document.querySelector('[method=post]'); form.action += ''; return form.outerHTML")
             .as_str()
             .unwrap()
             .to_owned(),
@@ -449,7 +451,7 @@ fn hostile_names(companies: usize) {
     };
     browser.go(ana.run("open")["url"].as_str().unwrap());
     look("today");
-    browser.follow(".needs .button");
+    browser.follow("#todo .button");
     look("ask");
     for path in ["asks", "happened", "move", "data/contact/me", "companies"] {
         browser.go(&format!("/{path}"));
@@ -457,7 +459,7 @@ fn hostile_names(companies: usize) {
     }
 
     browser.follow("[rel=next]");
-    assert_eq!(browser.texts(".ledger li").len(), 50.min(companies - 50));
+    assert_eq!(browser.texts("tbody tr").len(), 50.min(companies - 50));
     for (name, part) in [
         ("dots", ".."),
         ("markup", "<img"),

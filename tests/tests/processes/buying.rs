@@ -9,7 +9,6 @@ use serde_json::{Value, json};
 use crate::{
     insights::{bring_statement, clock_at, enter, read},
     routers::holds_in,
-    today::Today,
 };
 
 const NAME: &str = "contact/me/name";
@@ -180,15 +179,15 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     ana.stop();
     ana.start();
     let mut page = enter(&ana);
-    assert!(read(&mut page, &home).contains("probably replaces your contract with Ondelle"));
+    assert!(read(&mut page, &home).contains("Probably replaces your contract with Ondelle"));
     let old = ana.items("intent list")[0]["switch"]["replaces"].take();
     ana.run(
         "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
     let phrases = [
         "Compare offers",
-        "Get confirmation from Lumen",
-        "Make sure your contract with Ondelle",
+        "Lumen Get confirmation",
+        "Make sure this contract ends",
     ];
     for (form, expected) in [
         ("stage=dropped", [true, false, false]),
@@ -211,8 +210,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
 
         let contracts = read(&mut page, "/contracts");
         let is_done = form == "stage=done";
-        let said =
-            ["switched supplier", "Next payment around"].map(|phrase| contracts.contains(phrase));
+        let said = ["Switched", "Next payment"].map(|phrase| contracts.contains(phrase));
         assert_eq!(said, [is_done, !is_done], "{form}: {contracts}");
         assert_eq!(
             read(&mut page, "/move").contains("Tell your new supplier too"),
@@ -261,7 +259,12 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
     );
     page.submit(&home, &format!("{home}/switch"), "stage=done");
 
-    Today::of(&ana).says("€79.00 expected in the next 7 days", 1);
+    let expects_last_payment = |node: &Node| {
+        let overview = request(node, "GET", "/v1/insights/overview", "").json();
+        overview["contracts"][0]["last_payment_ahead"] == true
+    };
+    assert!(read(&mut page, "/contracts").contains("A final bill may follow"));
+    assert!(expects_last_payment(&ana));
     assert!(read(&mut page, "/move").contains("You’ve switched to Lumen"));
     page.submit("/move", "/move", "do=add&company=Lumen");
     let checklist = read(&mut page, "/move");
@@ -278,7 +281,8 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
     ana.stop();
     ana.environment = clock_at("2031-02-06");
     ana.start();
-    Today::of(&ana).says("expected in the next 7 days", 0);
+    assert!(read(&mut enter(&ana), "/contracts").contains("Switched"));
+    assert!(!expects_last_payment(&ana));
 }
 
 #[test]
@@ -359,10 +363,10 @@ fn a_choice_lends_only_what_was_shown() {
     );
     shop.wait_for_value(NAME, "ana", "Anastasia");
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
-    assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));
+    assert!(read(&mut enter(&ana), "/").contains("shop Get confirmation"));
     let mut page = enter(&shop);
     let customer = text(&shop.items("peers")[0]["id"]);
-    assert!(read(&mut page, "/").contains("A customer chose “Van”"));
+    assert!(read(&mut page, "/").contains("Chose “Van”"));
     assert!(read(&mut page, &format!("/customers/{customer}")).contains("Chosen offerVan"));
 }
 

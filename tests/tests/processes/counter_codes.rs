@@ -228,7 +228,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     );
     let asked = enter(&ana).submit("/connect", "/connect", &scan).body;
     assert!(
-        ["keep trying", "stick one over", "IP address"]
+        ["keep trying", "Anyone can print a code", "IP address"]
             .iter()
             .all(|part| asked.contains(part)),
         "{asked}"
@@ -283,7 +283,7 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     until("the request arrives", 60, || !ana.items("asks").is_empty());
     let told = today(&ana);
     assert!(
-        ["has withdrawn", "now connected", "nobody has checked"]
+        ["has withdrawn", "now connected", "Not verified"]
             .iter()
             .all(|part| told.contains(part)),
         "{told}"

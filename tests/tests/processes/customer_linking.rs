@@ -193,10 +193,11 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
         "18 quai Perrache, Lyon",
         "3 rue des Lilas, Lyon",
         "06 39 98 12 34",
-        "One detail differs",
+        "Differs",
     ] {
         assert!(both.contains(part), "{part}: {both}");
     }
+    assert_eq!(both.matches("Differs").count(), 1, "{both}");
     until("she is told", 20, || anne.items("used").len() == 3);
     assert_eq!(
         found("--search 'bernard perrache' --purpose delivery"),
@@ -337,7 +338,7 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     let reply = format!("/requests/{id}/reply");
     assert!(
         its.post(&reply, "outcome=done")
-            .contains("records you haven’t seen")
+            .contains("matches you haven’t seen")
     );
     assert_eq!(
         status(&its.post(&reply, &format!("outcome=done&seen={card}"))),

@@ -52,7 +52,7 @@ fn end_first_visit(desktop: &Desktop, words: &[String]) {
     assert!(
         page.submit("/first/check", "/first/check", &form.join("&"))
             .head
-            .contains("location: /first/details")
+            .contains("location: /first/backup")
     );
 }
 
@@ -88,8 +88,19 @@ fn a_shops_setup_ends_with_how_it_is_reached_and_no_screen_claims_more_than_is_k
     assert!(
         page.submit("/first/check", "/first/check", &form.join("&"))
             .head
-            .contains("location: /first/reach")
+            .contains("location: /first/backup")
     );
+
+    // A folder that fails gets a second try.
+    let stick = world.directory().join("stick");
+    let choice = format!("folder={}", stick.display());
+    let refused = page.submit("/", "/first/backup", &choice).head;
+    assert!(refused.contains("location: /first/backup"), "{refused}");
+    assert!(page.get("/first/backup").body.contains("can’t be found"));
+    fs::create_dir(&stick).unwrap();
+    let saved = page.submit("/", "/first/backup", &choice).head;
+    assert!(saved.contains("location: /first/reach"), "{saved}");
+
     let step = page.get("/first/reach").body;
     for text in [
         "Step 5 of 5",
@@ -506,8 +517,8 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
     }
 
     let today = super::today::Today::of(&desktop.node);
-    today.put_off(&desktop.node, "Belvoir renews");
-    super::insights::enter(&desktop.node).submit("/", &today.path("Perrin renews"), "");
+    today.put_off(&desktop.node, "Belvoir Renews");
+    super::insights::enter(&desktop.node).submit("/", &today.path("Perrin Renews"), "");
     desktop.node.stop();
     desktop
         .environment

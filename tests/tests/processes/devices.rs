@@ -50,7 +50,7 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     );
     let mut page = enter(&desk);
     assert!(
-        read(&mut page, "/").contains("has newer details")
+        read(&mut page, "/").contains("Has newer details")
             && read(&mut page, "/companies").contains("Lent from")
     );
     let said = desk.run_text(&format!("access {CITY}")).stdout_text();

@@ -36,7 +36,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     assert_eq!(alice.get("document/lamp/amount"), "1234.56");
 
     page.submit(MINE, "/set", "record=contact/me&what=Thé+préféré&is=Oolong");
-    assert!(read(&mut page, MINE).contains("Thé préféréOolong"));
+    assert!(read(&mut page, MINE).contains("Thé préféré Oolong"));
     alice.run("remove contact/me/the_prefere --yes");
     alice.run("set contact/me/the_prefere=Sencha");
     assert!(
@@ -52,7 +52,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     )
     .unwrap();
     shop.run(&format!("import {} --kind contact", list.display()));
-    assert!(read(&mut enter(&shop), "/data/contact/ana").contains("Vin préféréMorgon"));
+    assert!(read(&mut enter(&shop), "/data/contact/ana").contains("Vin préféré Morgon"));
     shop.run("set contact/ana/city=Lyon --about alice");
     let id = alice.run("rights request shop access --yes")["request"]
         .as_str()

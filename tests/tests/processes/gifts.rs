@@ -67,7 +67,7 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
         ([false; 3], 5)
     );
     assert_eq!(gifts(&ana), [json!(["shop", "transaction", 2, false])]);
-    assert!(read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
+    assert!(read(&mut enter(&ana), "/").contains("Sent 2 entries"));
     assert_eq!(ana.expect_refusal("gifts accept shop transaction").exit, 2);
     assert_eq!(
         ana.expect_refusal("gifts accept nobody-known transaction --yes")
@@ -80,7 +80,7 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
     assert_eq!(counts(&ana), [true; 3]);
     assert_eq!(ana.items("insights renews")[0]["group"], "Ondelle");
     assert!(!ana.run("insights").to_string().contains("2199"));
-    assert!(!read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
+    assert!(!read(&mut enter(&ana), "/").contains("Sent 2 entries"));
     ana.stop();
     ana.start();
     assert_eq!(
@@ -177,7 +177,8 @@ fn long_readings_with_long_meters_take_little_memory() {
     )
     .unwrap();
     ana.run(&format!("import {}", file.display()));
-    assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
+    let energy = read(&mut enter(&ana), "/insights/energy");
+    assert!(energy.contains("1,334 kWh in February 2024"), "{energy}");
     assert!(
         ana.run_text("insights energy")
             .expect_success()

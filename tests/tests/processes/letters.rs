@@ -5,6 +5,8 @@ use std::fs;
 use allod_harness::{Engine, Node, World, http::Http, pair, until};
 use serde_json::{Value, json};
 
+use crate::today::Today;
+
 pub const RENT: &str =
     "Date;Libellé;Montant\n25/01/2024;LOYER JANVIER;-850,00\n26/02/2024;LOYER FEVRIER;-850,00\n";
 
@@ -239,10 +241,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         "/requests/{}",
         ana.items("rights")[0]["request"].as_str().unwrap()
     );
-    has(
-        &page.get("/move").body,
-        &[&home, "Your letter is ready to send"],
-    );
+    has(&page.get("/move").body, &[&home, "Letter ready"]);
     has(
         &page.get(&home).body,
         &[
@@ -260,8 +259,13 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
         "what=sent&by=email&on=2024-01-31",
     );
     has(
-        &page.get("/").body,
-        &["Perrin should have replied by 29 February 2024"],
+        Today::of(&ana).item("Perrin"),
+        &["No reply yet", "days late", "write?what=reminder"],
+    );
+    has(&page.get(&home).body, &["Reply due by", "29 February 2024"]);
+    has(
+        &page.get("/requests").body,
+        &["New address", "29 February 2024", "days late"],
     );
     has(
         &page.get(&format!("{home}/write?what=complaint")).body,

@@ -226,11 +226,11 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     let password = server.password(ANA);
     let type_address = |address| {
         browser.fill("#mailbox", address);
-        browser.follow("form.part .actions button");
+        browser.follow("main :is(.part, .decide) > .actions button");
     };
     let type_password = |password: &str| {
         browser.fill("#password", password);
-        browser.follow("form.part .actions button");
+        browser.follow("main :is(.part, .decide) > .actions button");
         assert!(
             !browser
                 .run_script("return location.href + document.documentElement.outerHTML")
@@ -245,18 +245,18 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.wait_for_text("#said", "Thunderbird");
     browser.audit_screen("mailbox-oauth");
     browser.follow("#said a");
-    browser.wait_for_text("#folders details[open]", "ImapMail");
+    browser.wait_for_text(".top", "ImapMail");
     browser.go("/import/how/mail");
     browser.follow("main a[href='/mail']");
     type_address("ana@gmail.com");
-    browser.wait_for_text(".lead", "imap.gmail.com and smtp.gmail.com");
+    browser.wait_for_text(".top", "imap.gmail.com and smtp.gmail.com");
     browser.audit_screen("mailbox-password");
 
     browser.go("/mail");
     type_address(ANA);
-    browser.wait_for_text(".lead", "Is the address right?");
+    browser.wait_for_text(".top", "Is the address right?");
     browser.fill("#imap", &format!("localhost:{}", server.imaps));
-    browser.click("summary");
+    browser.click(".fold summary");
     browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
     browser.audit_screen("mailbox-servers");
     type_password("zibeline");
@@ -278,16 +278,17 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
             .filter(|refused| refused.code == "login_refused")
     });
     browser.go("/");
-    browser.wait_for_text("main", "Allod can’t read ana@post.example");
+    browser.wait_for_text(".rows li:has(a[href='/mail'])", "Not working");
     browser.audit_screen("mailbox-today");
-    browser.follow("main .needs a[href='/mail']");
+    browser.follow("main .rows a[href='/mail']");
     browser.audit_screen("mailbox-fails");
-    browser.follow(".ledger .actions button");
+    browser.follow(".rows button.quiet");
     type_password(&server.password(ANA));
     browser.wait_for_text("#said", "from where it left off");
     eventually("the reading", 30, || {
         (ana.items("mail")[0]["state"] == "ok").then_some(())
     });
-    browser.follow(".ledger form.end button");
+    browser.click(".rows .more summary");
+    browser.follow("form[action^='/mail/remove'] button");
     assert!(ana.items("mail").is_empty());
 }

@@ -18,7 +18,12 @@ use allod_harness::{
 };
 use serde_json::{Value, json};
 
-use crate::letters::{RENT, has, tenant};
+use crate::{
+    bills::day,
+    letters::{RENT, has, tenant},
+    notices::household,
+    today::Today,
+};
 
 pub const ANA: &str = "ana@mail.example";
 const AGENCY: &str = "privacy@perrin.example";
@@ -143,7 +148,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     let own = || shown(&ana, &id)["letter"]["proceeding"]["own_replies"].take();
 
     let asking = arrives(CLERK, "Ticket88", &letter);
-    has(&page.get("/").body, &["Perrin replied to your letter"]);
+    has(Today::of(&ana).item("Perrin"), &["Replied on"]);
     has(
         &preview(&mut page, &asking, ("to", THIEF)),
         &["can only go to", "Enclosed.</textarea>"],
@@ -155,7 +160,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
             &format!("Re: Ticket88 ({id})"),
             "card.pdf",
             CLERK,
-            "Send this reply",
+            "<button>Send</button>",
         ],
     );
     let seen = hidden(&screen);
@@ -189,7 +194,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
         &page.get(&home).body,
         &["You replied to jo@perrin.example", "Enclosed.", "card.pdf"],
     );
-    assert!(!page.get("/").body.contains("Perrin replied to your letter"));
+    assert!(!Today::of(&ana).lists("Replied on"));
 
     // Her reply's own Message-ID is enough to recognise an answer, and its bounce leaves the letter
     // sent.
@@ -288,7 +293,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     has(
         &page.get(&home).body,
-        &["Article 15 GDPR", AGENCY, &seen, "Send this letter"],
+        &["Article 15 GDPR", AGENCY, &seen, "<button>Send</button>"],
     );
     let click = || {
         let body = json!({ "fingerprint": seen }).to_string();
@@ -308,14 +313,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(click(), 409);
     let sent = shown(&ana, &id);
     let message_id = sent["sent"]["message_id"].as_str().unwrap();
-    let today = page.get("/").body;
-    has(&today, &["Perrin must reply by"]);
-    assert!(
-        ["one update.", " updates.", " more update"]
-            .iter()
-            .any(|news| today.contains(news)),
-        "{today}"
-    );
+    has(Today::of(&ana).item("Perrin"), &["Reply expected by"]);
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
     let letter = String::from_utf8(letter).unwrap();
     assert!(
@@ -387,11 +385,8 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         "the agency has the letter"
     );
     assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
-    let today = page.get("/").body;
-    assert!(
-        today.contains("Perrin replied to your letter") && !today.contains("no reply yet"),
-        "{today}"
-    );
+    let today = Today::of(&ana);
+    assert!(today.lists("Replied on") && !today.lists("Reply expected"));
     let screen = page.get(&home).body;
     let terminal = ana
         .run_text(&format!("rights show {id}"))
@@ -475,6 +470,31 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     );
 }
 
+#[test]
+fn a_late_cancellation_with_a_reply_and_a_later_payment_is_one_row_of_today() {
+    const SUPPORT: &str = "clients@sfr.example";
+    let server = MailServer::start(&[ANA, SUPPORT]);
+    let world = World::new(Engine::Sled);
+    let ana = household(&world);
+    ana.run(&format!("companies add SFR --contract-email {SUPPORT}"));
+    let written = ana.run(&format!(
+        "rights request SFR cancel --kind phone --number 77-1 --to {} --yes",
+        world.directory().display()
+    ));
+    let id = &written["request"].as_str().unwrap()[..10];
+    ana.run(&format!("rights sent {id} --by email --on {}", day(-60)));
+    server.put(ANA, "INBOX", &mail(SUPPORT, "pass", id, "\nNoted."));
+    server.connect(&ana, ANA);
+
+    let request = shown(&ana, id);
+    assert_eq!(request["state"], "overdue");
+    assert_eq!(replies(&request), ["reply reference true"]);
+
+    let today = Today::of(&ana);
+    assert_eq!(today.count_rows_with("SFR"), 1);
+    has(today.item("SFR"), &["19.99"]);
+}
+
 /// Passes connections on to a port. The first one gets no answer once it has sent something as
 /// large as a letter.
 fn swallowing(port: u16) -> u16 {
@@ -544,10 +564,7 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     );
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let home = format!("/requests/{id}");
-    has(
-        &page.get("/").body,
-        &["Your letter to Perrin may not have been sent"],
-    );
+    has(Today::of(&ana).item("Perrin"), &["Maybe not sent"]);
     let mut click = |seen: &str| {
         page.submit(
             &home,
@@ -592,12 +609,15 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     });
     assert_eq!(shown(&ana, &lost)["state"], "draft");
     has(
-        &page.get("/").body,
-        &["Your letter to Partie bounced", "privacy@partie.example"],
+        Today::of(&ana).item("Partie"),
+        &["bounced", "privacy@partie.example"],
     );
     has(
         &page.get(&home).body,
-        &["Send it to the same address again"],
+        &[
+            "Correct the address",
+            r#"<button class="second">Send again"#,
+        ],
     );
     has(
         &ana.run_text("rights").expect_success().stdout_text(),

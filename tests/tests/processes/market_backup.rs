@@ -63,7 +63,7 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
     market.kill();
     ana.run("remove contact/me/phone --yes");
     awaits_state(&ana, "failing");
-    assert!(read(&mut enter(&ana), "/").contains("Your backup needs attention"));
+    assert!(read(&mut enter(&ana), "/").contains("Out of date, and may hold what you removed"));
     let _market = serve(&world, "market", &url);
     ana.kill_and_restart();
     awaits_state(&ana, "current");

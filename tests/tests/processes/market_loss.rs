@@ -150,7 +150,10 @@ fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
     assert!(read(&mut page, "/companies/shop").contains("Take back everything"));
     for screen in ["/", "/companies", "/companies/shop", "/companies/shop/end"] {
         let shown = read(&mut page, screen);
-        assert!(!shown.contains("aren’t lending"), "{screen}: {shown}");
+        assert!(
+            !shown.contains("aren’t lending") && !shown.contains("Nothing lent"),
+            "{screen}: {shown}"
+        );
     }
     ana.run("take-back shop --yes");
     until("the shop has heard", 60, || {

@@ -105,7 +105,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     let mut page = page_of(&ana);
     has(
         &page.get("/move").body,
-        &["Send my new address", "your current account"],
+        &["Send address", "your current account"],
     );
     assert_eq!(
         ana.run("rights request baker rectify address --yes")["via"],
@@ -117,7 +117,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
         .iter()
         .filter(|task| task["state"] == "untold")
     {
-        has(&page.get("/").body, &["moving checklist"]);
+        has(&page.get("/").body, &[" to tell"]);
         page.submit(
             "/move",
             "/move",
@@ -168,7 +168,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
             .message,
         &["incomplete address"],
     );
-    has(&page_of(&ana).get("/").body, &["Change your address once"]);
+    has(&page_of(&ana).get("/").body, &["Change your address"]);
     ana.run("set contact/me/country=");
     plan(&ana, 10);
     ana.run("set contact/me/country=France");

@@ -146,7 +146,7 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let mut page = page_of(&ana);
     has(
         &page.get("/").body,
-        &["One item needs your attention", "2 letters to send"],
+        &["To do <span class=\"tag\">1</span>", "2 letters to send"],
     );
     assert!(cancelled(&ana).is_empty(), "a draft ends nothing");
 
@@ -160,14 +160,14 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
         months_ago(1)
     ));
     assert_eq!(cancelled(&ana), ["19.99"]);
-    has(&page.get("/").body, &["after the contract’s end date"]);
+    has(&page.get("/").body, &["after you cancelled"]);
     let company = page.get("/companies/SFR").body;
-    has(&company, &["You gave notice", "Your letters and requests"]);
+    has(&company, &["Cancelled", "<h2>Requests</h2>"]);
     assert!(!company.contains("Cancel contract"));
     ana.run(&format!("rights ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
     assert!(
-        today.contains("You cancelled") && !today.contains("after the contract’s end date"),
+        today.contains("Cancelled") && !today.contains("after you cancelled"),
         "{today}"
     );
     ana.run(&format!("rights withdraw {id}"));
@@ -212,8 +212,8 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
     has(
         &page.get("/move").body,
         &[
-            "Write the letter",
-            "Add a recipient",
+            "Write letter",
+            "Add recipient",
             "on=2031-03-15&amp;notice=yes",
         ],
     );
@@ -258,14 +258,17 @@ fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contra
     );
 
     let mut page = page_of(&ana);
-    assert!(!page.get("/").body.contains("list of companies is missing"));
+    assert!(!page.get("/").body.contains("Public list of companies"));
     fs::remove_file(ana.home.join("public-companies.json")).unwrap();
     has(
         &page.get("/").body,
-        &["The public list of companies is missing"],
+        &["Public list of companies", "download it again"],
     );
     has(
         &page.get("/companies/search").body,
-        &["Download the list", "Download the CNIL list"],
+        &[
+            "Download<span class=\"unseen\"> datenanfragen.de",
+            "Download<span class=\"unseen\"> CNIL",
+        ],
     );
 }

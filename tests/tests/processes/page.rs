@@ -579,12 +579,12 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
         let body = page.get(path).body;
         assert!(body.contains(text), "{path} lacks {text}: {body}");
     };
-    shows("/companies", "You aren’t lending anything");
+    shows("/companies", "No companies yet");
     pair(&alice, &shop);
     alice.run("set contact/me/city=Paris");
     alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Paris");
-    shows("/companies", "to one company");
+    shows("/companies", "<mark><bdi>City");
     alice.run("peers rename shop baker");
     shows(
         "/",
@@ -593,11 +593,11 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     alice.run("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
     shows(
         "/move",
-        "<bdi>baker</bdi></a></b></div><p>They still have your old address",
+        "<bdi>baker</bdi></a></span> <span class=\"hint\">They still have your old address",
     );
     shows("/companies/baker", "<mark>Paris</mark>");
     alice.run("revoke baker --yes");
-    shows("/companies", "You aren’t lending anything");
+    shows("/companies", "Nothing lent");
     let past = page.get("/happened?peer=baker").body;
     assert!(
         past.find("You took back").unwrap() < past.find("You lent").unwrap(),
@@ -605,7 +605,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     );
 
     alice.run("lock");
-    for path in ["/asks", "/happened", "/data?q=lyon"] {
+    for path in ["/asks", "/happened", "/search?q=lyon"] {
         assert!(page.get(path).head.contains("location: /open"), "{path}");
     }
 }

@@ -33,7 +33,8 @@ const ADDRESS: [(&str, &str); 3] = [
     ("postcode", "69002"),
     ("city", "Villeurbanne"),
 ];
-const BUTTON: &str = "main .actions button";
+/// A screen's main button. A decision's no and the actions of rows and menus may come before it.
+const BUTTON: &str = "main .actions button:not(.decide .second, .quiet, .more *)";
 const EXPORT: &str = "/settings/everything";
 const NARROW: u8 = 0b00100;
 const FRENCH: u8 = 0b00010;
@@ -182,7 +183,7 @@ impl Counter {
 
     fn lend(&self, phone: &Browser) {
         self.connect(phone, |_| ());
-        phone.follow("button.counts");
+        phone.follow("#lend");
         self.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
     }
 }
@@ -214,11 +215,9 @@ fn jump(phone: &Browser, path: &str) {
 
 /// Types a new city under My data. Returns the selector of the button that saves it.
 fn type_city(phone: &Browser, city: &str) -> String {
-    let drawer = "details:has([value='contact/me/city'])";
-    jump(phone, "/data/contact/me");
-    phone.click(&format!("{drawer} summary"));
-    phone.fill(&format!("{drawer} [name=value]"), city);
-    format!("{drawer} .actions button")
+    jump(phone, "/set?path=contact/me/city");
+    phone.fill("#value", city);
+    "form[action^='/set'] button".to_owned()
 }
 
 /// A script that moves the page's clock ahead. The global `shift` holds the milliseconds.
@@ -238,7 +237,7 @@ fn write_down_the_words(phone: &Browser) -> Vec<String> {
     phone.audit_screen("phone-words");
     visit(phone, "/words/check");
     for label in phone.texts("label[for^=w]") {
-        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+        let number: usize = label.split_whitespace().last().unwrap().parse().unwrap();
         phone.fill(&format!("#w{number}"), &words[number - 1]);
     }
     phone.follow(BUTTON);
@@ -253,7 +252,7 @@ fn take_back(phone: &Browser) {
     phone.follow("main a[data-to*='take']");
     phone.audit_screen("phone-take-back");
     phone.follow(BUTTON);
-    phone.find(".way");
+    phone.find("#steps");
 }
 
 /// Looks at one screen of each kind that links lead to, and fails on a link that leads nowhere.
@@ -300,7 +299,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         let mut phone = counter.phone(language);
         phone.audits = true;
         counter.connect(&phone, |name| phone.audit_screen(name));
-        phone.follow("button.counts");
+        phone.follow("#lend");
         assert_eq!(phone.clicks.get(), 3);
         counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
         counter
@@ -308,7 +307,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
             .wait_for_refusal("contact/me/phone", ANA, "no_grant");
         jump(&phone, "/");
         phone.wait_for_text(
-            ".happened",
+            "#activity",
             if language == FRENCH {
                 "a utilisé"
             } else {
@@ -330,6 +329,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         });
         look_at_all_screens(&phone);
         jump(&phone, "/settings");
+        phone.click("#copies summary");
         phone.click(&format!("a[data-to^='{EXPORT}']"));
         until("her export is saved", 60, || {
             let mut files = fs::read_dir(counter.world.directory()).unwrap().flatten();
@@ -342,7 +342,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         take_back(&phone);
         phone.audit_screen("phone-taken-back");
         phone.wait_for_text(
-            ".way",
+            "#steps",
             if language == FRENCH {
                 "marché"
             } else {
@@ -417,7 +417,7 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     phone.follow(BUTTON);
     visit(&phone, "/connect");
     phone.choose_file(&picture);
-    phone.wait_for_text(".terms", &counter.market_url);
+    phone.wait_for_text("#markets", &counter.market_url);
     visit(&phone, "/connect");
     phone.follow("[data-camera] button");
     phone.follow(BUTTON);

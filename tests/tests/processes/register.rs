@@ -315,7 +315,7 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
             "/companies/found",
             "shown=Sondage",
             "/companies?has=address",
-            "One company may have your address",
+            "Maybe <span class=\"tag\">1</span>",
         ),
         (
             "/companies/Ondelle/note",

@@ -122,7 +122,9 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
     ana.run("revoke shop --yes");
     let mut visitor = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     for (screen, said) in [
-        ("/", "hasn’t been told that it no longer gets"),
+        ("/", "Taking back"),
+        ("/", "Not sent yet"),
+        ("/companies/shop", "hasn’t been told that it no longer gets"),
         ("/", "can still read its copy"),
         ("/companies/shop", "/connect?moved=shop"),
         ("/connect", "/connect?moved=shop"),
@@ -222,8 +224,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
         .get("/")
         .body;
     assert!(
-        today.contains("may still be able to read")
-            && !today.contains("Nothing needs your attention"),
+        today.contains("may still be able to read") && !today.contains("Nothing to do"),
         "{today}"
     );
 

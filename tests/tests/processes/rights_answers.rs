@@ -172,7 +172,7 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     let its = Tab::of(&shop);
     let customer = its.get("/customers/alice");
     let stopping = its.get("/take-back?from=alice");
-    assert!(customer.contains("is lending you one detail") && !customer.contains("your city"));
+    assert!(customer.contains("<mark><bdi>City</bdi></mark>") && !customer.contains("your city"));
     assert!(
         stopping.contains("keeps what you gave it permanently")
             && !stopping.contains("must delete")
@@ -180,6 +180,6 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     assert!(
         Tab::of(&alice)
             .get("/companies/shop")
-            .contains("It calls itself")
+            .contains("Not verified")
     );
 }

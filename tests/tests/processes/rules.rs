@@ -56,10 +56,7 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
         shop.try_run("get contact/me/street contact/me/city --from ana")
             .is_ok()
     });
-    in_order(
-        &hers.get("/companies/shop").body,
-        &["used your details once"],
-    );
+    in_order(&hers.get("/companies/shop").body, &["Used once in"]);
     ana.run("revoke shop --yes");
     let mut theirs = page(&shop);
     until("the shop reads it", 60, || {
@@ -95,14 +92,15 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     in_order(
         &page.get("/rules").body,
         &[
-            "One rule says no, and one says yes",
+            "Always refused",
             "ads",
+            "Gets the same details again",
             "<mark>your email",
         ],
     );
     in_order(
         &page.get("/").body,
-        &["Your rule lent", "/take-back?", "Take it back", &more],
+        &["Your rule lent", "/take-back?", "Take back", &more],
     );
     in_order(
         &page.get("/happened").body,
@@ -114,7 +112,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     );
     in_order(
         &page.get(&format!("/asks/{more}")).body,
-        &["usually needed", "did before", "Lend what’s marked"],
+        &["usually needed", "did before", "id=\"lend\""],
     );
     in_order(
         &ana.run_text(&format!("answer {more} --yes"))

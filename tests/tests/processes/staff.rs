@@ -26,7 +26,8 @@ use super::{company_page::customer, cross_shard_commands::two_shards, rights_ans
 
 /// What each role is meant to have. It is written apart from the product's table, so that a wider
 /// role takes two edits.
-const VIEW: &str = "GET /, GET /live, GET /activity, GET /customers, GET /customers/{id}, GET /customers/{id}/values, \
+const VIEW: &str = "GET /, GET /live, GET /help, GET /activity, GET /customers, GET /customers/{id}, \
+    GET /customers/{id}/values, \
     POST /customers/{id}/values, GET /code, GET /code/{id}, GET /shop/offers, GET /shop/all-offers, \
     GET /shop/offers/{id}, GET /customer-list/row/{id}";
 const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /customers/{id}/withdraw, \
@@ -274,6 +275,9 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
             [true, true, true, false]
         ]
     );
+    let has_menu = [&mut looking, &mut serving]
+        .map(|tablet| tablet.get(&screen).body.contains("class=\"more\""));
+    assert_eq!(has_menu, [false, true], "a menu without items is not shown");
     owner.send("POST", &format!("{screen}/number"), "number=3&same=yes");
     assert_eq!(shop.run("peers show Ana")["customer"], "3");
     assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));

@@ -118,6 +118,14 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     let world = World::new(Engine::Sled);
     let (alice, shop) = paired(&world);
     let mut page = Http::from_login_link(&text(&alice.run("open")["url"]));
+    let everyday = "When I take my details back or the loan ends";
+    let signed = "When I take it back, or the day has come";
+    let basic = page.get("/terms").body;
+    assert!(
+        basic.contains(everyday) && !basic.contains(signed),
+        "{basic}"
+    );
+
     page.submit(
         "/terms/choose",
         "/terms/choose",
@@ -146,9 +154,11 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     page.submit(&asked, &asked, "lend=contact/me/city");
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
     let file = format!("/receipts/{}", text(&alice.items("grants")[0]["grant"]));
+    let agreement = page.get(&format!("/terms/{id}")).body;
+    assert!(agreement.contains(&file) && page.get(&file).body.contains("send me ads"));
     assert!(
-        page.get(&format!("/terms/{id}")).body.contains(&file)
-            && page.get(&file).body.contains("send me ads")
+        agreement.contains(signed) && !agreement.contains(everyday),
+        "{agreement}"
     );
 
     page.submit("/terms", "/terms/propose", "who=shop&terms=SD-BASE-DP");
@@ -161,7 +171,7 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     assert!(
         page.get(&format!("/terms/{id}"))
             .body
-            .contains("nobody has checked")
+            .contains("Not verified")
     );
     assert!(
         alice

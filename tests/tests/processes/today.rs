@@ -1,5 +1,5 @@
-//! Tests of Today's list as the days pass: its order, "Done" and "Later", and what a stranger can
-//! do to it.
+//! Tests of Today's list as the days pass: its order, hiding a row, and what a stranger can do to
+//! it.
 
 use std::fs;
 
@@ -22,26 +22,53 @@ impl Today {
         }))
     }
 
-    /// The HTML of each item that is not folded.
+    /// The HTML of the card "To do".
+    fn to_do(&self) -> &str {
+        let (_, card) = self.0.split_once("id=\"todo\"").unwrap_or_default();
+        card.split("</section>").next().unwrap()
+    }
+
+    /// The HTML of each row that is not folded.
     fn items(&self) -> Vec<&str> {
-        let unfolded = self
-            .0
-            .split("</details>")
-            .filter_map(|part| part.split("<details").next());
-        let items = unfolded
-            .flat_map(|part| part.split("<li>"))
-            .filter_map(|item| item.split("</li>").next());
-        items.filter(|item| item.contains("id=\"item-")).collect()
+        open_rows(
+            self.to_do()
+                .split("<details class=\"fold\"")
+                .next()
+                .unwrap(),
+        )
     }
 
-    /// Whether the list has such an item, folded or not.
+    /// Whether a row, folded or not, has these words in its name, its line or its tag.
     pub fn lists(&self, words: &str) -> bool {
-        self.0
-            .split("id=\"item-")
-            .skip(1)
-            .any(|item| text(between(item, ">", "</h2>")).contains(words))
+        open_rows(self.to_do()).iter().any(|row| {
+            let without_actions = row.split("<div class=\"actions\"").next().unwrap();
+            text(without_actions).contains(words)
+        })
     }
 
+    /// The number of rows, folded or not, after checking that the card's title gives the same.
+    #[track_caller]
+    pub fn count(&self) -> usize {
+        let count = open_rows(self.to_do()).len();
+        let title = text(between(self.to_do(), "<h2>", "</h2>"));
+        assert_eq!(
+            title
+                .trim_start_matches("To do")
+                .trim()
+                .parse()
+                .unwrap_or(0),
+            count
+        );
+        count
+    }
+
+    /// The number of rows, folded or not, with these words.
+    pub fn count_rows_with(&self, words: &str) -> usize {
+        let rows = open_rows(self.to_do());
+        rows.iter().filter(|row| text(row).contains(words)).count()
+    }
+
+    /// The HTML of the first row in sight with these words.
     pub fn item(&self, words: &str) -> &str {
         let found = self
             .items()
@@ -50,7 +77,7 @@ impl Today {
         found.unwrap_or_else(|| panic!("{words} is not in sight: {}", text(&self.0)))
     }
 
-    /// Where an item's "Done" and "Later" are sent.
+    /// Where an item's "Dismiss" and "Remind me later" are sent.
     pub fn path(&self, words: &str) -> String {
         format!(
             "/today/{}",
@@ -84,6 +111,14 @@ impl Today {
             text(&self.0)
         );
     }
+}
+
+/// The rows in this HTML that are neither dismissed nor postponed.
+fn open_rows(html: &str) -> Vec<&str> {
+    let rows = html
+        .split("<li>")
+        .filter_map(|row| row.split("</li>").next());
+    rows.filter(|row| row.contains("id=\"item-")).collect()
 }
 
 fn between<'t>(html: &'t str, start: &str, end: &str) -> &'t str {
@@ -148,12 +183,12 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
         "2031-01-05;PRLV SEPA ONDELLE REF 20311;-26,99;EUR\n",
     );
     let today = Today::of(&ana);
-    today.begins_with(&["Perrin is due", "Belvoir is due", "Ondelle: price went up"]);
-    today.says("€276.08 for 2 bills", 1);
-    today.says("Next renewalSalle Ourcq, about €390.00 on 1 March", 1);
+    today.begins_with(&["Perrin €211.88", "Belvoir €64.20", "Ondelle Up from"]);
+    today.says("To pay€291.08 3 bills", 1);
+    today.says("Contracts€69.48 a month", 1);
 
     today.put_off(&ana, "Perrin");
-    let rise = today.path("price went up");
+    let rise = today.path("Up from");
     for (form, is_listed) in [
         ("", false),
         ("undo=yes", true),
@@ -161,41 +196,60 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
         ("", false),
     ] {
         enter(&ana).submit("/", &rise, form);
-        assert_eq!(Today::of(&ana).lists("price went up"), is_listed, "{form}");
+        assert_eq!(Today::of(&ana).lists("Up from"), is_listed, "{form}");
     }
     // A bill is finished only by paying it, and what is put off is still owed.
     enter(&ana).submit("/", &today.path("Belvoir"), "");
     let today = on(&mut ana, "2031-01-08");
-    today.begins_with(&["Belvoir is due"]);
-    today.says("€276.08 for 2 bills", 1);
-    assert!(!today.lists("Perrin") && !today.lists("price went up"));
+    today.begins_with(&["Belvoir €64.20"]);
+    today.says("To pay€291.08 3 bills", 1);
+    assert!(!today.lists("Perrin") && !today.lists("Up from"));
 
     enter(&ana).submit("/", &today.path("Belvoir"), "until=2032-01-01");
     let today = on(&mut ana, "2031-01-11");
-    today.begins_with(&["Perrin is due", "Belvoir is due"]);
-    assert!(!today.item("Perrin").contains("Later"));
+    today.begins_with(&["Perrin €211.88", "Belvoir €64.20"]);
+    assert!(!today.item("Perrin").contains("later"));
     ana.run(&format!("documents paid {water}"));
     bring_statement(&world, &ana, "2031-01-11;VIR SEPA PERRIN;-211,88;EUR\n");
 
     let today = on(&mut ana, "2031-02-06");
-    today.begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
-    assert!(!today.lists("Perrin") && !today.lists("Belvoir") && !today.lists("older bill"));
-    assert!(!today.lists("price went up"));
+    today.begins_with(&["Tilleul €15.00", "Salle Ourcq Renews"]);
+    assert!(!today.lists("Perrin") && !today.lists("Belvoir"));
+    assert!(!today.lists("Up from"));
 
-    on(&mut ana, "2031-02-22").begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
-    // No statement shows January's payment to the cinema, and February's is still expected.
-    Today::of(&ana).says("€399.99 expected in the next 7 days", 1);
+    on(&mut ana, "2031-02-22").begins_with(&["Tilleul €15.00", "Salle Ourcq Renews"]);
+    Today::of(&ana).says("Overdue€15.00 1 bill", 1);
     bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
-    Today::of(&ana).begins_with(&["Salle Ourcq renews"]);
+    Today::of(&ana).begins_with(&["Salle Ourcq Renews"]);
     let today = on(&mut ana, "2031-03-14");
-    today.says("Ana. You have 3 updates.", 1);
-    assert!(!today.lists("renews") && !today.lists("bill") && !today.lists("price went up"));
+    assert!(today.lists("No payments after 21 February"));
+    assert!(!today.lists("Renews") && !today.lists("left to pay") && !today.lists("Up from"));
     let paid = "2031-02-05;PRLV SEPA ONDELLE REF 20312;-26,99;EUR\n2031-03-05;PRLV SEPA ONDELLE REF 20313;-29,99;EUR\n";
     bring_statement(&world, &ana, paid);
     assert!(
-        Today::of(&ana).lists("Ondelle: price went up"),
+        Today::of(&ana).lists("Ondelle Up from"),
         "a second rise by as much is a new cause"
     );
+}
+
+#[test]
+fn overdue_money_comes_first_and_one_click_hides_all_items_of_a_row() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    for (seller, total, due) in [("Belvoir", "28.40", day(2)), ("Brunel", "660.00", day(-17))] {
+        let bill = import_bill(&world, &ana, seller, total, due, ACCOUNT);
+        ana.run(&format!("documents confirm {bill} --yes"));
+    }
+    let today = Today::of(&ana);
+    today.begins_with(&["Brunel €660.00 left to pay 17 days late", "Belvoir €28.40"]);
+    assert_eq!(today.count(), 2);
+
+    // The form of a matter names all its items in this way.
+    let both = today.path("Brunel") + &today.path("Belvoir").replace("/today/", "-");
+    for (form, count) in [(format!("until={}", day(1)), 0), ("undo=yes".to_owned(), 2)] {
+        enter(&ana).submit("/", &both, &form);
+        assert_eq!(Today::of(&ana).count(), count, "{form}");
+    }
 }
 
 #[test]
@@ -224,20 +278,14 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     until("all asks have arrived", 60, || ana.items("asks").len() == 4);
 
     let today = Today::of(&ana);
-    today.begins_with(&[
-        "€40.00",
-        "€30.00",
-        "€20.00",
-        "€10.00",
-        "shop asks",
-        "shop asks",
-        "shop asks",
-        "Check a bill",
-    ]);
-    today.says("€100.00 for 4 bills. 4 bills need checking first", 1);
-    today.says("See 2 more", 1);
+    today.begins_with(&["€40.00", "€30.00", "shop Asks", "€20.00", "€10.00"]);
+    today.item("Recouvrement");
+    today.says("To pay€100.00 4 bills", 1);
+    today.says("See all 4 requests for details", 1);
+    assert_eq!(today.count_rows_with("shop Asks"), 1);
+    assert_eq!(today.count(), today.items().len());
 
-    // A bill that is long overdue is only counted, and that line must not lose the doubt.
+    // A stranger's bill that is long overdue must not lose the doubt.
     import_bill(
         &world,
         &ana,
@@ -254,7 +302,40 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     ));
     let today = Today::of(&ana);
     let place = |words: &str| today.0.find(today.item(words));
-    assert!(place("Perrin") < place("An older bill"));
+    assert!(place("Perrin") < place("Recouvrement"));
+}
+
+#[test]
+fn loans_that_differ_are_never_given_one_purpose_or_one_end() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/name=Ana contact/me/email=ana@mail.example");
+    let lend = |detail: &str, purpose: &str, days: i64| {
+        ana.run(&format!(
+            "grant shop contact/me/{detail} --purpose {purpose} --until {} --yes",
+            day(days)
+        ));
+    };
+    let mut page = enter(&ana);
+
+    lend("name", "delivery", 365);
+    Today::of(&ana).says("others longer", 0);
+
+    lend("email", "marketing", 7);
+    let company = page.get("/companies/shop").body;
+    let card = between(&company, "id=\"lent\"", "</section>");
+    let row = |value: &str| between(card, &format!("{value}</mark>"), "</li>");
+    let end = |value: &str| between(row(value), "until <b>", "</b>");
+    assert!(row("Ana").contains("deliver") && !row("Ana").contains("marketing"));
+    assert!(row("example").contains("marketing") && !row("example").contains("deliver"));
+    assert_ne!(end("Ana"), end("example"));
+    assert!(!between(card, "<footer>", "</footer>").contains("until"));
+
+    let summary = format!("some until {}, others longer", text(end("example")));
+    Today::of(&ana).says(&summary, 1);
+    assert!(text(&page.get("/companies").body).contains(&summary));
 }
 
 #[test]
@@ -297,8 +378,13 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     });
 
     let today = Today::of(&ana);
-    today.item("chemist has reported");
-    today.item("chemist asks");
+    for row in ["chemist Someone else may have", "chemist Asks"] {
+        assert!(today.item(row).contains("Not verified"), "{row}");
+    }
+    let mut page = enter(&ana);
+    for path in ["/companies", "/asks", "/search?q=chemist"] {
+        assert!(page.get(path).body.contains("Not verified"), "{path}");
+    }
     assert!(
         ana.run_text("breaches --limit 1")
             .expect_success()

@@ -48,11 +48,8 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
             .collect::<Vec<_>>()
             .join(" ")
     };
-    let screens = [
-        "/".to_owned(),
-        "/companies/shop".to_owned(),
-        format!("/requests/{request}"),
-    ];
+    assert!(read(&mut page, "/").contains("shop May have lost its connection with you"));
+    let screens = ["/companies/shop".to_owned(), format!("/requests/{request}")];
     for said in screens
         .map(|path| read(&mut page, &path))
         .into_iter()
@@ -83,10 +80,10 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
         code["id"].as_str().unwrap()
     ));
     assert_eq!(ana.run(&accept)["peer"], "shop-2");
-    let today = read(&mut page, "/");
+    let shown = read(&mut page, "/companies/shop");
     assert!(
-        today.contains("You’ve since connected with shop-2") && !today.contains("connect again"),
-        "{today}"
+        shown.contains("You’ve since connected with shop-2") && !shown.contains("connect again"),
+        "{shown}"
     );
     ana.run("grant shop-2 contact/me/city --purpose delivery --yes");
     shop.wait_for_value("contact/me/city", "ana", "Brest");
@@ -98,7 +95,7 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
         "{today}"
     );
     assert!(
-        !today.contains("since connected") && !says("status").contains(TITLE),
+        !today.contains("May have lost") && !says("status").contains(TITLE),
         "{today}"
     );
 }

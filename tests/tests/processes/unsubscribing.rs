@@ -109,8 +109,9 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     bring(&world, &ana, &[belvoir(4)]);
     let today = read(&mut page, "/");
     assert!(
-        today.contains("Belvoir is still emailing you")
-            && today.contains("Object to its advertising"),
+        today.contains("Belvoir")
+            && today.contains("still emailing you")
+            && today.contains("Stop ads"),
         "{today}"
     );
     assert!(read(&mut page, "/companies/Clairval").contains("contact the website moved.example"));

@@ -1,7 +1,7 @@
 //! The previews and warnings that the commands `intent` and `offer` share.
 
-use allod_api::{ChoiceJson, ChoiceState, ClauseJson, MarketUseJson, Text};
-use allod_messages::Message;
+use allod_api::{ChoiceJson, ClauseJson, MarketUseJson, Text};
+use allod_messages::{Message, buying};
 use itertools::Itertools;
 
 use crate::terminal::{
@@ -39,13 +39,7 @@ pub fn market_problems(markets: &[MarketUseJson]) -> impl Iterator<Item = String
 }
 
 fn market_problem(usage: &MarketUseJson) -> Option<String> {
-    let id = match usage.problem.as_deref()? {
-        "of_peer" => "wishes-market-of-peer",
-        "unreachable" => "wishes-market-unreachable",
-        "limit" => "wishes-market-limit",
-        "partly" => "wishes-market-partly",
-        _ => "wishes-market-refused",
-    };
+    let id = buying::market_problem_id(usage)?;
     Some(translate(msg!(
         id,
         market = &usage.market,
@@ -55,33 +49,8 @@ fn market_problem(usage: &MarketUseJson) -> Option<String> {
 
 /// How far a choice has come, and why it waits or has failed.
 pub fn choice_status(choice: &ChoiceJson) -> String {
-    let state_id = match choice.state.known() {
-        _ if choice.is_cancelled() => None,
-        Some(ChoiceState::Lent) => Some("wishes-chose-lent"),
-        Some(ChoiceState::Noted) => Some("wishes-chose-noted"),
-        Some(ChoiceState::Failed) => Some("wishes-chose-failed"),
-        Some(ChoiceState::Queued) | None => Some("wishes-chose-queued"),
-    };
-    let reason_id = choice.because.as_deref().and_then(choice_reason_id);
-
-    let facts = facts!(from = &choice.from, name = &choice.name);
-    let ids = state_id.into_iter().chain(reason_id);
-    ids.map(|id| translate(msg!(id, ..facts))).join(" ")
-}
-
-fn choice_reason_id(reason: &str) -> Option<&'static str> {
-    Some(match reason {
-        "unposted" => "wishes-choice-unposted",
-        "seller" => "wishes-choice-seller",
-        "terms" => "wishes-choice-terms",
-        "away" => "wishes-choice-away",
-        "cancelled" => "wishes-choice-cancelled",
-        "late" => "wishes-choice-late",
-        "unproven" => "wishes-choice-unproven",
-        "ended" => "wishes-choice-ended",
-        "declined" => "wishes-choice-declined",
-        "gone" => "wishes-choice-gone",
-        "impossible" => "wishes-choice-impossible",
-        _ => return None,
-    })
+    buying::choice_messages(choice)
+        .into_iter()
+        .map(translate)
+        .join(" ")
 }

@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
+use allod_api::{CancelledJson, ContractJson, IN_BED, PaymentsTotalJson, SumJson, Url};
 use allod_finance::{days_between, row};
 use allod_formats::import::health::KIND;
 use itertools::Itertools;
@@ -230,43 +230,9 @@ pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool 
             .is_some_and(|since| parse_day(since) >= locale.day_ahead(-days))
 }
 
-/// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it.
-/// Returns `None` without an earlier year.
-pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
-    let value = parse_number(&meter.value);
-    let before = parse_number(&meter.before);
-    let year = parse_day(&meter.last).year();
-    if before <= Decimal::ZERO {
-        return None;
-    }
-
-    let title = msg!(
-        "insights-against",
-        group = meter.group.clone(),
-        what = group_name(locale, &meter.group),
-        percent = share((value - before).abs(), before, 100),
-        way = if value < before { "less" } else { "more" },
-        year = (year - 1).to_string()
-    );
-
-    let line = msg!(
-        "insights-against-line",
-        amount = format_quantity(locale, value, &meter.unit),
-        before = format_quantity(locale, before, &meter.unit),
-        year = year.to_string(),
-        days = meter.days
-    );
-    Some((locale.text(title), locale.text(line)))
-}
-
-/// Returns a text such as "Up from €23.99 to €26.99 a month since 5 January."
-pub fn price_rise_text(locale: &Locale, contract: &ContractJson) -> Option<String> {
-    Some(locale.text(msg!(
-        "insights-dearer-why",
-        price = price(locale, contract),
-        day = locale.date_text(parse_day(contract.since.as_ref()?)),
-        before = locale.money(parse_number(contract.before.as_ref()?), &contract.unit)
-    )))
+/// How much more a year a contract costs, if its price went up when it last changed.
+pub fn yearly_rise(contract: &ContractJson) -> Option<Decimal> {
+    Some(contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?))
 }
 
 /// Says that a payment followed a cancellation, if one did.
@@ -322,15 +288,14 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Lang, insights::period::usage_sentence};
+    use crate::{Lang, insights::period::Period};
 
     #[test]
     fn the_running_month_is_told_as_unfinished() {
         let locale = Locale::new(Lang::English);
-        let said =
-            |days| usage_sentence(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
-        assert!(said(0).starts_with("You’ve walked 9 steps so far in "));
-        assert!(said(-31).starts_with("You walked 9 steps in "));
+        let text = |days| Period::month(locale.day_ahead(days)).so_far_text(&locale);
+        assert!(text(0).starts_with("so far in "));
+        assert!(text(-31).starts_with("in "));
     }
 
     #[test]

@@ -7,11 +7,11 @@ use allod_api::ContractJson;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
-use super::figures::{price_rise_text, rose_within};
+use super::figures::rose_within;
 use crate::locale::Locale;
 
 /// The most expensive contracts that are named.
-pub const NAMED_MAX: usize = 8;
+const NAMED_MAX: usize = 8;
 /// A higher price is mentioned for this many days.
 pub const RISE_DAYS: i64 = 365;
 
@@ -64,27 +64,17 @@ impl<'c> ContractSummary<'c> {
         ))
     }
 
-    /// The contracts whose price rose in the last [`RISE_DAYS`] days, the latest first, each with a
-    /// sentence about the rise. There are at most [`NAMED_MAX`].
-    pub fn price_rises(&self) -> Vec<(&'c ContractJson, String)> {
-        let risen = self
-            .contracts
+    /// The most expensive contracts, and as many again whose price rose in the last [`RISE_DAYS`]
+    /// days.
+    pub fn highlights(&self) -> Vec<&'c ContractJson> {
+        let (dearest, others) = self.contracts.split_at(self.contracts.len().min(NAMED_MAX));
+        let risen = others
             .iter()
             .filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
-        let latest = risen.sorted_by_key(|contract| Reverse(&contract.since));
-        latest
-            .filter_map(|contract| Some((*contract, price_rise_text(self.locale, contract)?)))
-            .take(NAMED_MAX)
+        dearest
+            .iter()
+            .chain(risen.take(NAMED_MAX))
+            .copied()
             .collect()
-    }
-
-    /// A text that says how many more contracts there are than the [`NAMED_MAX`] that are listed,
-    /// if there are more.
-    pub fn unnamed_text(&self) -> Option<String> {
-        let count = self.contracts.len().saturating_sub(NAMED_MAX);
-        if count == 0 {
-            return None;
-        }
-        Some(self.locale.text(msg!("insights-found-others", count)))
     }
 }

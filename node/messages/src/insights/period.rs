@@ -4,7 +4,7 @@ use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
-use super::figures::{format_month, group_name, months_before, parse_day};
+use super::figures::{format_month, months_before, parse_day};
 use crate::{letter_format::long_date, locale::Locale};
 
 /// A span of days, both ends included. An end that is `None` is open.
@@ -83,30 +83,13 @@ impl Period {
         }
     }
 
-    /// Whether it is the present month or year.
-    pub fn is_running(self, locale: &Locale) -> bool {
-        self.name(locale).is_some() && self.contains(locale.day_ahead(0))
-    }
-
-    /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still
-    /// running.
-    pub fn so_far_title(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
-        let what = group_name(locale, group);
+    /// Works like [`Self::when_text`], and says "so far" if it is the present month or year.
+    pub fn so_far_text(self, locale: &Locale) -> String {
         let when = self.when_text(locale);
-        self.is_running(locale)
-            .then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
-    }
-
-    /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
-    pub fn spending_title(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
-        let id = if is_negative {
-            "insights-got-back"
-        } else if self.is_running(locale) {
-            "insights-spent-so-far"
-        } else {
-            "insights-spent"
-        };
-        locale.say(msg!(id, amount = figure, when = self.when_text(locale)))
+        if self.name(locale).is_some() && self.contains(locale.day_ahead(0)) {
+            return locale.text(msg!("insights-so-far", when));
+        }
+        when
     }
 
     /// The request for its sums.
@@ -161,14 +144,4 @@ fn day_text(day: Option<Date>) -> Option<String> {
 /// Renders a figure as a link to its payments.
 pub fn payments_link(payments: &Url, figure: impl Render) -> Markup {
     html! { a.figure href=(payments.as_str()) { (figure) } }
-}
-
-/// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
-pub fn usage_sentence(locale: &Locale, group: &str, amount: String, day: Date) -> String {
-    if let Some(so_far) = Period::month(day).so_far_title(locale, group, &amount) {
-        return so_far;
-    }
-    let what = group_name(locale, group);
-    let month = format_month(locale, day);
-    locale.text(msg!("insights-used", group, what, amount, month))
 }

@@ -88,25 +88,6 @@ pub fn contract_end_note(view: &LetterJson, lang: Lang) -> Option<String> {
     })
 }
 
-/// What the person can do next, and from when.
-pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
-    let next = &view.standing.next;
-    let id = match (next.known(), view.is_next_step_due()) {
-        (Some(NextStep::Nothing), _) => return None,
-        (Some(NextStep::Send), false) => "letter-next-send",
-        (Some(NextStep::Resume), false) => "letter-next-resume",
-        (Some(NextStep::Remind), false) => "letter-next-remind",
-        (Some(NextStep::Remind), true) => "letter-next-remind-now",
-        (Some(NextStep::Complain), false) => "letter-next-complain",
-        (Some(NextStep::Complain), true) => "letter-next-complain-now",
-        (Some(NextStep::Inquire), false) => "letter-next-inquire",
-        (Some(NextStep::Inquire), true) => "letter-next-inquire-now",
-        (_, false) => &placeholder_id("letter-next", next.as_str()),
-        (_, true) => &placeholder_id("letter-next", &format!("{next}-now")),
-    };
-    Some(sentence(view, lang, id, view.standing.next_on))
-}
-
 /// Sentences that explain the deadline: from which day it is counted, by when the company must
 /// confirm receipt, and how far it can be extended. They are given only while the next step is a
 /// reminder, except for one note about a pause under UK law.

@@ -1,105 +1,98 @@
 //! The screen of the person's computed answers: each value, what it comes from, who has it, and
 //! what is missing.
 
-use allod_api::{ComputedAnswerJson, ListComputedAnswers, Text, Time};
-use allod_messages::{
-    answers, fields::ME, insights::figures::format_month, letter_format::long_date,
-};
+use allod_api::{ComputedAnswerJson, GrantJson, ListComputedAnswers, Text};
+use allod_messages::{answers, fields::ME, insights::figures::format_month};
 use allod_protocol::model::market::ComputedAnswer;
 use jiff::civil::Date;
 use maud::{Markup, html};
 
-use crate::{
-    computer::tabs::data_places,
-    framework::{
-        OpenGrants, PageContext, PageResult, Routes, Tab, call_with_index, company_page_link,
-        list_own_details, marked, parts::*, record_path, revoke_path,
-    },
+use crate::framework::{
+    OpenGrants, PageContext, PageResult, Routes, Tab, Topic, call_with_index, company_page_link,
+    list_own_details, marked, parts::*, record_path, revoke_path,
 };
 
 pub fn routes() -> Routes {
-    Routes::new().get("/answers", all)
+    Routes::new().get("/answers", answers_screen)
 }
 
-async fn all(context: PageContext) -> PageResult {
+async fn answers_screen(context: PageContext) -> PageResult {
     let items = call_with_index(&context, ListComputedAnswers::new())
         .await?
         .items;
     let lent = OpenGrants::load_all(&context).await?;
-    let first: Date = items
-        .first()
-        .and_then(|item| item.as_of.parse().ok())
-        .unwrap_or_default();
-    context.screen(Tab::Data, "answers-page-title").show(html! {
-        div.top {
-            h1 { (say("answers-page-title")) }
-            (data_places("/answers"))
-            (lead_line("answers-page-lead"))
-            p { (msg!("answers-as-of", day = long_date(first, lang()))) }
-        }
-        ul.ledger {
-            @for item in &items {
-                @if let Some(answer) = ComputedAnswer::parse(&item.path) { (one(answer, item, &lent, first)) }
-            }
-        }
+    let lines = items.iter().filter_map(|item| answer_row(item, &lent));
+
+    context.screen(Tab::Data, "answers-place").show(html! {
+        (heading("answers-place", "answers-page-lead"))
+        (context.data_tabs("/answers").await?)
+        (Card::untitled().part(rows(lines)).footer(help_link(Topic::Assistants)))
     })
 }
 
-fn one(
-    answer: ComputedAnswer,
-    item: &ComputedAnswerJson,
-    lent: &OpenGrants,
-    first: Date,
-) -> Markup {
-    let loans = Vec::from_iter(
-        lent.grants
-            .iter()
-            .filter(|grant| grant.selectors.contains(&item.path)),
-    );
-    let lent_in = |from: Time| {
+/// Renders an answer with its source and its holders, or with what it lacks. Returns `None` for an
+/// answer that this version does not know.
+fn answer_row(item: &ComputedAnswerJson, lent: &OpenGrants) -> Option<Row> {
+    let answer = ComputedAnswer::parse(&item.path)?;
+    let label = html! { (answers::label(lang(), answer)) };
+    let this_month: Date = item.as_of.parse().unwrap_or_default();
+    let loans: Vec<_> = lent
+        .grants
+        .iter()
+        .filter(|grant| grant.selectors.contains(&item.path))
+        .collect();
+    let month_of = |grant: &GrantJson| {
         locale()
-            .local_date(from.0)
-            .unwrap_or(first)
+            .local_date(grant.from.0)
+            .unwrap_or(this_month)
             .first_of_month()
     };
-    let is_held = item.fixed && loans.iter().any(|grant| lent_in(grant.from) == first);
 
-    html! {
-        li {
-            (titled_row(answers::label(lang(), answer), msg!("page-have", count = lent.holders(&item.path).len())))
-            @if let Some(value) = &item.value {
-                @let value = answers::json_value(lang(), answer, value);
-                p.yours { @if is_held { (marked(&value)) } @else { (value) } }
-                p.small.soft {
-                    (say(format!("answers-from-{}", answers::id_suffix(answer))))
-                    @if item.fixed { " " (say("answers-page-fixed")) }
-                    @if item.delicate { " " (say("answers-page-delicate")) }
-                }
-            } @else {
-                (lack(item.missing.as_text()))
-            }
-            @for grant in loans {
-                @let month = format_month(&locale(), lent_in(grant.from));
-                p.small {
-                    (msg!("answers-page-holder", peer = company_page_link(&grant.peer), month))
-                    " "
-                    (link_to(revoke_path(&grant.peer, std::slice::from_ref(&item.path)), "page-lent-take-back"))
-                }
-            }
-        }
+    let mut row = Row::new(label.clone());
+    if let Some(value) = &item.value {
+        let value = answers::json_value(lang(), answer, value);
+        // A loan of an earlier month holds that month's value, which may be another.
+        let is_held = item.fixed && loans.iter().any(|grant| month_of(grant) == this_month);
+        row = row
+            .below(html! { div { @if is_held { (marked(&value)) } @else { (value) } } })
+            .line(source_id(answer));
+    } else {
+        let missing = item.missing.as_text();
+        let action = match missing {
+            "birthday" | "address" => row_link(record_path(ME), "answers-page-fill", &label),
+            _ => row_link("/import", "label-import", &label),
+        };
+        row = row
+            .line(msg!("answers-page-lacks", missing = missing.to_owned()))
+            .action(action);
     }
+    if item.delicate {
+        row = row.tag(Tone::Plain, "page-ask-sensitive");
+    }
+
+    let mut menu = Menu::new(label);
+    for grant in loans {
+        let month = format_month(&locale(), month_of(grant));
+        row = row.line(msg!(
+            "answers-page-holder",
+            peer = company_page_link(&grant.peer),
+            month
+        ));
+        let take_back = revoke_path(&grant.peer, std::slice::from_ref(&item.path));
+        menu = menu.link(take_back, say_about("page-take-back-from", &grant.peer));
+    }
+    Some(row.menu(menu))
 }
 
-/// Says what an answer lacks, with a link to where it is imported.
-fn lack(missing: &str) -> Markup {
-    let (path, link) = match missing {
-        "birthday" | "address" => (record_path(ME), "answers-page-fill"),
-        _ => ("/import".to_owned(), "answers-page-import"),
-    };
-    html! {
-        p.soft {
-            (msg!("answers-page-lacks", missing = missing.to_owned())) " "
-            (link_to(path, link))
+/// The message that says what an answer is computed from.
+const fn source_id(answer: ComputedAnswer) -> &'static str {
+    match answer {
+        ComputedAnswer::Over18 | ComputedAnswer::AgeBand => "answers-from-age-band",
+        ComputedAnswer::HomeArea => "answers-from-home-area",
+        ComputedAnswer::EnergyYearly => "answers-from-energy-yearly",
+        ComputedAnswer::NightShare => "answers-from-energy-night-share",
+        ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
+            "answers-from-spend-monthly"
         }
     }
 }
@@ -109,7 +102,7 @@ fn lack(missing: &str) -> Markup {
 pub fn not_computed(answers: &[&str]) -> Markup {
     html! {
         @if !answers.is_empty() {
-            p {
+            p.hint {
                 (msg!("answers-ask-missing", things = list_own_details(answers))) " "
                 (link_to("/answers", "answers-ask-see"))
             }

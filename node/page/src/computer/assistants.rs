@@ -6,8 +6,8 @@ pub(crate) mod shared_markup;
 use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
 use allod_api::{
-    AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE,
-    RemoveAgent, RevokePeer, Text, UsedJson,
+    AddAgent, AgentJson, AskJson, AskWay, FieldJson, ListAgents, ListAsks, ListGrants, ListUses,
+    RUNS_HERE, RemoveAgent, RevokePeer, Text, UsedJson,
 };
 use allod_formats::time_text;
 use allod_messages::{assistants::setup::snippets, fields::selector_label};
@@ -17,9 +17,9 @@ use allod_protocol::{
 };
 use futures::future::try_join_all;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use self::shared_markup::{goes_to, may_keep, passphrase, path, when, wrong};
+use self::shared_markup::{clock_text, goes_to, may_keep, mistake_text, passphrase_field, path};
 use crate::{
     computer::tabs::back_to_companies,
     framework::{
@@ -33,16 +33,16 @@ const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(ASSISTANTS_PATH, new, add)
-        .get("/assistants/{name}", one)
-        .get("/assistants/{name}/lines", lines)
+        .get_post(ASSISTANTS_PATH, new_assistant_screen, add_assistant)
+        .get("/assistants/{name}", assistant_screen)
+        .get("/assistants/{name}/lines", setup_screen)
         .post("/assistants/{name}/take-back", take_back)
-        .post("/assistants/{name}/end", end)
+        .get_post("/assistants/{name}/end", disconnect_screen, disconnect)
         .post("/assistant-asks/{id}", question::lend)
 }
 
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
-async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
+async fn load_assistant(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
     let found = context
         .list_first_page(ListAgents::new())
         .await?
@@ -54,297 +54,290 @@ async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError
 /// What an assistant has now, and what it read in the last seven days. The reads are those of
 /// `allod used NAME --since 7d`.
 struct Week {
-    has: Vec<String>,
+    selectors: Vec<String>,
     until: Option<Timestamp>,
     reads: Vec<UsedJson>,
 }
 
 impl Week {
-    async fn of(context: &PageContext, agent: &AgentJson) -> Result<Self, PageError> {
+    async fn load(context: &PageContext, agent: &AgentJson) -> Result<Self, PageError> {
+        let since = time_text::now().before(WEEK);
         let reads = context
-            .list_all(
-                ListUses::new()
-                    .peer(&agent.id)
-                    .since(time_text::now().before(WEEK)),
-            )
+            .list_all(ListUses::new().peer(&agent.id).since(since))
             .await?;
         let mut grants = context.list_all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
 
-        let has = grants
+        let selectors = grants
             .iter()
             .flat_map(|grant| &grant.selectors)
             .sorted()
             .dedup()
             .cloned()
             .collect();
+        let until = grants
+            .iter()
+            .filter_map(|grant| timestamp_of(&grant.until))
+            .max();
         Ok(Self {
-            has,
-            until: grants
-                .iter()
-                .filter_map(|grant| timestamp_of(&grant.until))
-                .max(),
+            selectors,
+            until,
             reads,
         })
     }
 
-    fn title(&self, peer: &str) -> Markup {
-        say(msg!(
-            "agent-read",
-            peer,
-            count = self.reads.iter().unique_by(|read| &read.path).count()
+    /// Says how many details it read.
+    fn reading_summary(&self) -> Markup {
+        let count = self.reads.iter().unique_by(|read| &read.path).count();
+        say(msg!("agent-read", count))
+    }
+
+    /// Says how many details it has, and until when.
+    fn holding_summary(&self) -> Markup {
+        let until = self.until.map(clock_text).unwrap_or_default();
+        say(msg!("agent-has", count = self.selectors.len(), until))
+    }
+
+    /// Renders a row for each ask of this week that was declined or under which the assistant read,
+    /// newest first.
+    fn activity_rows(&self, asks: &[AskJson]) -> Markup {
+        let mut events: Vec<_> = asks
+            .iter()
+            .filter_map(|ask| self.activity_of(ask))
+            .collect();
+        events.retain(|(at, _)| at.after(WEEK) >= time_text::now());
+        events.sort_by_key(|(at, _)| Reverse(*at));
+        rows(
+            events
+                .into_iter()
+                .map(|(at, row)| row.line(locale().moment(at).render())),
+        )
+    }
+
+    /// What came of an ask, and when.
+    fn activity_of(&self, ask: &AskJson) -> Option<(Timestamp, Row)> {
+        let reads: Vec<&UsedJson> = self
+            .reads
+            .iter()
+            .filter(|read| read.grant == ask.grant.as_text())
+            .collect();
+        let (at, sentence) = if let Some(last) = reads.last() {
+            let things = list_each_detail(reads.iter().map(|read| &read.path));
+            (last.at, msg!("agent-did-read", things, count = reads.len()))
+        } else if ask.state == AskState::Declined {
+            let things = list_each_detail(ask.selectors.iter().map(|asked| &asked.selector));
+            (ask.at, msg!("agent-was-refused", things))
+        } else {
+            return None;
+        };
+
+        Some((
+            timestamp_of(&at)?,
+            Row::plain(sentence).line(quoted(ask.reason.as_text())),
         ))
     }
 
-    fn holding(&self) -> Markup {
-        let until = self.until.map(when).unwrap_or_default();
-        say(msg!("agent-has", count = self.has.len(), until))
-    }
-
-    /// Returns a line for each ask under which the assistant read and for each declined ask, newest
-    /// first.
-    fn days(&self, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
-        let by_grant = self
+    /// Renders a value that the assistant has, and how often it has read it.
+    fn value_row(&self, value: &FieldJson) -> Row {
+        let count = self
             .reads
             .iter()
-            .into_group_map_by(|read| read.grant.as_str());
-        let line = |ask: &AskJson| {
-            let (id, at, count, paths): (_, _, _, BTreeSet<&String>) =
-                match by_grant.get(ask.grant.as_text()) {
-                    Some(reads) => (
-                        "agent-did-read",
-                        &reads.last()?.at,
-                        reads.len(),
-                        reads.iter().map(|read| &read.path).collect(),
-                    ),
-                    None if ask.state == AskState::Declined => (
-                        "agent-was-refused",
-                        &ask.at,
-                        0,
-                        ask.selectors.iter().map(|one| &one.selector).collect(),
-                    ),
-                    None => return None,
-                };
-
-            let said = msg!(
-                id,
-                things = join_full_list(paths.into_iter().map(|path| list_own_details(&[path]))),
-                count
-            );
-            let reason = msg!("agent-quoted", reason = ask.reason.as_text());
-            let at = timestamp_of(at).filter(|at| at.after(WEEK) >= time_text::now())?;
-            Some((at, html! { (said) " " (muted_text(reason)) }))
-        };
-
-        asks.iter()
-            .filter_map(line)
-            .sorted_by_key(|(at, _)| Reverse(*at))
-            .collect()
+            .filter(|read| read.path == value.path)
+            .count();
+        let label = bdi(&selector_label(&locale(), &value.path));
+        Row::labelled(label, marked(shared_markup::format_value(value)))
+            .tag(Tone::Plain, msg!("agent-read-count", count))
     }
 }
 
-/// The part of Companies that lists assistants.
+/// Names each of these details once.
+fn list_each_detail<'p>(paths: impl Iterator<Item = &'p String>) -> Markup {
+    let paths: BTreeSet<&String> = paths.collect();
+    join_full_list(paths.into_iter().map(|path| list_own_details(&[path])))
+}
+
+/// Renders the card of Companies that lists the assistants, if there are any.
 pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Markup, PageError> {
-    let weeks = try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
-    Ok(html! {
-        section.part {
-            (subheading("agent-yours"))
-            @if !agents.is_empty() {
-                (ledger(agents.iter().zip(&weeks), |(AgentJson { agent: name, .. }, week)| html! {
-                    h3.name { (name_link(path(name, ""), name)) }
-                    p { (week.title(name)) ". " (week.holding()) }
-                }))
-            }
-            (link_line(ASSISTANTS_PATH, "agent-connect"))
-        }
-    })
+    let weeks = try_join_all(agents.iter().map(|agent| Week::load(context, agent))).await?;
+    let lines = agents.iter().zip(&weeks).map(|(agent, week)| {
+        Row::new(name_link(path(&agent.agent, ""), &agent.agent))
+            .badge(letter_badge(&agent.agent))
+            .line(html! { (week.holding_summary()) " · " (week.reading_summary()) })
+    });
+    Ok(Card::new("agent-yours")
+        .link(ASSISTANTS_PATH, "agent-connect")
+        .part(rows(lines))
+        .render())
 }
 
-/// The part of Settings that leads to connecting an assistant.
+/// Renders the card of Settings that leads to connecting an assistant.
 pub fn setting() -> Markup {
-    html! {
-        section.part {
-            (subheading("agent-yours"))
-            (paragraph("agent-connect-lead"))
-            (link_line(ASSISTANTS_PATH, "agent-connect"))
-        }
-    }
+    let row = Row::new("agent-yours")
+        .badge(icon_badge(Tone::Plain, Icon::Message))
+        .line("agent-connect-lead")
+        .action(row_link(
+            ASSISTANTS_PATH,
+            "label-connect",
+            say("agent-yours"),
+        ));
+    card(rows([row]))
 }
 
-async fn new(context: PageContext) -> PageResult {
+async fn new_assistant_screen(context: PageContext) -> PageResult {
     let name = say_text("agent-my");
     // Without the passphrase this request connects nothing. Its error shows whether this home can
     // have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.needs_passphrase()) else {
-        return form(&context, &FormData::from_pairs(&[("name", &name)]), None);
+        return render_form(&context, &FormData::from_pairs(&[("name", &name)]), None);
     };
 
-    context
-        .question_screen(Tab::Companies, "agent-connect")
-        .show(html! {
-            (back_to_companies())
-            (heading("agent-not-yet", wrong(&context, &error)?))
-            (action_row_to("/settings", "page-place-settings"))
-        })
+    context.sheet("agent-connect").show(html! {
+        (heading("agent-not-yet", mistake_text(&context, &error)?))
+        (action_row_to("/settings", "page-place-settings"))
+    })
 }
 
-fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
+fn render_form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
     let place = |place| {
         Choice::radio("where", place, place)
             .required(true)
             .checked(sent.value("where") == place)
     };
-    context.question_screen(Tab::Companies, "agent-connect").show(html! {
-        (back_to_companies())
+
+    context.sheet("agent-connect").show(html! {
+        (heading("agent-connect", "agent-connect-lead"))
         form.stack data-still method="post" action=(context.form_action(ASSISTANTS_PATH)) {
-            div.part {
-                (heading("agent-connect", "agent-connect-lead"))
-                (Field::text("name", "agent-name", sent.value("name")))
-            }
-            fieldset.part {
-                (legend("agent-where"))
-                div.choices {
-                    (place("here").label_with_title("agent-here", "agent-here-means"))
-                    (place("there").label_with_title("agent-there", "agent-there-means"))
-                }
-                (Field::text("whose", with_hint("agent-whose", "agent-whose-why"), sent.value("whose")))
-            }
-            section.part {
-                (subheading("agent-more-often"))
-                (paragraph("agent-more-often-when"))
-                (passphrase("page-passphrase", mistake))
-            }
-            (submit_or("page-go-on", "/companies", "page-not-now"))
+            (Field::text("name", "label-name", sent.value("name")))
+            (choice_group("agent-where", html! {
+                (place("here").label_with_title("agent-here", "agent-here-means"))
+                (place("there").label_with_title("agent-there", "agent-there-means"))
+                div.if-ticked { (Field::text("whose", "agent-whose", sent.value("whose"))) }
+            }))
+            (passphrase_field("page-passphrase", mistake))
+            @let not_now = secondary_button_to("/settings", "page-not-now");
+            (decision("agent-more-often", not_now, main_button("label-connect")))
         }
     })
 }
 
-async fn add(context: PageContext, sent: FormData) -> PageResult {
+async fn add_assistant(context: PageContext, sent: FormData) -> PageResult {
     let runs_at = if sent.value("where") == "here" {
         RUNS_HERE
     } else {
         sent.value("whose")
     };
+    let request = AddAgent::new(sent.value("name"), runs_at);
+
     match context
-        .try_call_with_passphrase(
-            AddAgent::new(sent.value("name"), runs_at),
-            sent.untrimmed("pass"),
-        )
+        .try_call_with_passphrase(request, sent.untrimmed("pass"))
         .await
     {
         Ok(added) => {
             context.unlock_session();
             Ok(redirect(path(&added.agent, "/lines")))
         }
-        Err(error) => form(&context, &sent, Some(wrong(&context, &error)?)),
+        Err(error) => render_form(&context, &sent, Some(mistake_text(&context, &error)?)),
     }
 }
 
-async fn lines(context: PageContext, name: String) -> PageResult {
-    let agent = named(&context, &name).await?;
+/// Shows the lines to copy into the assistant, and waits until it has connected.
+async fn setup_screen(context: PageContext, name: String) -> PageResult {
+    let agent = load_assistant(&context, &name).await?;
     let [file, code, claude, codex] =
         snippets(&agent).map(|lines| html! { pre.code tabindex="0" { (lines) } });
-    context.question_screen(Tab::Companies, "agent-lines").show(html! {
+    let lines = Card::untitled()
+        .padded(file)
+        .part(fold(
+            "agent-lines-where",
+            html! {
+                (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (code)
+            },
+        ))
+        .part(fold(
+            "agent-lines-typed",
+            html! { (paragraph("agent-lines-terminal")) (claude) (codex) },
+        ));
+
+    context.sheet("agent-lines").show(html! {
         (back_link(path(&name, ""), bdi(&name)))
         (heading("agent-lines", "agent-lines-lead"))
-        section.part {
-            (subheading("agent-lines-file"))
-            (file)
-            (collapsible("agent-lines-where", html! {
-                (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (code)
-            }))
-            (collapsible("agent-lines-typed", html! {
-                (paragraph("agent-lines-terminal")) (claude) (codex)
-            }))
-        }
-        ol.way aria-live="polite" {
-            li {
-                (bold("agent-ready"))
-                span.soft { (locale().moment(agent.since.0)) }
-            }
-            @if !agent.seen {
-                li.now data-wait {
-                    b { (say_about("agent-waiting", &name)) } (muted_text("agent-lines-restart"))
-                }
-            }
-            li.ahead[!agent.seen] {
-                (bold("agent-connected")) (muted_text("agent-connected-then"))
-            }
-        }
-        div.actions {
+        (lines)
+        div aria-live="polite" data-wait[!agent.seen] {
             @if agent.seen {
-                (button_to(path(&name, ""), "page-go-on"))
+                (Notice::new(Icon::Check, "agent-connected-then").title("agent-connected"))
             } @else {
-                (button_to(path(&name, "/lines"), "page-look-again"))
-                (link_to(path(&name, ""), "page-not-now"))
+                (Notice::new(Icon::Clock, "agent-lines-restart")
+                    .title(say_about("agent-waiting", &name))
+                    .link(path(&name, "/lines"), "page-look-again"))
             }
         }
+        @if agent.seen { (action_row_to(path(&name, ""), "page-go-on")) }
     })
 }
 
-async fn one(context: PageContext, name: String) -> PageResult {
-    let agent = named(&context, &name).await?;
-    let week = Week::of(&context, &agent).await?;
+async fn assistant_screen(context: PageContext, name: String) -> PageResult {
+    let agent = load_assistant(&context, &name).await?;
+    let week = Week::load(&context, &agent).await?;
     let mut asks = context
         .list_all(ListAsks::new().direction(AskWay::In))
         .await?;
     asks.retain(|ask| ask.peer == name);
-    let has = as_strs(&week.has);
-    let values = if has.is_empty() {
-        Vec::new()
-    } else {
-        context.preview_grant(&agent.id, &has).await?
-    };
-    let days = week.days(&asks);
+
+    let menu = Menu::new(bdi(&name))
+        .link(path(&name, "/lines"), "agent-lines-again")
+        .link(path(&name, "/end"), "agent-end-do");
+    let header = PageHeader::new(bdi(&name))
+        .badge(letter_badge(&name))
+        .line(goes_to(&agent.runs_at))
+        .menu(menu);
+    let open_asks = asks
+        .iter()
+        .filter(|ask| ask.state == AskState::Open)
+        .map(open_ask_row);
+    let holdings = render_holdings(&context, &agent, &week).await?;
+    let activity = Card::new("agent-days")
+        .hint(week.reading_summary())
+        .id("activity")
+        .part(week.activity_rows(&asks));
 
     context.screen(Tab::Companies, &name).show(html! {
         (back_to_companies())
-        div.top {
-            h1 { (week.title(&name)) }
-            p.lead { (week.holding()) " " (goes_to(&agent.runs_at)) }
-            @for ask in asks.iter().filter(|ask| ask.state == AskState::Open) {
-                p {
-                    b { (msg!("page-company-asks", peer = &name, count = ask.selectors.len())) ". " }
-                    (link_to(format!("/asks/{}", ask.ask), "page-ask-see"))
-                }
-            }
-        }
-        @if let Some(why) = &agent.cut_off { p.note.bad { (say(why)) } }
-        @if !has.is_empty() {
-            section.part {
-                dl.record {
-                    @for value in &values {
-                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path));
-                        @let last = reads.last().map(|read| locale().moment(read.at.0)).unwrap_or_default();
-                        div {
-                            dt { (bdi(&selector_label(&locale(), &value.path))) }
-                            dd.value { (marked(shared_markup::value(value))) }
-                            dd.small.soft { (msg!("agent-read-at", count = reads.len(), when = last)) }
-                        }
-                    }
-                }
-                @let take_back = msg!("agent-take-back", count = has.len());
-                (context.post_button("actions", "second", path(&name, "/take-back"), take_back))
-            }
-        }
-        @if !days.is_empty() {
-            section.part {
-                (subheading("agent-days"))
-                ul.happened {
-                    @for (at, line) in &days {
-                        li { time datetime=(time_text::rfc3339(*at)) { (locale().moment(*at)) } div { p { (line) } } }
-                    }
-                }
-            }
-        }
-        (link_line(path(&name, "/lines"), "agent-lines-again"))
-        section.note {
-            h2 { (say_about("agent-end", &name)) }
-            p { (say("agent-end-means")) " " (may_keep(&agent.runs_at)) }
-            (context.post_button("", "second", path(&name, "/end"), "agent-end-do"))
-        }
+        (header)
+        @if let Some(why) = &agent.cut_off { (Notice::warning(say(why))) }
+        (card(rows(open_asks)))
+        (even_sides(holdings, activity.render()))
     })
+}
+
+fn open_ask_row(ask: &AskJson) -> Row {
+    let title = say(msg!("agent-asks-for", count = ask.selectors.len()));
+    let review = row_link(format!("/asks/{}", ask.ask), "label-review", &title);
+    Row::new(title)
+        .line(quoted(ask.reason.as_text()))
+        .action(review)
+}
+
+/// Renders the card with the values that the assistant can read now.
+async fn render_holdings(
+    context: &PageContext,
+    agent: &AgentJson,
+    week: &Week,
+) -> Result<Markup, PageError> {
+    let holdings = Card::new("agent-holdings");
+    if week.selectors.is_empty() {
+        return Ok(holdings.padded(footnote(week.holding_summary())).render());
+    }
+
+    let values = context
+        .preview_grant(&agent.id, &as_strs(&week.selectors))
+        .await?;
+    let button = row_button("page-take-back-all", bdi(&agent.agent));
+    let take_back = context.post_form(path(&agent.agent, "/take-back"), button);
+    Ok(holdings
+        .part(rows(values.iter().map(|value| week.value_row(value))))
+        .footer(html! { (footnote(week.holding_summary())) (take_back) })
+        .render())
 }
 
 async fn take_back(context: PageContext, name: String) -> PageResult {
@@ -352,7 +345,21 @@ async fn take_back(context: PageContext, name: String) -> PageResult {
     Ok(context.redirect_with_success(path(&name, ""), "agent-taken-back"))
 }
 
-async fn end(context: PageContext, name: String) -> PageResult {
+async fn disconnect_screen(context: PageContext, name: String) -> PageResult {
+    let agent = load_assistant(&context, &name).await?;
+    let title = msg!("agent-end", peer = &name);
+    let header = heading(
+        title.clone(),
+        html! { (say("agent-end-means")) " " (may_keep(&agent.runs_at)) },
+    );
+
+    context.sheet(title).show(html! {
+        (header)
+        (context.confirmation_form(path(&name, "/end"), &[], "agent-end-do", path(&name, ""), "page-not-now"))
+    })
+}
+
+async fn disconnect(context: PageContext, name: String) -> PageResult {
     context.call(RemoveAgent::new(&name)).await?;
     Ok(context.redirect_with_success("/companies", say_about("agent-removed", &name)))
 }

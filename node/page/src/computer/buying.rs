@@ -1,4 +1,4 @@
-//! The tab "To buy": the list of wishes, and the way from a wish to a chosen offer.
+//! The tab "Quotes": the list of quote requests, and the way from one of them to a chosen offer.
 
 mod choice_confirmation;
 mod comparison;
@@ -14,90 +14,100 @@ mod tariff;
 mod usage;
 mod visits;
 
-use allod_api::{
-    CancelChoice, CloseWish, ListWishes, SetFields, SetItemJson, ShowWish, YEARLY_KWH,
-};
-use maud::html;
+use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish, WishJson};
+use allod_messages::buying;
+use maud::{Markup, Render, html};
 
-use self::parts::{category_and_end, path, standing};
-use crate::framework::{FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*};
+use self::parts::{render_recipients, state_tag, still_listed_message, wish_path};
+use crate::{
+    computer::tabs::contracts_tabs,
+    framework::{PageContext, PageResult, Routes, Tab, bdi, parts::*},
+};
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/buy", all)
-        .get_post("/buy/new", new_wish::form, new_wish::keep)
-        .get("/buy/sources", sources::all)
-        .get_post("/buy/sources/block", sources::block_first, sources::block)
+        .get("/buy", show_list)
+        .get_post("/buy/new", new_wish::show_form, new_wish::save)
+        .get("/buy/sources", sources::show)
+        .get_post("/buy/sources/block", sources::ask_to_block, sources::block)
         .post("/buy/sources/follow", sources::follow)
-        .get("/buy/{id}", comparison::screen)
-        .post("/buy/{id}/hours", tariff::keep_hours)
-        .post("/buy/{id}/usage", keep_usage)
-        .post("/buy/{id}/switch", switching::note)
-        .get_post("/buy/{id}/tariff", tariff::form, tariff::keep)
+        .get("/buy/{id}", comparison::show)
+        .post("/buy/{id}/hours", usage::save_off_peak_hours)
+        .post("/buy/{id}/usage", comparison::save_yearly_kwh)
+        .post("/buy/{id}/switch", switching::save)
+        .get_post("/buy/{id}/tariff", tariff::show_form, tariff::save)
         .post("/buy/{id}/remove", tariff::remove)
-        .get_post("/buy/{id}/tell", publishing::form, publishing::step)
+        .get_post(
+            "/buy/{id}/tell",
+            publishing::show_form,
+            publishing::submit_step,
+        )
         .get_post(
             "/buy/{id}/choose",
-            choice_confirmation::question,
+            choice_confirmation::ask,
             choice_confirmation::choose,
         )
-        .post("/buy/{id}/cancel", cancel)
-        .get_post("/buy/{id}/close", close_first, close)
+        .post("/buy/{id}/cancel", cancel_choice)
+        .get_post("/buy/{id}/close", ask_to_close, close)
 }
 
-async fn all(context: PageContext) -> PageResult {
+async fn show_list(context: PageContext) -> PageResult {
     let mut wishes = context.list_first_page(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
-    let open = wishes.iter().filter(|wish| wish.is_open()).count();
-    context.screen(Tab::Buy, "page-place-buy").show(html! {
-        (heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
-        @if !wishes.is_empty() {
-            (ledger(context.current_page(&wishes), |wish| html! {
-                (titled_row(name_link(path(&wish.intent), &wish.text), category_and_end(wish)))
-                p { (standing(wish)) }
-            }))
-        }
-        (context.pager(wishes.len()))
-        div.actions {
-            (button_to("/buy/new", "wishes-page-new"))
-            (link_to("/buy/sources", "wishes-page-sources"))
-        }
-    })
-}
 
-/// Saves the yearly kWh, or shows the offers again with what was typed.
-async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let Some(kwh) = usage::read(sent.value("kwh")) else {
-        context.flash = Some(failure_text("wishes-page-yearly-wrong"));
-        return comparison::show(context, id, Some(sent.value("kwh"))).await;
+    let header = PageHeader::new("page-place-buy")
+        .action(button_to("/buy/new", "wishes-page-new"))
+        .menu(Menu::new("page-place-buy").link("/buy/sources", "wishes-page-sources"));
+    let content = if wishes.is_empty() {
+        empty_state(Icon::Offer, "wishes-page-none", Markup::default())
+    } else {
+        Table::new("page-place-buy", "wishes-column-wish")
+            .column("wishes-column-sent")
+            .column("wishes-last-day")
+            .state_column("page-status")
+            .lines(context.current_page(&wishes).iter().map(wish_line))
+            .render()
     };
 
     context
-        .call(SetFields::new(vec![SetItemJson::new(
-            YEARLY_KWH,
-            kwh.to_string(),
-        )]))
-        .await?;
-    Ok(context.redirect_with_success(path(&id), "page-saved"))
+        .screen(Tab::Contracts, "page-place-buy")
+        .show(html! {
+            (header)
+            (contracts_tabs("/buy"))
+            (card(content))
+            (context.pager(wishes.len()))
+        })
 }
 
-async fn cancel(context: PageContext, id: String) -> PageResult {
+fn wish_line(wish: &WishJson) -> TableLine {
+    TableLine::new(name_link(wish_path(&wish.intent), &wish.text))
+        .badge(icon_badge(Tone::Plain, Icon::Offer))
+        .line(buying::category(lang(), wish.category.as_str()).render())
+        .line(still_listed_message(wish).map(say).unwrap_or_default())
+        .cell(render_recipients(wish))
+        .cell(html! { @if wish.is_open() { (locale().day(&wish.until)) } })
+        .cell(state_tag(wish))
+}
+
+async fn cancel_choice(context: PageContext, id: String) -> PageResult {
     context.call(CancelChoice::new(&id)).await?;
-    Ok(context.redirect_with_success(path(&id), "wishes-cancelled"))
+    Ok(context.redirect_with_success(wish_path(&id), "wishes-cancelled"))
 }
 
-async fn close_first(context: PageContext, id: String) -> PageResult {
+async fn ask_to_close(context: PageContext, id: String) -> PageResult {
     let wish = context.call(ShowWish::new(&id)).await?;
-    let home = path(&id);
-    context.question_screen(Tab::Buy, "wishes-page-close-title").show(html! {
-        (back_link(&home, bdi(&wish.text)))
-        div.top {
-            h1 { (say("wishes-page-close-title")) }
-            (lead_line("wishes-page-close-what"))
-            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { (paragraph("wishes-page-close-told")) }
-            @if wish.is_waiting() { (bold_line("wishes-page-close-choice")) }
-        }
-        (context.confirmation_form(path(&id).literal_segment("close"), &[], "wishes-page-close", home, "page-not-now"))
+    let is_shared = !wish.sent_to.is_empty() || !wish.markets.is_empty();
+    let consequences = html! {
+        (say("wishes-page-close-what"))
+        @if is_shared { " " (say("wishes-page-close-told")) }
+        @if wish.is_waiting() { " " (bold("wishes-page-close-choice")) }
+    };
+    let no = secondary_button_to(wish_path(&id), "page-not-now");
+    let buttons = decision(consequences, no, main_button("wishes-page-close"));
+
+    context.sheet("wishes-page-close-title").show(html! {
+        (heading("wishes-page-close-title", bdi(&wish.text)))
+        (context.form(wish_path(&id).literal_segment("close"), buttons))
     })
 }
 

@@ -2,37 +2,35 @@
 
 use allod_api::{CheckJson, ListChecks, ListLostBoxes};
 use allod_messages::{Facts, Message};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::daily_backups;
 use crate::framework::{
-    NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab, customer_path, parts::*,
+    NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab, bdi, customer_path, parts::*,
 };
 
-const LOST: &str = "/settings/markets/lost";
+const LOST_PATH: &str = "/settings/markets/lost";
 
 pub fn routes() -> Routes {
-    Routes::new().get(LOST, lost)
+    Routes::new().get(LOST_PATH, lost_messages_screen)
 }
 
-/// The items for the checks that fail, and the note about the backup. Only an owner can act on
+/// The items for the checks that fail, and the notice about the backup. Only an owner can act on
 /// them, and a demo needs neither a second market nor a backup.
-pub async fn on_today(context: &PageContext) -> Result<(Vec<NewsItem>, Markup), PageError> {
+pub async fn on_today(context: &PageContext) -> Result<(Vec<NewsItem>, Option<Notice>), PageError> {
     if !context.is_owner() || context.page.host().is_demo() {
-        return Ok((Vec::new(), Markup::default()));
+        return Ok((Vec::new(), None));
     }
 
     let checks = context.list_first_page(ListChecks::new()).await?;
-    let failing = Vec::from_iter(checks.iter().filter(|check| check.needs_action()));
-    let backup = failing
-        .iter()
-        .find_map(|check| backup_note(check))
-        .unwrap_or_default();
-    Ok((failing.into_iter().filter_map(item).collect(), backup))
+    let failing: Vec<&CheckJson> = checks.iter().filter(|check| check.needs_action()).collect();
+    let notice = failing.iter().find_map(|check| backup_notice(check));
+    let items = failing.into_iter().filter_map(check_item).collect();
+    Ok((items, notice))
 }
 
-fn backup_note(check: &CheckJson) -> Option<Markup> {
-    let said = match check.id.as_str() {
+fn backup_notice(check: &CheckJson) -> Option<Notice> {
+    let text = match check.id.as_str() {
         "doctor-backup-none" => say("backups-today-none"),
         "doctor-backup-old" => say(msg!(
             "backups-today-old",
@@ -40,35 +38,53 @@ fn backup_note(check: &CheckJson) -> Option<Markup> {
         )),
         _ => return None,
     };
-    Some(daily_backups::reminder_note(said))
+    Some(daily_backups::reminder_notice(text))
 }
 
-fn item(check: &CheckJson) -> Option<NewsItem> {
-    let (rank, title, link) = match check.name.as_str() {
+fn check_item(check: &CheckJson) -> Option<NewsItem> {
+    let (rank, name, link) = match check.name.as_str() {
         "markets" => (Rank::Overdue, "markets-check-silent", "/settings/markets"),
-        "boxes" => (Rank::Overdue, "markets-check-lost", LOST),
+        "boxes" => (Rank::Overdue, "markets-check-lost", LOST_PATH),
         "redundancy" => (Rank::Waits, "markets-check-single", "/settings/markets"),
         "codes" => (Rank::Waits, "markets-check-codes", "/code"),
         "certificate" => (Rank::Waits, "markets-check-certificate", "/settings/check"),
-        // The backup has a note of its own.
+        // The backup has a notice of its own.
         _ => return None,
     };
 
     let line = locale().terminal_line(Message::new(&check.id, Facts::from_map(&check.facts)))?;
-    let item = NewsItem::new(rank, title, link, html! { (line) }).cause(&check.detail);
-    Some(if check.name == "redundancy" {
-        item.done_label("page-today-ignore")
+    let item = NewsItem::new(rank, name, link, line.render())
+        .icon(Icon::Settings)
+        .cause(&check.detail);
+    // A company may decide to do without a second market.
+    if check.name == "redundancy" {
+        Some(item)
     } else {
-        item.without_done_button()
-    })
+        Some(item.without_done_button())
+    }
 }
 
-async fn lost(context: PageContext) -> PageResult {
-    let lost = context.list_first_page(ListLostBoxes::new()).await?;
-    context.screen(Tab::Today, "markets-lost-title").show(html! {
-        (back_link("/", "page-place-today"))
-        (heading("markets-lost-title", if lost.is_empty() { "markets-lost-none" } else { "markets-lost-lead" }))
-        (ledger(context.current_page(&lost), |one| dated_row(name_link(customer_path(&one.id), &one.peer), &one.market)))
-        (context.pager(lost.len()))
-    })
+async fn lost_messages_screen(context: PageContext) -> PageResult {
+    let customers = context.list_first_page(ListLostBoxes::new()).await?;
+    let lines = context.current_page(&customers).iter().map(|customer| {
+        TableLine::new(name_link(customer_path(&customer.id), &customer.peer))
+            .cell(bdi(&customer.market))
+    });
+    let table = Table::new("markets-lost-title", "page-place-customers")
+        .column("markets-lost-market")
+        .lines(lines);
+
+    context
+        .screen(Tab::Today, "markets-lost-title")
+        .show(html! {
+            (back_link("/", "page-place-today"))
+            (headline("markets-lost-title"))
+            @if customers.is_empty() {
+                (card(empty_state(Icon::Check, "markets-lost-none", Markup::default())))
+            } @else {
+                (Notice::warning("markets-lost-lead"))
+                (card(table))
+            }
+            (context.pager(customers.len()))
+        })
 }

@@ -1,18 +1,20 @@
 //! A company's screens for its counter codes.
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, OrText, PlannedAskJson, RemoveCode,
-    ReplaceCodes, ShowDomain, ShowStatus, Text, Url,
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, OptionalWord, OrText, PlannedAskJson,
+    RemoveCode, ReplaceCodes, ShowDomain, ShowStatus, Text, Url, Word,
 };
-use allod_messages::customers::labels;
-use maud::{Markup, html};
+use allod_messages::customers::{labels, purpose_name};
+use maud::{Markup, Render, html};
 
 use crate::{
-    computer::{restore_review::codes_off, tabs::for_a_company},
+    computer::{restore_review::load_codes_notice, tabs::for_a_company},
     framework::{
         Field, FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, AskDraft},
-        bdi, companies_navigation, not_found_screen,
+        bdi,
+        help::Topic,
+        not_found_screen,
         parts::*,
         timestamp_of,
     },
@@ -23,14 +25,14 @@ const DAY_S: u64 = 86_400;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/code", list)
-        .get_post("/code/new", new, add)
+        .get("/code", show_codes)
+        .get_post("/code/new", show_empty_form, add)
         .get_post("/code/replace", ask_to_replace, replace)
-        .get("/code/{id}", sheet)
+        .get("/code/{id}", show_sign)
         .get_post("/code/{id}/withdraw", ask_to_withdraw, withdraw)
 }
 
-async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
+async fn load_code(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
     Ok(context
         .list_first_page(ListCodes::new())
         .await?
@@ -38,111 +40,132 @@ async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageEr
         .find(|code| code.id == id))
 }
 
-fn path(code: &CodeJson) -> Url {
+fn code_path(code: &CodeJson) -> Url {
     Url::new("/code").segment(&code.id)
 }
 
-async fn list(context: PageContext) -> PageResult {
+async fn show_codes(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
     let codes = context.list_first_page(ListCodes::new()).await?;
     if codes.is_empty() {
-        return form(&context, &FormData::default(), None);
+        return show_form(&context, &FormData::default(), None).await;
     }
 
+    let tabs = context.companies_tabs("/code").await?;
+    let header = PageHeader::new("page-place-code")
+        .action(secondary_button_to("/code/new", "page-code-another"))
+        .menu(Menu::new("page-place-code").link("/code/replace", "page-code-replace"));
+
     context.screen(Tab::Customers, "page-place-code").show(html! {
-        div.top {
-            h1 { (say("page-code-title")) }
-            (companies_navigation("/code"))
-            (lead_line("page-code-lead"))
-        }
-        (codes_off(&context).await)
+        (header)
+        (tabs)
+        (load_codes_notice(&context).await)
         @for code in &codes {
-            section.part {
-                h2 { (msg!("page-code-made", day = locale().day(&code.made))) }
-                (warning(code))
-                (picture(code))
-                (request(code))
-                details { (summary_line("page-code-as-text")) p.opened.code { (code.qr_text()) } }
-                div.actions {
-                    (button_to(path(code), "page-code-print"))
-                    @if context.is_owner() { (link_to(path(code).literal_segment("withdraw"), "page-code-withdraw")) }
-                }
-            }
+            (sides(render_code_card(code), Card::untitled().padded(render_picture(code)).render()))
         }
-        section.part {
-            (paragraph("page-code-accounts"))
-            (secondary_action_row_to("/code/new", "page-code-another"))
-            @if context.is_owner() { (link_line("/code/replace", "page-code-replace")) }
-        }
+        (footnote(html! { (say("page-code-lead")) " " (help_link(Topic::Customers)) }))
     })
 }
 
-fn picture(code: &CodeJson) -> Markup {
+fn render_code_card(code: &CodeJson) -> Markup {
+    let title = say(msg!("page-code-made", day = locale().day(&code.made)));
+    let actions = html! {
+        div.actions {
+            (row_link(code_path(code), "page-code-print", &title))
+            (row_link(code_path(code).literal_segment("withdraw"), "label-withdraw", &title))
+        }
+    };
+
+    Card::new(html! { (title) " " (render_reach_tag(code)) })
+        .padded(render_problems(code))
+        .part(render_request(code))
+        .part(fold(
+            "page-code-as-text",
+            html! { p.code { (code.qr_text()) } },
+        ))
+        .footer(actions)
+        .render()
+}
+
+fn render_picture(code: &CodeJson) -> Markup {
     html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.qr_text())) } }
 }
 
-/// Says from where the code works, as far as its addresses tell.
-fn warning(code: &CodeJson) -> Markup {
-    let said = say(format!("page-code-reach-{}", code.reach));
+/// Renders from where the code works, as far as its addresses tell.
+fn render_reach_tag(code: &CodeJson) -> Markup {
+    match code.reach.known() {
+        _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
+        Some(CodeReach::Internet) => tag(Tone::Doubt, "page-code-untested"),
+        Some(CodeReach::Market) => tag(Tone::Good, "page-code-reach-market"),
+        Some(CodeReach::Network) => tag(Tone::Plain, "page-code-local"),
+        Some(CodeReach::Computer) => tag(Tone::Bad, "page-code-local"),
+        Some(CodeReach::Nowhere) | None => tag(Tone::Bad, "page-code-outdated"),
+    }
+}
+
+/// Renders what could keep customers from using the code, which matters before it is printed.
+fn render_problems(code: &CodeJson) -> Markup {
+    let line = |id: &'static str, is_broken: bool| html! { p.hint.late[is_broken] { (say(id)) } };
     html! {
         @match code.reach.known() {
-            Some(CodeReach::Internet | CodeReach::Market) => (muted_paragraph(said)),
-            reach => div.note.bad[reach != Some(CodeReach::Network)] { p { (said) } },
+            Some(CodeReach::Market) => {},
+            Some(CodeReach::Internet) => (line("page-code-reach-internet", false)),
+            Some(CodeReach::Network) => (line("page-code-reach-network", false)),
+            Some(CodeReach::Computer) => (line("page-code-reach-computer", true)),
+            Some(CodeReach::Nowhere) | None => (line("page-code-reach-nowhere", true)),
         }
-        @if let Some(risk) = &code.risk {
-            div.note.bad[*risk == CodeRisk::Down] { p { (say(format!("code-risk-{risk}"))) } }
+        @match code.risk.as_ref().and_then(Word::known) {
+            Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
+            Some(CodeRisk::OneShard) => (line("page-code-risk-one-group", false)),
+            Some(CodeRisk::OneComputer) => (line("code-risk-one-computer", false)),
+            Some(CodeRisk::Market) => (line("page-code-risk-market", false)),
+            None => {},
         }
-        @if let Some(id) = code.phones_message_id() {
-            @if code.dead_for_phones { div.note.bad { (paragraph(id)) } } @else { (muted_paragraph(id)) }
-        }
+        @if let Some(id) = code.phones_message_id() { (line(id, code.dead_for_phones)) }
     }
 }
 
-/// Says what the code asks for.
-fn request(code: &CodeJson) -> Markup {
+/// Renders what the code asks for, as facts for a card.
+fn render_request(code: &CodeJson) -> Markup {
     let Some(ask) = &code.ask else {
-        return paragraph("page-code-asks-nothing");
+        return facts(fact("page-asking-is-needed", say("label-nothing")));
     };
 
-    let named = |selectors| join_all_names(labels(&locale(), selectors));
-    let purpose = format!("purpose-{}", ask.purpose.as_text());
+    let names = |selectors| join_all_names(labels(&locale(), selectors));
     let lasts = match (ask.lasts_s, timestamp_of(&ask.until)) {
         (Some(seconds), None) => say(msg!("page-code-days", count = seconds.div_ceil(DAY_S))),
-        (None, None) => say("page-code-no-end"),
+        (None, None) => say("page-serve-no-end"),
         (_, until) => locale().until(until),
     };
-    html! {
-        dl.record {
-            @if !ask.selectors.is_empty() { (definition_row("page-code-needed", named(&ask.selectors))) }
-            @if !ask.optional.is_empty() { (definition_row("page-code-optional", named(&ask.optional))) }
-            (definition_row(
-                "page-code-purpose",
-                if locale().has(&purpose) { say(purpose) } else { bdi(ask.purpose.as_text()) }
-            ))
-            (definition_row("page-code-lasts", lasts))
-        }
-    }
+    facts(html! {
+        @if !ask.selectors.is_empty() { (fact("page-asking-is-needed", names(&ask.selectors))) }
+        @if !ask.optional.is_empty() { (fact("page-asking-is-optional", names(&ask.optional))) }
+        (fact("column-purpose", bdi(&purpose_name(&locale(), ask.purpose.as_text()))))
+        (fact("page-code-lasts", lasts))
+    })
 }
 
-async fn new(context: PageContext) -> PageResult {
+async fn show_empty_form(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
-    form(&context, &FormData::default(), None)
+    show_form(&context, &FormData::default(), None).await
 }
 
-fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageResult {
-    context.screen(Tab::Customers, "page-code-new-title").bad_request_if(wrong.is_some()).show(html! {
-        div.top {
-            h1 { (say("page-code-new-title")) }
-            (companies_navigation("/code"))
-            (lead_line("page-code-new-lead"))
-        }
-        @if let Some(wrong) = wrong { div.note.bad role="alert" { (bold_line(wrong)) } }
-        form.part method="post" action=(context.form_action("/code/new")) data-still {
+async fn show_form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
+    let tabs = context.companies_tabs("/code").await?;
+    let screen = context
+        .screen(Tab::Customers, "page-code-another")
+        .bad_request_if(mistake.is_some());
+
+    screen.show(html! {
+        (headline("page-code-another"))
+        (tabs)
+        @if let Some(mistake) = mistake { div role="alert" { (Notice::warning(mistake)) } }
+        form.stack method="post" action=(context.form_action("/code/new")) data-still {
             (ask_form::questions(sent))
-            details open[sent.has("app")] {
-                (summary_line("page-code-link"))
-                div.opened { (Field::text("app", with_hint("page-code-app", "page-code-app-hint"), sent.value("app"))) }
-            }
+            (fold_open_if("page-code-link", sent.has("app"), html! {
+                (Field::text("app", "page-code-app", sent.value("app")))
+                (footnote("page-code-app-hint"))
+            }))
             (submit("page-code-make"))
         }
     })
@@ -156,8 +179,8 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         reason,
         days,
     } = match AskDraft::from_form(&sent) {
-        Ok(wish) => wish,
-        Err(id) => return form(&context, &sent, Some(say(id))),
+        Ok(draft) => draft,
+        Err(id) => return show_form(&context, &sent, Some(say(id))).await,
     };
     let lasts_s = days.map(|days| u64::from(days) * DAY_S);
 
@@ -175,48 +198,55 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         .await
     {
         Ok(_) => Ok(context.redirect_with_success("/code", "page-code-added")),
-        Err(error) => form(&context, &sent, Some(bdi(&context.refusal_text(&error)?))),
+        Err(error) => {
+            let reason = bdi(&context.refusal_text(&error)?);
+            show_form(&context, &sent, Some(reason)).await
+        }
     }
 }
 
-/// The sheet for the counter or a letter. Only the sheet is printed.
-async fn sheet(context: PageContext, id: String) -> PageResult {
-    let Some(code) = one(&context, &id).await? else {
+/// Shows the sign for the counter or a letter. Nothing else on the screen is printed.
+async fn show_sign(context: PageContext, id: String) -> PageResult {
+    let Some(code) = load_code(&context, &id).await? else {
         return Ok(not_found_screen(context).await);
     };
 
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    context.question_screen(Tab::Customers, "page-place-code").show(html! {
+    let app = code
+        .app()
+        .map(|app| app.trim_start_matches("https://").trim_end_matches('/'));
+
+    context.sheet("page-place-code").show(html! {
         (back_link("/code", "page-place-code"))
-        div.top.unprinted {
-            h1 { (say("page-code-print-title")) }
-            (lead_line("page-code-print-how"))
-            (warning(&code))
-        }
-        article.letter {
-            h2 { (msg!("page-code-sheet-title", name = &status.name)) }
+        div.stack.unprinted { (render_problems(&code)) }
+        article.letter.sign {
+            h1 { (msg!("page-code-sheet-title", name = &status.name)) }
             (paragraph("page-code-sheet-what"))
-            @match code.app().map(|app| app.trim_start_matches("https://").trim_end_matches('/')) {
+            (render_picture(&code))
+            @match app {
                 Some(app) => (paragraph(msg!("page-code-sheet-get", app))),
                 None => (paragraph("page-code-sheet-ask")),
             }
-            (paragraph("page-code-sheet-how"))
-            (picture(&code))
-            (paragraph("page-code-sheet-yours"))
             p.code { (code.code) }
         }
+        p.hint.unprinted { (say("page-code-print-how")) }
     })
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
-    let Some(code) = one(&context, &id).await? else {
+    let Some(code) = load_code(&context, &id).await? else {
         return Ok(not_found_screen(context).await);
     };
-    context.question_screen(Tab::Customers, "page-code-withdraw-title").show(html! {
-        (back_link("/code", "page-place-code"))
-        (heading("page-code-withdraw-title", "page-code-withdraw-how"))
-        (request(&code))
-        (context.confirmation_form(path(&code).literal_segment("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
+
+    let decide = decision(
+        "page-code-withdraw-how",
+        secondary_button_to("/code", "page-not-now"),
+        main_button("label-withdraw"),
+    );
+    context.sheet("page-code-withdraw-title").show(html! {
+        (heading("page-code-withdraw-title", msg!("page-code-made", day = locale().day(&code.made))))
+        (card(render_request(&code)))
+        (context.form(code_path(&code).literal_segment("withdraw"), decide))
     })
 }
 
@@ -227,11 +257,10 @@ async fn withdraw(context: PageContext, id: String) -> PageResult {
 
 async fn ask_to_replace(context: PageContext) -> PageResult {
     for_a_company(&context, "/connect")?;
-    context.question_screen(Tab::Customers, "page-code-replace-title").show(html! {
-        (back_link("/code", "page-place-code"))
+    context.sheet("page-code-replace-title").show(html! {
         (heading("page-code-replace-title", "page-code-replace-why"))
-        (paragraph("page-code-replace-how"))
-        (context.confirmation_form("/code/replace", &[], "page-code-replace", "/code", "page-code-keep-all"))
+        (Card::untitled().padded(paragraph("page-code-replace-how")))
+        (context.confirmation_form("/code/replace", &[], "page-code-replace", "/code", "page-not-now"))
     })
 }
 
@@ -242,12 +271,9 @@ async fn replace(context: PageContext) -> PageResult {
         .try_call(ShowDomain::new().unchecked(true))
         .await
         .is_ok();
-    Ok(context.redirect_with_success(
-        "/code",
-        if has_domain {
-            "page-code-replaced-publish"
-        } else {
-            "page-code-replaced"
-        },
-    ))
+    let message = html! {
+        (say("page-code-replaced"))
+        @if has_domain { " " (say("page-code-replaced-publish")) }
+    };
+    Ok(context.redirect_with_success("/code", message))
 }

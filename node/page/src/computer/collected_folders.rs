@@ -1,132 +1,144 @@
-//! Section of the import screen that manages the collected folders.
-
-use std::path::{MAIN_SEPARATOR_STR, PathBuf, is_separator};
+//! The folders that Allod imports from by itself: their card, the choice of one, and their news.
 
 use allod_api::{
     AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile,
 };
-use allod_client::{ClientError, JsonRequest};
-use allod_platform::{file::canonical, shell::resolve_typed_path};
-use maud::{Markup, html};
+use allod_client::ClientError;
+use itertools::Itertools;
+use maud::{Markup, Render, html};
 
+use super::folder_choice::{FolderChoice, chosen_folder, file_name};
 use crate::framework::{
-    Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, bdi,
+    FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, bdi,
     parts::*, redirect,
 };
 
-/// A browser cannot tell a page the path of a folder, so the usual ones are offered where they
-/// exist.
-const USUAL: [(&str, &str); 9] = [
-    ("Downloads", "page-collect-downloads"),
-    ("Téléchargements", "page-collect-downloads"),
-    (".thunderbird", "page-collect-mail"),
-    ("snap/thunderbird/common/.thunderbird", "page-collect-mail"),
+const ADD_PATH: &str = "/collect";
+const REMOVE_PATH: &str = "/collect/remove";
+const RETRY_PATH: &str = "/collect/retry";
+const CARD_PATH: &str = "/import#folders";
+
+/// The folders that are offered first where they exist, each with the id of its name.
+const USUAL_PLACES: [(&str, &str); 9] = [
+    ("Downloads", "label-downloads"),
+    ("Téléchargements", "label-downloads"),
+    (".thunderbird", "folders-mail"),
+    ("snap/thunderbird/common/.thunderbird", "folders-mail"),
     (
         ".var/app/org.mozilla.Thunderbird/.thunderbird",
-        "page-collect-mail",
+        "folders-mail",
     ),
-    ("AppData/Roaming/Thunderbird/Profiles", "page-collect-mail"),
-    ("Library/Thunderbird/Profiles", "page-collect-mail"),
-    (".local/share/evolution/mail", "page-collect-mail"),
-    ("Maildir", "page-collect-mail"),
+    ("AppData/Roaming/Thunderbird/Profiles", "folders-mail"),
+    ("Library/Thunderbird/Profiles", "folders-mail"),
+    (".local/share/evolution/mail", "folders-mail"),
+    ("Maildir", "folders-mail"),
 ];
 
 pub fn routes() -> Routes {
     Routes::new()
-        .post("/collect", add)
-        .post("/collect/remove", remove)
-        .post("/collect/retry", retry)
+        .get_post(ADD_PATH, show_folders, add)
+        .post(REMOVE_PATH, remove)
+        .post(RETRY_PATH, retry)
 }
 
-fn last_part(path: &str) -> &str {
-    path.rsplit(is_separator).next().unwrap_or_default()
-}
-
-fn why(waiting: &CollectWaitingJson) -> Markup {
-    let mut file = last_part(&waiting.file).to_owned();
-    if let Some(inside) = &waiting.inside
-        && waiting.why.is_given_up()
-    {
-        file += &format!(" ({inside})");
+/// Renders their card on the import screen. An employee can't use it, and gets none.
+pub async fn render_card(context: &PageContext) -> Result<Markup, PageError> {
+    if context.employee.is_some() {
+        return Ok(Markup::default());
     }
+
+    let folders = context.list_first_page(ListFolders::new()).await?;
+    let card = Card::new("page-collect-title").id("folders");
+    if folders.is_empty() {
+        let add = secondary_button_to(ADD_PATH, "page-collect-add");
+        return Ok(card
+            .part(empty_state(Icon::Folder, "page-collect-empty", add))
+            .render());
+    }
+
+    let list = rows(folders.iter().map(|folder| {
+        html! {
+            (render_folder(context, folder))
+            @for waiting in &folder.waiting { (render_waiting_file(context, waiting)) }
+        }
+    }));
+    Ok(card.link(ADD_PATH, "page-collect-add").part(list).render())
+}
+
+fn render_folder(context: &PageContext, folder: &CollectedJson) -> Row {
+    let name = || bdi(file_name(&folder.folder));
+    let day = locale().day(&folder.last);
+    let stop =
+        html! { (hidden_field("folder", &folder.folder)) (main_button("label-stop-reading")) };
+
+    let mut row = Row::new(name())
+        .badge(icon_badge(Tone::Plain, Icon::Folder))
+        .line(bdi(&folder.folder))
+        .line(msg!("page-collect-brought", count = folder.records, day));
+    if !folder.readable {
+        row = row.tag(Tone::Bad, "page-collect-unreadable");
+    }
+    row.menu(Menu::new(name()).item(context.post_form(REMOVE_PATH, stop)))
+}
+
+fn render_waiting_file(context: &PageContext, waiting: &CollectWaitingJson) -> Row {
+    let row = Row::plain(waiting_reason(waiting));
+    if !waiting.why.is_given_up() {
+        return row.line("page-collect-by-hand");
+    }
+
+    let button = row_button("page-try-again", bdi(file_name(&waiting.file)));
+    let form = html! { (hidden_field("file", &waiting.file)) (button) };
+    row.line("page-collect-given-up")
+        .action(context.post_form(RETRY_PATH, form))
+}
+
+/// Says why a file was not imported.
+fn waiting_reason(waiting: &CollectWaitingJson) -> Markup {
+    let name = file_name(&waiting.file);
+    let file = match &waiting.inside {
+        Some(inside) if waiting.why.is_given_up() => format!("{name} ({inside})"),
+        _ => name.to_owned(),
+    };
     say(msg!(waiting.why.message_id(), file))
 }
 
-pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
-    let folders = context.list_first_page(ListFolders::new()).await?;
-    let is_new = |path: PathBuf| {
-        folders
-            .iter()
-            .all(|known| Some(known.folder.as_str()) != path.to_str())
-    };
-    let offered = USUAL
-        .iter()
-        .filter(|(path, _)| canonical(&resolve_typed_path(path)).is_ok_and(is_new));
+async fn show_folders(context: PageContext) -> PageResult {
+    // This fails while Allod is locked, so that no folder is listed then.
+    context.call(ListFolders::new()).await?;
 
-    Ok(html! {
-        section.part #folders {
-            (subheading("page-collect-title"))
-            (paragraph("page-collect-lead"))
-            @if !folders.is_empty() { (ledger(&folders, |folder| row(context, folder))) }
-            @let is_for_mail = context.query.value("for") == "mail";
-            details open[is_for_mail] {
-                summary.button.second { (say("page-collect-add")) }
-                div.opened {
-                    @if is_for_mail { (paragraph("page-mailbox-thunderbird-folder")) }
-                    @for (path, id) in offered {
-                        (context.actions_form("/collect", html! {
-                            (value_button("folder", path, *id))
-                            span.soft.small { (format!("~/{path}").replace('/', MAIN_SEPARATOR_STR)) }
-                        }))
-                    }
-                    (context.part_form("/collect", html! {
-                        (Field::text("folder", "page-collect-which", ""))
-                        (submit("page-collect-do"))
-                    }))
-                }
-            }
-        }
-    })
-}
-
-fn row(context: &PageContext, folder: &CollectedJson) -> Markup {
-    let path = &folder.folder;
-    html! {
-        div.row {
-            span.yours { (bdi(path)) }
-            (context.remove_button("/collect/remove", "folder", path, "page-collect-stop"))
-        }
-        @if !folder.readable { (warning_line(msg!("collect-unreadable", folder = path))) }
-        (muted_paragraph(msg!("page-collect-brought", count = folder.records, day = locale().day(&folder.last))))
-        @for waiting in &folder.waiting {
-            @let advice = if waiting.why.is_given_up() { "page-collect-given-up" } else { "page-collect-by-hand" };
-            p { b { (why(waiting)) } " " (say(advice)) }
-            @if waiting.why.is_given_up() {
-                @let retry = with_screen_reader_text("page-collect-retry", last_part(&waiting.file));
-                (context.actions_form("/collect/retry", value_button("file", &waiting.file, retry)))
-            }
-        }
+    let mut header = PageHeader::new("page-collect-which");
+    if context.query.value("for") == "mail" {
+        header = header.line("page-mailbox-thunderbird-folder");
     }
+    let choice = FolderChoice {
+        path: ADD_PATH,
+        places: &USUAL_PLACES,
+        line: say("page-collect-lead"),
+        button: "page-collect-do",
+        leave: secondary_button_to(CARD_PATH, "page-not-now"),
+    };
+    context
+        .sheet("page-collect-add")
+        .show(html! { (header) (choice.render(&context).await) })
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    change(
-        &context,
-        &sent,
-        |folder| AddFolder { folder },
-        "collect-added",
-    )
-    .await
+    let Some(folder) = chosen_folder(&sent) else {
+        return Ok(redirect(ADD_PATH));
+    };
+    context
+        .call_or_redirect(AddFolder::new(folder), ADD_PATH)
+        .await?;
+    Ok(context.redirect_with_success("/import", msg!("collect-added", folder)))
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    change(
-        &context,
-        &sent,
-        |folder| RemoveFolder { folder },
-        "collect-removed",
-    )
-    .await
+    let folder = sent.untrimmed("folder");
+    context
+        .call_or_redirect(RemoveFolder::new(folder), "/import")
+        .await?;
+    Ok(context.redirect_with_success("/import", msg!("collect-removed", folder)))
 }
 
 async fn retry(context: PageContext, sent: FormData) -> PageResult {
@@ -134,32 +146,23 @@ async fn retry(context: PageContext, sent: FormData) -> PageResult {
     context
         .call_or_redirect(RetryFile::new(file), "/import")
         .await?;
-    Ok(context.redirect_with_message("/import", msg!("collect-retried", file = last_part(file))))
-}
-
-async fn change<R: JsonRequest>(
-    context: &PageContext,
-    sent: &FormData,
-    request: fn(String) -> R,
-    done: &str,
-) -> PageResult {
-    let Some(typed) = sent.non_empty("folder") else {
-        return Ok(redirect("/import"));
-    };
-    let folder = resolve_typed_path(typed).display().to_string();
-    context
-        .call_or_redirect(request(folder.clone()), "/import")
-        .await?;
-    Ok(context.redirect_with_success("/import", msg!(done, folder)))
+    Ok(context.redirect_with_message("/import", msg!("collect-retried", file = file_name(file))))
 }
 
 /// Returns a news item for the files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let folders = reader.list_first_page(ListFolders::new()).await?;
-    let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
-    let title = msg!("page-collect-waits", count = waiting.len());
-    let files = Vec::from_iter(waiting.iter().map(|one| one.file.as_str())).join(" ");
-    let item =
-        |first| NewsItem::new(Rank::Waits, title, "/import#folders", why(first)).cause(files);
-    Ok(Vec::from_iter(waiting.first().copied().map(item)))
+    let waiting = folders
+        .iter()
+        .flat_map(|folder| &folder.waiting)
+        .collect_vec();
+    let Some(first) = waiting.first() else {
+        return Ok(Vec::new());
+    };
+
+    let name = msg!("page-collect-waits", count = waiting.len());
+    let item = NewsItem::new(Rank::Waits, name, CARD_PATH, waiting_reason(first))
+        .icon(Icon::Folder)
+        .cause(waiting.iter().map(|file| &file.file).join(" "));
+    Ok(vec![item])
 }

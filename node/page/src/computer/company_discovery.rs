@@ -4,8 +4,8 @@
 use std::cmp::Reverse;
 
 use allod_api::{
-    AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory,
-    ShowDirectoryLists, Text, UpdateDirectory, Url,
+    AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, ListedCompanyJson, NoteCompany,
+    RemoveCompany, SearchDirectory, ShowDirectoryLists, Text, UpdateDirectory, Url,
 };
 use allod_client::{
     ClientError,
@@ -15,15 +15,21 @@ use allod_core::country;
 use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
 use itertools::Itertools;
-use maud::{Render, html};
+use maud::{Markup, Render, html};
 
 use super::importing::LastUpload;
 use crate::{
-    computer::{companies, search::hits, tabs::back_to_companies},
+    computer::{
+        companies::{
+            self, describe_sources,
+            list::{company_table, nobody_found_card},
+        },
+        tabs::back_to_companies,
+    },
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, company_path,
-        get, load_own_details, locked, own_detail, parts::*, redirect, set_own_detail_request,
-        warning_span,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, TextArea, bdi,
+        company_path, get, labelled_control, load_own_details, locked, own_detail, parts::*,
+        redirect, set_own_detail_request, warning_span,
     },
     server::Upload,
 };
@@ -35,39 +41,43 @@ pub fn routes() -> Routes {
     Routes::new()
         .route(
             "/companies/find",
-            get(find).post(read_mail).layer(DefaultBodyLimit::disable()),
+            get(find_sheet)
+                .post(read_mail)
+                .layer(DefaultBodyLimit::disable()),
         )
-        .get_post("/companies/found", found, keep)
-        .get_post("/companies/search", search, update)
-        .get_post("/companies/add", ask_to_add, add)
+        .get_post("/companies/found", found_screen, keep_ticked)
+        .get_post("/companies/search", directory_screen, download_directory)
+        .get_post("/companies/add", add_sheet, add)
 }
 
-async fn find(context: PageContext) -> PageResult {
+async fn find_sheet(context: PageContext) -> PageResult {
     let kinds = context.list_first_page(ListKinds::new()).await?;
     let payments = kinds
         .iter()
         .find(|kind| kind.kind == "transaction")
         .map_or(0, |kind| kind.records);
-    context.question_screen(Tab::Companies, "page-find-title").show(html! {
+
+    let statements = Row::new("label-payments");
+    let statements = if payments > 0 {
+        statements.line(msg!("page-find-payments", count = payments))
+    } else {
+        statements.action(row_link(
+            "/import/how/bank",
+            "label-import",
+            say("label-payments"),
+        ))
+    };
+    let file = html! { input type="file" #file name="file" multiple aria-describedby="only"; };
+    let mail = html! {
+        (labelled_control("file", &say("page-find-mail"), file))
+        p.hint #only { (say("page-find-only")) " " (link_to("/import/how/mail", "page-find-how")) }
+    };
+
+    context.sheet("page-find-title").show(html! {
         (back_to_companies())
+        (headline("page-find-title"))
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/companies/find")) {
-            div.part {
-                (heading("page-find-title", "page-find-lead"))
-                div.field {
-                    label for="file" { (say("page-find-mail")) }
-                    input type="file" id="file" name="file" multiple aria-describedby="only";
-                    p.hint #only {
-                        (say("page-find-only")) " " (link_to("/import/how/mail", "page-find-how"))
-                    }
-                }
-                p {
-                    @if payments > 0 {
-                        (msg!("page-find-payments", count = payments))
-                    } @else {
-                        (link_to("/import/how/bank", "page-find-no-payments"))
-                    }
-                }
-            }
+            (Card::untitled().padded(mail).part(rows([statements])))
             (submit_or("page-find-do", "/companies/search", "page-find-by-name"))
         }
     })
@@ -77,7 +87,7 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
     let Upload {
         files,
         mail,
-        aborted: stopped,
+        aborted,
         ..
     } = Upload::read(form).await;
     if let Some((name, survey)) = mail {
@@ -92,13 +102,13 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
         .map_err(|error| context.error_screen(&error))?;
         context.set_flash(msg!("companies-mail-read", count = survey.mails));
         *locked(&context.page.screen_state::<LastUpload>().people) = survey.people;
-    } else if !files.is_empty() && stopped.is_empty() {
+    } else if !files.is_empty() && aborted.is_empty() {
         return Ok(
             context.redirect_with_message("/companies/find", failure_text("page-find-no-mail"))
         );
     }
 
-    if let Some((name, why)) = stopped.first() {
+    if let Some((name, why)) = aborted.first() {
         return Ok(context.redirect_with_message(
             "/companies/find",
             warning_span(locale().stopped_text(name, *why)),
@@ -107,74 +117,74 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
     Ok(redirect("/companies/found"))
 }
 
-async fn found(context: PageContext) -> PageResult {
+async fn found_screen(context: PageContext) -> PageResult {
     let known = companies::without_allod(&context)
         .await?
         .into_iter()
-        .filter(|one| !one.shop);
-    let (paid, mut writing): (Vec<_>, Vec<_>) = known.partition(|one| one.bank.is_some());
-    writing.retain(|one| !one.mail.is_empty());
-    let count = paid.len() + writing.len();
+        .filter(|company| !company.shop);
+    let (paid, mut senders): (Vec<_>, Vec<_>) = known.partition(|company| company.bank.is_some());
+    senders.retain(|company| !company.mail.is_empty());
+    let count = paid.len() + senders.len();
 
     // A company with a note of the user is certain, and unticking it would remove the note.
-    writing.retain(|one| one.known_by == [KnownBy::Mail]);
-    writing.sort_by_cached_key(|one| Reverse(one.mail_count()));
-    let shown = context.current_page(&writing);
-    let people = locked(&context.page.screen_state::<LastUpload>().people).clone();
-    let title = say_text(msg!("page-found-companies", count));
+    senders.retain(|company| company.known_by == [KnownBy::Mail]);
+    senders.sort_by_cached_key(|company| Reverse(company.mail_count()));
+
+    let paid_card = Card::with_count("page-found-paid", paid.len())
+        .link("/companies", "page-see-all")
+        .part(company_table(&paid[..paid.len().min(PAID_SHOWN)], &[]));
+    let title = msg!("page-found-companies", count);
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
-        div.top {
-            h1 { (title) }
-            @if count > 0 {
-                (lead_line("page-found-companies-lead"))
-            } @else {
-                (link_line("/companies/find", "page-register-find"))
-            }
-        }
-        @if !paid.is_empty() && context.page_offset() == 0 {
-            section.part {
-                (subheading("page-found-paid"))
-                (companies::company_list(&paid[..paid.len().min(PAID_SHOWN)], &[]))
-                @if paid.len() > PAID_SHOWN {
-                    (link_line("/companies", msg!("page-all-companies", count)))
-                }
-            }
-        }
-        @if !shown.is_empty() {
-            (context.form("/companies/found", html! {
-                fieldset.part {
-                    (legend("page-found-writing"))
-                    (paragraph("page-found-untick"))
-                    div.choices {
-                        @for (place, one) in shown.iter().enumerate() {
-                            (Choice::checkbox("kept", &format!("c{place}"), &one.who.handle)
-                                .checked(true)
-                                .label_with_title(bdi(&one.who.company), companies::summary(one)))
-                        }
-                    }
-                }
-                @for one in shown { (hidden_field("shown", &one.who.handle)) }
-                @if context.page_offset() + shown.len() < writing.len() {
-                    (hidden_field("skipped", context.page_offset()))
-                }
-                div.actions {
-                    (main_button("page-found-keep"))
-                    (value_button("none", "true", "page-found-keep-none"))
-                }
-            }))
-        }
-        (context.pager(writing.len()))
-        @if !people.is_empty() {
-            (collapsible(msg!("page-found-people", count = people.len()), html! {
-                p { span.yours { (join_short_names(&people)) } ". " (say("page-found-people-why")) }
-                (link_line("/companies/add", "page-found-people-add"))
-            }))
-        }
+        (headline(title.clone()))
+        @if count == 0 { (nobody_found_card()) }
+        @if context.page_offset() == 0 { (paid_card) }
+        (senders_form(&context, &senders))
+        (context.pager(senders.len()))
+        (people_card(&context))
     })
 }
 
-async fn keep(context: PageContext, sent: FormData) -> PageResult {
+/// Renders a page of the companies that are only known from their mail, each with a box to untick.
+fn senders_form(context: &PageContext, senders: &[CompanyJson]) -> Markup {
+    let shown = context.current_page(senders);
+    if shown.is_empty() {
+        return Markup::default();
+    }
+
+    let choices = html! {
+        @for (index, company) in shown.iter().enumerate() {
+            (Choice::checkbox("kept", &format!("c{index}"), &company.who.handle)
+                .checked(true)
+                .label_with_title(bdi(&company.who.company), describe_sources(company)))
+        }
+    };
+    let footer = html! {
+        (footnote("page-found-untick"))
+        div.actions { (main_button("page-found-keep")) (value_button("none", "true", "page-found-keep-none")) }
+    };
+    context.form("/companies/found", html! {
+        (Card::with_count("page-found-writing", senders.len()).part(choices).footer(footer))
+        @for company in shown { (hidden_field("shown", &company.who.handle)) }
+        @if context.page_offset() + shown.len() < senders.len() { (hidden_field("skipped", context.page_offset())) }
+    })
+}
+
+/// Renders the senders of the last upload that were left out, since they look like people.
+fn people_card(context: &PageContext) -> Markup {
+    let people = locked(&context.page.screen_state::<LastUpload>().people).clone();
+    if people.is_empty() {
+        return Markup::default();
+    }
+
+    let content = html! { p { (join_short_names(&people)) } (link_line("/companies/add", "page-register-add-do")) };
+    card(fold(
+        msg!("page-found-people", count = people.len()),
+        content,
+    ))
+}
+
+async fn keep_ticked(context: PageContext, sent: FormData) -> PageResult {
     let kept = if sent.has("none") {
         Vec::new()
     } else {
@@ -188,7 +198,7 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
         context.call(RemoveCompany::new(name)).await?;
     }
 
-    context.set_flash(success_text(msg!("page-found-kept", count = kept.len())));
+    context.set_flash(success_text("page-saved"));
     let Ok(skipped) = sent.value("skipped").parse::<u32>() else {
         return Ok(redirect("/companies"));
     };
@@ -207,84 +217,105 @@ fn with_search(context: &PageContext, path: &str) -> Url {
         .with_param("name", context.query.untrimmed("name"))
 }
 
-async fn search(context: PageContext, wanted: FormData) -> PageResult {
-    let words = wanted.untrimmed("q");
-    let name = wanted.untrimmed("name");
-    let list = context.call(SearchDirectory::new().q(words)).await?;
-    let listed = list.companies;
-    let title = match listed == 0 || words.trim().is_empty() {
-        true => say_text("page-directory-search"),
-        false => say_text(msg!("page-companies-found", count = list.found, words)),
-    };
-    let day = locale().day(&list.date);
-    let lists = context.call(ShowDirectoryLists::new()).await?;
-    let card = load_own_details(&context).await?;
-    let country = own_detail(&card, "country");
-    let may_be_french = country.is_empty() || country::find_code(country) == Some("fr");
+async fn directory_screen(context: PageContext, query: FormData) -> PageResult {
+    let search = query.untrimmed("q");
+    let directory = context.call(SearchDirectory::new().q(search)).await?;
+    let numbered = (context.page_offset()..).zip(context.current_page(&directory.items));
+    let mut results = rows(numbered.map(|(index, entry)| directory_row(&context, index, entry)));
+    if results.0.is_empty() && !search.trim().is_empty() {
+        results = empty_state(Icon::Search, "page-companies-no-match", Markup::default());
+    }
 
-    context.screen(Tab::Companies, &title).show(html! {
-        (back_to_companies())
-        (headline(title.render()))
-        @if lists.lost.contains(&true) { p.note { (say("page-directory-lost-why")) } }
-        @if listed > 0 {
-            form.search role="search" {
-                input type="search" name="q" value=(words) aria-label=(say_text("page-companies-search"));
-                (main_button("page-search"))
-                (hidden_field("name", name))
-            }
-        }
-        @if !list.items.is_empty() {
-            ul.ledger {
-                @for (place, one) in (context.page_offset()..).zip(context.current_page(&list.items)) {
-                    @let known = one.known_as.as_deref();
-                    @let pick = with_search(&context, "/companies/add").with_param("pick", &place.to_string());
-                    @let href = match known {
-                        Some(known) if name.is_empty() => company_path(known),
-                        _ => pick.as_str().to_owned(),
-                    };
-                    li {
-                        div.row {
-                            a href=(href) {
-                                bdi { (hits(&one.company, words)) }
-                            }
-                            p.end.until {
-                                (say(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" }))
-                            }
-                        }
-                        @let ways = [&one.domain, &one.email, &one.address].into_iter().flatten().join(" · ");
-                        p.small.soft { (bdi(&ways.replace('\n', ", "))) }
-                    }
+    let mut downloads = load_downloads_card(&context).await?;
+    if directory.companies > 0 {
+        let day = locale().day(&directory.date);
+        downloads = downloads.footer(footnote(msg!(
+            "companies-updated",
+            count = directory.companies,
+            day
+        )));
+    }
+
+    let by_hand = secondary_button_to(
+        with_search(&context, "/companies/add"),
+        "page-directory-by-hand",
+    );
+    context
+        .screen(Tab::Companies, "page-directory-title")
+        .show(html! {
+            (back_to_companies())
+            (PageHeader::new("page-directory-title").action(by_hand))
+            @if directory.companies > 0 {
+                form.inline {
+                    (Field::text("q", "page-register-add-name", search))
+                    (main_button("page-search"))
+                    (hidden_field("name", query.untrimmed("name")))
                 }
+                (card(results))
+                (context.pager(directory.items.len()))
             }
-        }
-        (context.pager(list.items.len()))
-        (context.part_form(with_search(&context, "/companies/search"), html! {
-            @if listed > 0 {
-                (muted_paragraph(msg!("companies-updated", count = listed, day)))
-            }
-            @if country.is_empty() {
-                (Field::country(with_hint("page-register-country", "page-directory-country")))
-            }
-            @let [has_general, has_french] = [0, 1].map(|list| lists.here.get(list) == Some(&true));
-            @if !has_general { (paragraph("page-directory-none")) }
-            div.actions {
-                button.second[has_general] {
-                    (say(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
-                }
-            }
-            @if may_be_french || lists.lost.get(1) == Some(&true) {
-                @if !has_french { (paragraph("page-directory-cnil")) }
-                div.actions {
-                    @let id = if has_french { "page-directory-cnil-newest" } else { "page-directory-cnil-fetch" };
-                    (value_button("from", CNIL, id))
-                }
-            }
-        }))
-        (link_line(with_search(&context, "/companies/add"), "page-directory-by-hand"))
-    })
+            (context.form(with_search(&context, "/companies/search"), downloads.render()))
+        })
 }
 
-async fn update(context: PageContext, sent: FormData) -> PageResult {
+/// Renders an entry of the public list, which leads to the form that adds it or fills in an address.
+fn directory_row(context: &PageContext, index: usize, entry: &ListedCompanyJson) -> Row {
+    let link = match &entry.known_as {
+        Some(known) if context.query.untrimmed("name").is_empty() => company_path(known),
+        _ => with_search(context, "/companies/add")
+            .with_param("pick", &index.to_string())
+            .as_str()
+            .to_owned(),
+    };
+    let ways = [&entry.domain, &entry.email, &entry.address]
+        .into_iter()
+        .flatten()
+        .join(" · ");
+
+    let row = Row::new(name_link(link, &entry.company)).line(bdi(&ways.replace('\n', ", ")));
+    if entry.known_as.is_some() {
+        row.tag(Tone::Good, "page-directory-known")
+    } else {
+        row
+    }
+}
+
+/// Loads the card of a form that downloads the public lists.
+async fn load_downloads_card(context: &PageContext) -> Result<Card, PageError> {
+    let lists = context.call(ShowDirectoryLists::new()).await?;
+    let own_details = load_own_details(context).await?;
+    let country = own_detail(&own_details, "country");
+    let may_be_french = country.is_empty() || country::find_code(country) == Some("fr");
+
+    let source_row = |index: usize, from: &str, name: &str, line: &'static str| {
+        let is_here = lists.here.get(index) == Some(&true);
+        let action = if is_here {
+            "page-directory-newest"
+        } else {
+            "label-download"
+        };
+        let button = html! { button.quiet name="from" value=(from) { (with_screen_reader_text(action, name)) } };
+        Row::new(name.render()).line(line).action(button)
+    };
+    let mut sources = vec![source_row(
+        0,
+        "",
+        "datenanfragen.de",
+        "page-directory-general",
+    )];
+    if may_be_french || lists.lost.get(1) == Some(&true) {
+        sources.push(source_row(1, CNIL, "CNIL", "page-directory-cnil"));
+    }
+
+    let country_field =
+        Field::country(with_hint("page-register-country", "page-directory-country"));
+    Ok(Card::new("insights-sources")
+        .hint("page-directory-whole")
+        .padded(html! { @if country.is_empty() { (country_field) } })
+        .part(rows(sources)))
+}
+
+async fn download_directory(context: PageContext, sent: FormData) -> PageResult {
     if let Some(country) = sent.non_empty("country") {
         context
             .call(set_own_detail_request("country", country))
@@ -298,10 +329,10 @@ async fn update(context: PageContext, sent: FormData) -> PageResult {
     Ok(redirect(back))
 }
 
-async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
-    let words = wanted.untrimmed("q");
-    let name = wanted.untrimmed("name");
-    let (company, [email, address, web]) = match wanted.value("pick").parse() {
+async fn add_sheet(context: PageContext, query: FormData) -> PageResult {
+    let words = query.untrimmed("q");
+    let name = query.untrimmed("name");
+    let (company, [email, address, web]) = match query.value("pick").parse() {
         Ok(place) => {
             let picked = context
                 .call(SearchDirectory::new().q(words))
@@ -310,7 +341,7 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
                 .into_iter()
                 .nth(place);
             picked
-                .map(|one| (one.company, [one.email, one.address, one.web]))
+                .map(|entry| (entry.company, [entry.email, entry.address, entry.web]))
                 .unwrap_or_default()
         }
         _ if name.is_empty() => (words.to_owned(), Default::default()),
@@ -335,50 +366,48 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
     add_form(&context, &filled, "")
 }
 
-/// The form for a new company, or for the address of the one in `known`.
-fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> PageResult {
+/// Shows the form for a new company, or for the address of the one in `known`.
+fn add_form(context: &PageContext, sent: &FormData, wrong_field: &str) -> PageResult {
     let known = sent.value("known");
-    let field = |name, id, kind| {
-        Field {
-            input_type: kind,
-            ..Field::text(name, id, sent.value(name))
-        }
-        .render_invalid_if(name == wrong)
+    let shown_name = sent.value_or("name", known);
+    let (title, back) = if known.is_empty() {
+        (say_text("page-register-add-do"), "/companies".to_owned())
+    } else {
+        (
+            say_text(msg!("page-register-where-title", name = shown_name)),
+            company_path(known),
+        )
     };
-    let shown = sent.value_or("name", known);
 
-    let (title, up) = match known {
-        "" => (say_text("page-register-add-title"), "/companies".to_owned()),
-        name => (
-            say_text(msg!("page-register-write", name = shown)),
-            company_path(name),
-        ),
+    let field = |name, label, input_type| {
+        Field {
+            input_type,
+            ..Field::text(name, label, sent.value(name))
+        }
+        .render_invalid_if(name == wrong_field)
     };
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(&up, if known.is_empty() { say("page-place-companies") } else { bdi(shown) }))
-        (context.form("/companies/add", html! {
-            div.part {
-                (headline(title.render()))
-                @if known.is_empty() {
-                    (field("name", "page-register-add-name", "text"))
-                    @let label = with_hint("page-register-add-has", "page-register-add-has-how");
-                    (TextArea::new("has", label, sent.value("has")))
-                }
-            }
-            fieldset.part {
-                (legend("page-register-where"))
-                (paragraph("page-register-where-how"))
-                (field("email", "companies-thing-email", "email"))
-                div.field {
-                    label for="address" { (say("companies-thing-address")) }
-                    textarea #address name="address" autocomplete="off" { (sent.value("address")) }
-                }
-                (field("web", "page-register-add-web", "text"))
-            }
-            (submit_or(if known.is_empty() { "page-register-add-do" } else { "page-save" }, &up, "page-not-now"))
-            (hidden_field("known", known))
-            @if !known.is_empty() { (hidden_field("name", shown)) }
-        }))
+    let has_label = with_hint("page-register-add-has", "page-register-add-has-how");
+    let fields = html! {
+        (hidden_field("known", known))
+        @if known.is_empty() {
+            (field("name", "page-register-add-name", "text"))
+            (TextArea::new("has", has_label, sent.value("has")))
+            h2 { (say("page-register-where")) }
+        } @else {
+            (hidden_field("name", shown_name))
+        }
+        div.fields {
+            (field("email", "companies-thing-email", "email"))
+            (TextArea::new("address", "companies-thing-address", sent.value("address")))
+            (field("web", "page-register-add-web", "text"))
+        }
+        (footnote("page-register-where-how"))
+        (submit_or("page-save", back, "page-not-now"))
+    };
+
+    context.sheet(&title).show(html! {
+        (headline(title.render()))
+        (context.form("/companies/add", fields))
     })
 }
 

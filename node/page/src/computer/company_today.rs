@@ -1,145 +1,175 @@
 //! A company's Today, which shows what waits for it and what its customers did.
 
-use allod_api::{ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
-use allod_client::JsonRequest;
-use maud::html;
+use allod_api::{CustomerNewsJson, ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
+use allod_client::{ClientError, JsonRequest};
+use maud::{Markup, Render, html};
 
 use crate::{
     asks::ask_items,
     computer::{
-        checks, collected_folders, customers::news, daily_backups, limits, restore_review, selling,
+        checks, collected_folders, customers::news, daily_backups, limits, reachability,
+        restore_review, selling,
     },
     framework::{
-        NewsContext, PageContext, PageError, PageResult, Tab, agenda::Agenda, bdi, parts::*,
-        shards::rewrite_links_for_shard,
+        NewsContext, NewsItem, PageContext, PageError, PageResult, Tab, agenda::Agenda, bdi,
+        parts::*,
     },
     peers,
-    screens::today::way,
+    screens::today::{first_steps_card, way},
+    threads,
 };
 
-const DEEDS_SHOWN: usize = 10;
+const DEEDS_SHOWN: usize = 6;
 
 pub async fn today(context: &PageContext) -> PageResult {
     let reader = NewsContext::for_screen(context);
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let known = context.call(ShowCustomerNews::new().so_far(true)).await?;
-    let waiting = futures::try_join!(
-        news::items(&reader, &known),
-        collected_folders::news(&reader),
-        daily_backups::news(&reader),
-        limits::news(&reader),
-        restore_review::news(&reader),
+    let customers = context.call(ShowCustomerNews::new().so_far(true)).await?;
+    let (mut items, (selling_items, selling_card)) = futures::try_join!(
+        load_news(&reader, &customers),
         selling::news::today(&reader)
-    );
+    )
+    .map_err(|error| context.error_screen(&error))?;
+    let (check_items, backup_notice) = checks::on_today(context).await?;
 
-    let (mut items, of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
-        waiting.map_err(|error| context.error_screen(&error))?;
-    let (of_checks, no_backup) = checks::on_today(context).await?;
-    items.extend(of_checks);
-    let mut asks = Vec::new();
-    let mut doubted = Vec::new();
-    for id in &known.asks {
-        asks.push(from_its_shard(context, id, ShowAsk::new(id)).await?.1.ask);
-    }
-
-    for id in &known.doubted {
-        doubted.push(from_its_shard(context, id, ShowPeer::new(id)).await?);
-    }
-
-    doubted.retain(|(_, peer)| !peer.doubts.is_empty());
-    items.extend(
-        [
-            of_folders,
-            of_review,
-            of_limits,
-            of_backups,
-            ask_items(&asks),
-        ]
-        .into_iter()
-        .flatten()
-        .chain(wishes),
-    );
-
-    items.extend(
-        crate::threads::news(&reader)
-            .await
-            .map_err(|error| context.error_screen(&error))?,
-    );
+    items.extend(check_items);
+    items.extend(load_asks_and_doubts(context, &customers).await?);
+    items.extend(selling_items);
     let agenda = Agenda::build(&reader, items).await;
-    let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
-    let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
-    let is_new =
-        is_new && agenda.is_empty() && context.have_all_shards_answered() && !known.partial;
 
+    let is_complete = context.have_all_shards_answered() && !customers.partial;
+    let has_no_customer =
+        customers.connected == 0 && customers.requests == 0 && customers.deeds.is_empty();
+    let is_new = is_complete && has_no_customer && agenda.is_empty() && selling_card.is_none();
+    let main = if is_new {
+        render_first_steps(context)
+    } else {
+        let to_do = agenda
+            .card(context, is_complete)
+            .footer(render_unlisted(&customers));
+        html! { (to_do) (render_activity(&customers)) }
+    };
+    let (reach_notice, last_reached) = reachability::on_today(context, &status);
+    let notices = [reach_notice, backup_notice].into_iter().flatten();
+    let notice = Notice::render_joined(notices);
+    let aside = html! {
+        // While Allod is still reading, the screen's one notice says that.
+        @if !customers.partial { (notice) }
+        (last_reached)
+        @if let Some(card) = selling_card { (card) }
+    };
+
+    let header = PageHeader::new("page-place-today")
+        .line(bdi(&status.name))
+        .action(secondary_button_to(
+            "/code",
+            html! { (Icon::Scan) (say("page-place-code")) },
+        ));
     context.screen(Tab::Today, "page-place-today").show(html! {
-        div.top {
-            @if is_new {
-                p.soft { (locale().today()) }
-                h1 { (msg!("customers-welcome", name = &status.name)) }
-                (lead_line("customers-welcome-lead"))
-            } @else {
-                p.soft { (bdi(&status.name)) " · " (locale().today()) }
-                @if known.partial {
-                    (news::still_reading(context, "starting-today"))
-                } @else {
-                    h1 { (context.count_title(count, msg!("customers-today", count))) }
-                }
-            }
+        (header)
+        @if customers.partial {
+            (news::still_reading(context, "starting-today"))
+        } @else if !is_new {
+            (render_figures(&customers))
         }
-        (super::reachability::on_today(context, &status))
-        (no_backup)
-        @if is_new {
-            ul.ledger {
-                (way("/code", "customers-way-code", "customers-way-code-how"))
-                @if context.is_owner() { (way("/import", "customers-way-list", "customers-way-list-how")) }
-            }
-        } @else {
-            div.sides {
-                div.stack {
-                    @for (shard, peer) in &doubted { (rewrite_links_for_shard(*shard, &peers::notes(context, peer))) }
-                    (agenda.render(context))
-                    @if known.requests > known.due.len() && !known.partial {
-                        (link_line("/requests", msg!("customers-requests-all", count = known.requests)))
-                    }
-                    @if let Some(selling) = &selling { (selling) }
-                    section.part {
-                        (subheading("customers-deeds"))
-                        @if known.deeds.is_empty() { (paragraph("page-happened-nothing")) }
-                        (news::deeds(&known.deeds[..known.deeds.len().min(DEEDS_SHOWN)]))
-                        @if known.deeds.len() > DEEDS_SHOWN {
-                            (link_line("/activity", "customers-deeds-more"))
-                        }
-                    }
-                }
-                aside.part aria-labelledby="now" {
-                    h2 #now { (say("page-place-customers")) }
-                    @if !known.partial {
-                        p { (msg!("customers-counts", count = known.connected, lending = known.lending)) }
-                    }
-                    (link_line("/customers", "customers-see"))
-                    (link_line("/code", "page-place-code"))
-                }
-            }
-        }
+        (sides(main, aside))
     })
 }
 
+async fn load_news(
+    reader: &NewsContext,
+    customers: &CustomerNewsJson,
+) -> Result<Vec<NewsItem>, ClientError> {
+    let sources: [Vec<NewsItem>; 6] = futures::try_join!(
+        news::items(reader, customers),
+        collected_folders::news(reader),
+        restore_review::news(reader),
+        limits::news(reader),
+        daily_backups::news(reader),
+        threads::news(reader)
+    )?
+    .into();
+    Ok(sources.into_iter().flatten().collect())
+}
+
+/// Loads the items for the first few customers who ask for details, or whose identity is in doubt.
+async fn load_asks_and_doubts(
+    context: &PageContext,
+    customers: &CustomerNewsJson,
+) -> Result<Vec<NewsItem>, PageError> {
+    let mut asks = Vec::new();
+    for id in &customers.asks {
+        let (_, detail) = call_on_its_shard(context, id, ShowAsk::new(id)).await?;
+        asks.push(detail.ask);
+    }
+
+    let mut items = ask_items(&asks);
+    for id in &customers.doubted {
+        let (shard, peer) = call_on_its_shard(context, id, ShowPeer::new(id)).await?;
+        items.extend(peers::doubt_item(context, &peer, shard));
+    }
+    Ok(items)
+}
+
 /// Fetches what has this id, with its shard if that is another than this node's.
-async fn from_its_shard<R: JsonRequest>(
+async fn call_on_its_shard<R: JsonRequest>(
     context: &PageContext,
     id: &str,
     request: R,
 ) -> Result<(Option<u8>, R::Answer), PageError> {
     let shard = context.find_other_shard(id).await?;
     let client = context.client.with_fresh_scope();
-    shard
-        .into_iter()
-        .for_each(|shard| client.pin_to_shard(shard));
-    Ok((
-        shard,
-        client
-            .call(request)
-            .await
-            .map_err(|error| context.error_screen(&error))?,
-    ))
+    if let Some(shard) = shard {
+        client.pin_to_shard(shard);
+    }
+
+    let answer = client.call(request).await;
+    Ok((shard, answer.map_err(|error| context.error_screen(&error))?))
+}
+
+fn render_figures(customers: &CustomerNewsJson) -> Markup {
+    figures([
+        Figure::new(
+            link_to("/customers", "page-place-customers"),
+            customers.connected,
+        ),
+        Figure::new("customers-today-lending", customers.lending),
+        Figure::new(
+            link_to("/requests", "customers-today-requests"),
+            customers.requests,
+        ),
+    ])
+}
+
+/// Renders the footer of "To do", about the requests, asks and doubts that have no row.
+fn render_unlisted(customers: &CustomerNewsJson) -> Markup {
+    html! {
+        @if customers.requests > customers.due.len() && !customers.partial {
+            (link_to("/requests", msg!("customers-requests-all", count = customers.requests)))
+        }
+        @if customers.others > 0 { (footnote(msg!("customers-today-others", count = customers.others))) }
+    }
+}
+
+fn render_activity(customers: &CustomerNewsJson) -> Markup {
+    let shown = &customers.deeds[..customers.deeds.len().min(DEEDS_SHOWN)];
+    if shown.is_empty() {
+        return Markup::default();
+    }
+
+    Card::new("page-happened-short")
+        .id("activity")
+        .link("/activity", "page-see-all")
+        .part(news::deeds(shown))
+        .render()
+}
+
+fn render_first_steps(context: &PageContext) -> Markup {
+    let ways = html! {
+        (way("/code", "customers-way-code", "customers-way-code-how"))
+        @if context.is_owner() { (way("/import", "customers-way-list", "customers-way-list-how")) }
+    };
+    first_steps_card(ways)
+        .footer(footnote("customers-welcome-lead"))
+        .render()
 }

@@ -6,13 +6,13 @@ use allod_api::{
 use allod_messages::fields;
 use allod_protocol::operations::customer_list::NUMBER_FIELD;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Field, FormData, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi,
-        customer_path, parts::*, record_path,
+        Field, FormData, Locale, PageContext, PageError, PageResult, Routes, bdi, customer_path,
+        parts::*, record_path,
     },
 };
 
@@ -24,71 +24,92 @@ pub fn routes() -> Routes {
         .post("/customer-list/unlink", unlink)
 }
 
-/// One sentence about how a record stands, with a link to its customer.
-fn standing(link: &RecordLinkJson) -> Markup {
+/// The row that says whom a record is linked to. It offers the link to a customer whose number the
+/// record carries.
+fn state_row(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson) -> Row {
     let customer = link.person.as_ref().zip(link.who.as_ref());
-    let customer =
+    let peer =
         html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } };
-    say(msg!(
-        format!("customer-list-is-{}", link.state),
-        peer = customer
-    ))
+    let id = match link.state.known() {
+        Some(RecordLinkState::Linked) => "customer-list-is-linked",
+        Some(RecordLinkState::Offered) => "customer-list-is-offered",
+        Some(RecordLinkState::Everybody) => "customer-list-is-everybody",
+        Some(RecordLinkState::Unlinked) | None => "customer-list-is-unlinked",
+    };
+    let row = Row::plain(msg!(id, peer)).badge(icon_badge(Tone::Plain, Icon::Person));
+
+    match &link.person {
+        Some(person) if link.state == RecordLinkState::Offered => row.action(context.post_form(
+            LINK,
+            html! {
+                (hidden_field("record", record))
+                (hidden_field("customer", person))
+                (row_button("customer-list-link", bdi(title)))
+            },
+        )),
+        _ => row,
+    }
 }
 
-/// The button that links a record to the customer whose number it carries.
-fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson) -> Markup {
-    if link.state != RecordLinkState::Offered {
-        return Markup::default();
-    }
-    html! {
-        @if let Some(person) = &link.person {
-            form method="post" action=(context.form_action(LINK)) {
-                (hidden_field("record", record)) (hidden_field("customer", person))
-                (secondary_button(with_screen_reader_text("customer-list-link", bdi(title))))
-            }
-        }
-    }
-}
-
-/// The part of a company's record that says whom it is linked to, and changes that.
+/// Renders the card of a company's record that says whom it is linked to, and changes that.
 pub async fn section(
     context: &PageContext,
     record: &str,
     title: &str,
 ) -> Result<Markup, PageError> {
     let link = context.call(ShowRecordLink::new(record)).await?;
-    Ok(html! {
-        section.part #link {
-            p { (standing(&link)) }
-            (offer(context, record, title, &link))
-            @if matches!(link.state.known(), Some(RecordLinkState::Linked | RecordLinkState::Everybody)) {
-                (context.drawer_form(
-                    "customer-list-unlink",
-                    "/customer-list/unlink",
-                    "customer-list-unlink-do",
-                    html! {
-                        (hidden_field("record", record))
-                        (paragraph("customer-list-unlink-what"))
-                    },
-                ))
-            } @else {
-                @if link.state == RecordLinkState::Unlinked && fields::split_path(record).0 == "contact" {
-                    (context.drawer_form("customer-record-number", "/set", "page-save", html! {
-                        (hidden_field("path", format!("{record}/{NUMBER_FIELD}")))
-                        (Field::text("value", with_hint("customer-list-number", "customer-record-number-how"), ""))
-                    }))
-                }
-                details {
-                    summary.button.second { (say("customer-list-choose")) }
-                    form.opened action=(LINK) {
-                        (hidden_field("record", record))
-                        (Field::text("who", "customer-list-who", ""))
-                        (submit("page-go-on"))
-                    }
-                }
+    let mut card = Card::untitled()
+        .id("link")
+        .part(rows([state_row(context, record, title, &link)]));
+
+    if matches!(
+        link.state.known(),
+        Some(RecordLinkState::Linked | RecordLinkState::Everybody)
+    ) {
+        return Ok(card.part(render_unlink_form(context, record)).render());
+    }
+    if link.state == RecordLinkState::Unlinked && fields::split_path(record).0 == "contact" {
+        card = card.part(render_number_form(context, record));
+    }
+    Ok(card.part(render_customer_search(record)).render())
+}
+
+fn render_unlink_form(context: &PageContext, record: &str) -> Markup {
+    context.folded_form(
+        "customer-list-unlink",
+        "/customer-list/unlink",
+        "customer-list-unlink",
+        html! {
+            (hidden_field("record", record))
+            (footnote("customer-list-unlink-what"))
+        },
+    )
+}
+
+fn render_number_form(context: &PageContext, record: &str) -> Markup {
+    context.folded_form(
+        "customer-record-number",
+        "/set",
+        "page-save",
+        html! {
+            (hidden_field("path", format!("{record}/{NUMBER_FIELD}")))
+            (Field::text("value", "customer-list-number", ""))
+            (footnote("customer-record-number-how"))
+        },
+    )
+}
+
+fn render_customer_search(record: &str) -> Markup {
+    fold(
+        "customer-list-choose",
+        html! {
+            form.inline action=(LINK) {
+                (hidden_field("record", record))
+                (Field::text("who", "customer-list-who", ""))
+                (secondary_button("page-go-on"))
             }
-        }
-    })
+        },
+    )
 }
 
 /// Shows who was meant before anything is linked, since anybody can choose any name.
@@ -97,40 +118,36 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     let record = asked.value("record");
     let who = asked.value("who");
     let fields = context.load_fields_or_empty(record).await?;
-    let up = record_path(record);
+    let back = record_path(record);
     if who.is_empty() {
-        return Ok(context.redirect_with_message(&up, "customer-list-type-who"));
+        return Ok(context.redirect_with_message(&back, "customer-list-type-who"));
     }
 
-    let peer = context.call_or_redirect(ShowPeer::new(who), &up).await?;
+    let peer = context.call_or_redirect(ShowPeer::new(who), &back).await?;
     let values = fields::in_schema_order(&fields)
         .iter()
         .map(|field| fields::format_field(&locale(), field))
         .join(" · ");
-    context
-        .question_screen(Tab::Data, "customer-list-choose")
-        .show(html! {
-            (back_link(&up, "customer-list-back"))
-            div.top {
-                h1 { (say_about("customer-list-confirm", &peer.peer)) }
-                p.lead.yours { (bdi(&fields::shortened(&values))) }
-                p {
-                    (msg!("customer-list-since", day = locale().day(&peer.since))) " "
-                    (identity(&peer))
-                }
-            }
-            section.note {
-                @if peer.self_named && who == peer.peer { (bold_line("customer-list-own-name")) }
-                (paragraph("customer-list-link-what"))
-            }
-            (context.confirmation_form(
-                LINK,
-                &[("record", record), ("customer", &peer.id)],
-                "customer-list-link",
-                &up,
-                "page-not-now",
+    let summary = html! {
+        (fact("customers-column-record", bdi(&fields::shortened(&values))))
+        (fact("customers-column-name", identity(&peer)))
+        (fact("customers-column-since", locale().day(&peer.since)))
+    };
+
+    context.sheet("customer-list-choose").show(html! {
+        (headline(say_about("customer-list-confirm", &peer.peer)))
+        (card(facts(summary)))
+        @if peer.self_named && who == peer.peer { (Notice::new(Icon::Warning, "customer-list-own-name")) }
+        (context.form(LINK, html! {
+            (hidden_field("record", record))
+            (hidden_field("customer", &peer.id))
+            (decision(
+                "customer-list-link-what",
+                secondary_button_to(&back, "page-not-now"),
+                main_button("customer-list-link"),
             ))
-        })
+        }))
+    })
 }
 
 async fn link(context: PageContext, sent: FormData) -> PageResult {
@@ -141,7 +158,7 @@ async fn link(context: PageContext, sent: FormData) -> PageResult {
             &then,
         )
         .await?;
-    Ok(context.redirect_with_success(&then, "customer-list-linked-one"))
+    Ok(context.redirect_with_success(&then, "page-saved"))
 }
 
 async fn unlink(context: PageContext, sent: FormData) -> PageResult {
@@ -152,5 +169,5 @@ async fn unlink(context: PageContext, sent: FormData) -> PageResult {
         ..SetItemJson::default()
     };
     context.call(SetFields::new(vec![item])).await?;
-    Ok(context.redirect_with_success(record_path(record), "customer-list-unlinked-one"))
+    Ok(context.redirect_with_success(record_path(record), "page-saved"))
 }

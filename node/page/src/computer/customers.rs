@@ -4,12 +4,12 @@
 pub(crate) mod news;
 
 use allod_api::{
-    CustomerFileJson, CustomerNameJson, CustomerTableJson, DownloadCustomers, DownloadRequest,
-    ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord,
-    ShowCustomerNews, Url,
+    CustomerFileJson, CustomerNameJson, CustomerTableJson, DownloadCustomers, DownloadJson,
+    DownloadRequest, ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson,
+    ListedLoanJson, OptionalWord, ShowCustomerNews, Url,
 };
 use allod_messages::{
-    customers::{describe_deed, labels, name, purpose_name, recorded_name},
+    customers::{describe_deed, name, purpose_name, recorded_name},
     fields,
     letter_format::attachment,
     record_text::text_in,
@@ -19,28 +19,28 @@ use axum::{http::StatusCode, response::IntoResponse};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use self::news::{deeds, gone_button, still_reading, why_to_delete};
+use self::news::{deeds, still_reading, why_to_delete};
 use crate::{
     computer::tabs::for_a_company,
     framework::{
         FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab, address_on_shard,
-        bdi, companies_navigation, customer_path, marked, parts::*, redirect, timestamp_of,
+        bdi, customer_path, history::render_marks, marked, parts::*, redirect, timestamp_of,
     },
 };
 
-/// Loans of one customer in the table, and things of each. The customer's own screen has them all.
+/// Loans of one customer in the table, and details of each. The customer's own screen has them all.
 const LOANS_SHOWN: usize = 4;
 const DETAILS_SHOWN: usize = 8;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/customers", table)
-        .get("/activity", activity)
-        .get_post("/downloads", downloads, download)
-        .post("/downloads/{id}/gone", gone)
+        .get("/customers", show_customers)
+        .get("/activity", show_activity)
+        .get_post("/downloads", show_downloads, download)
+        .post("/downloads/{id}/gone", forget_download)
 }
 
-async fn table(context: PageContext, asked: FormData) -> PageResult {
+async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/companies")?;
     let search = asked.non_empty("q");
     let purpose = asked.non_empty("purpose");
@@ -56,53 +56,75 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     let table = context
         .call_or_redirect(request.so_far(true), "/customers")
         .await?;
+    let tabs = context.companies_tabs("/customers").await?;
+
+    let header = PageHeader::new("page-place-customers")
+        .line(render_count(&context, &table, search, purpose))
+        .action(secondary_button_to("/connect", "label-connect"));
+    let is_filtered = search.is_some() || purpose.is_some();
+    let is_complete = context.have_all_shards_answered() && !table.partial;
+    let has_no_customers = table.found == 0 && !is_filtered && is_complete;
+    let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
+
+    context.screen(Tab::Customers, "page-place-customers").show(html! {
+        (header)
+        (tabs)
+        @if table.partial { (still_reading(&context, "starting-table")) }
+        @if has_no_customers {
+            (card(empty_state(Icon::Person, "customers-none-how", button_to("/code", "customers-way-code"))))
+        } @else {
+            div data-refresh=[refresh.as_ref().map(Url::as_str)] { (list_card(&context, &table, search, purpose)) }
+        }
+        @if table.found > table.unconnected && !table.partial {
+            (card(render_download_form(&context, &table, search, purpose)))
+        }
+    })
+}
+
+/// Renders how many customers were found, once all are known.
+fn render_count(
+    context: &PageContext,
+    table: &CustomerTableJson,
+    search: Option<&str>,
+    purpose: Option<&str>,
+) -> Markup {
+    if table.partial {
+        return Markup::default();
+    }
+
     let count = table.found;
-    let title = match (search, purpose) {
+    let text = match (search, purpose) {
         (Some(words), _) => msg!("customers-found", count, words),
         (None, Some(_)) => msg!("customers-lending", count),
         (None, None) => msg!("customers-title", count),
     };
-    let title = context.count_title(count, title);
-    let is_empty = count == 0
-        && search.is_none()
-        && purpose.is_none()
-        && context.have_all_shards_answered()
-        && !table.partial;
-    let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
+    context.count_title(count, text)
+}
 
-    context.screen(Tab::Customers, "page-place-customers").show(html! {
-        div.top data-refresh=[refresh.as_ref().map(Url::as_str)] {
-            @if table.partial { (still_reading(&context, "starting-table")) } @else { h1 { (title) } }
-            (companies_navigation("/customers"))
+/// The card with the choice of a purpose, the table and the links below it.
+fn list_card(
+    context: &PageContext,
+    table: &CustomerTableJson,
+    search: Option<&str>,
+    purpose: Option<&str>,
+) -> Card {
+    let mut card = Card::untitled()
+        .part(render_purpose_form(&table.purposes, search, purpose))
+        .part(render_table(&table.items));
+    if table.found == 0 && search.is_some() && !table.partial {
+        let advice = if purpose.is_some() {
+            "customers-whole-words"
+        } else {
+            "customers-name-a-purpose"
+        };
+        card = card.part(empty_state(Icon::Search, advice, Markup::default()));
+    }
+
+    card.footer(html! {
+        (context.pager(table.found))
+        @if let Some(words) = search {
+            @if context.is_owner() { (link_to(Url::new("/data").with_param("q", words), "customers-search-records")) }
         }
-        @if is_empty {
-            (lead_line("customers-none-how"))
-            div.actions {
-                (button_to("/code", "customers-way-code"))
-                (secondary_button_to("/import", "customers-way-list"))
-            }
-        } @else {
-            (search_form(&table.purposes, search, purpose))
-        }
-        @if count == 0 && search.is_some() && !table.partial {
-            (paragraph(if purpose.is_some() { "customers-whole-words" } else { "customers-name-a-purpose" }))
-        }
-        @if !table.items.is_empty() {
-            table.customers {
-                caption { (say(if purpose.is_some() { "customers-counted" } else { "customers-uncounted" })) }
-                thead {
-                    tr {
-                        @for id in ["name", "connected", "record", "lends", "last"] {
-                            th scope="col" { (say(format!("customers-column-{id}"))) }
-                        }
-                    }
-                }
-                tbody { @for one in &table.items { (row(one)) } }
-            }
-        }
-        (context.pager(count))
-        @if count > table.unconnected && !table.partial { (download_form(&context, &table, search, purpose)) }
-        @if !is_empty { (link_line("/import", "customers-way-list")) }
     })
 }
 
@@ -140,87 +162,108 @@ fn last_activity(row: &ListedCustomerJson) -> String {
         .to_string()
 }
 
-fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
+/// Renders the form that shows what is lent for a purpose. It keeps the words of the search.
+fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
+    if purposes.is_empty() && chosen.is_none() {
+        return Markup::default();
+    }
+
     let purposes = purposes.iter().map(String::as_str).chain(chosen).unique();
     html! {
-        form.filters role="search" action="/customers" {
-            div.field {
-                label for="q" { (say("customers-search")) }
-                input #q type="search" name="q" maxlength="64" value=[search];
-            }
-            (Select::new("purpose", "customers-purpose")
-                .option("", "customers-no-purpose")
-                .options(purposes.map(|purpose| (purpose, purpose_name(&locale(), purpose).render())))
-                .selected(chosen.unwrap_or_default()))
-            (main_button("customers-show"))
-        }
-    }
-}
-
-fn row(one: &ListedCustomerJson) -> Markup {
-    html! {
-        tr {
-            th scope="row" {
-                (named(one))
-                @if let Some(number) = &one.who.customer {
-                    span.hint { (msg!("customers-number", number)) }
-                }
-            }
-            td {
-                @match one.since {
-                    None => (muted_text("customers-unconnected")),
-                    Some(_) if !one.connected => (muted_text("customers-closed")),
-                    Some(since) => (msg!("customers-connected", since = locale().since(since.0))),
-                }
-            }
-            td { @if let Some(contact) = &one.contact { (own_values(&contact.fields)) } }
-            td {
-                @if one.state.is(PeerState::Frozen) {
-                    (warning_line("customers-frozen"))
-                } @else if one.paused {
-                    (muted_paragraph("customers-paused"))
-                } @else if one.connected && one.lent.is_empty() {
-                    (muted_paragraph("customers-nothing"))
-                }
-                @for loan in one.lent.iter().take(LOANS_SHOWN) { (lent(loan)) }
-                @if one.lent.len() > LOANS_SHOWN { p { "…" } }
-            }
-            td {
-                @if let Some(last) = &one.last {
-                    p.sentence { (describe_deed(&locale(), last)) }
-                    span.hint { (locale().moment(last.at.0)) }
-                }
+        form.part #show action="/customers" {
+            @if let Some(words) = search { (hidden_field("q", words)) }
+            div.inline {
+                (Select::new("purpose", "customers-purpose")
+                    .option("", "page-asking-purpose-choose")
+                    .options(purposes.map(|purpose| (purpose, purpose_name(&locale(), purpose).render())))
+                    .selected(chosen.unwrap_or_default()))
+                (secondary_button("label-show"))
+                (footnote("customers-counted"))
             }
         }
     }
 }
 
-/// A customer's name as a link to their screen. The company's own record comes before what they
-/// call themselves.
-fn named(one: &ListedCustomerJson) -> Markup {
-    let who = &one.who;
-    let recorded = recorded_name(one);
-    let contact = if one.state.is_none() {
-        one.contact.as_ref()
-    } else {
-        None
+/// Renders the table. It has a column for the company's own records only if it has any.
+fn render_table(customers: &[ListedCustomerJson]) -> Markup {
+    let has_records = customers.iter().any(|customer| customer.contact.is_some());
+    let lines = customers.iter().map(|customer| {
+        let mut line = named_line(customer);
+        if has_records {
+            line = line.cell(html! {
+                @if let Some(contact) = &customer.contact { (render_own_values(&contact.fields)) }
+            });
+        }
+        line.cell(render_lent(customer))
+            .cell(render_last_deed(customer))
+    });
+
+    let mut table = Table::new("page-place-customers", "customers-column-name");
+    if has_records {
+        table = table.column("customers-column-record");
+    }
+    table
+        .column("customers-column-lends")
+        .column("customers-column-last")
+        .lines(lines)
+        .render()
+}
+
+/// Begins a customer's line with a link to their screen. The name in the company's own record comes
+/// before what they call themselves.
+fn named_line(customer: &ListedCustomerJson) -> TableLine {
+    let who = &customer.who;
+    let line = match (&customer.contact, recorded_name(customer)) {
+        (Some(contact), _) if customer.state.is_none() => {
+            let path = Url::new("/customer-list/row").segment(fields::split_path(&contact.record).1);
+            let path = address_on_shard(customer.shard, path.as_str());
+            TableLine::new(name_link(path, &fields::shortened(&who.name))).badge(letter_badge(&who.name))
+        }
+        (_, Some(recorded)) => TableLine::new(name_link(customer_path(&who.person), &recorded))
+            .badge(letter_badge(&recorded))
+            .line(html! { @if recorded != who.name { (msg!("customers-in-allod", name = name(&locale(), who))) } }),
+        _ => TableLine::new(link(who)).badge(letter_badge(&who.name)),
     };
+
+    line.line(html! {
+        @if let Some(number) = &who.customer {
+            (msg!("customers-number", number))
+        } @else if who.self_named {
+            (say("page-domain-unverified"))
+        }
+    })
+}
+
+/// Renders a customer's loans, or why there are none.
+fn render_lent(customer: &ListedCustomerJson) -> Markup {
     html! {
-        @if let Some(contact) = contact {
-            @let path = Url::new("/customer-list/row").segment(fields::split_path(&contact.record).1);
-            b { (name_link(address_on_shard(one.shard, path.as_str()), &fields::shortened(&who.name))) }
-        } @else if let Some(recorded) = recorded {
-            b { (name_link(customer_path(&who.person), &recorded)) }
-            @if recorded != who.name { span.hint { (msg!("customers-in-allod", name = name(&locale(), who))) } }
-        } @else {
-            b { (link(who)) }
-            @if who.self_named { span.hint { (say("customers-self-named")) } }
+        @if customer.since.is_none() {
+            (tag(Tone::Plain, "customers-unconnected"))
+        } @else if customer.state.is(PeerState::Frozen) {
+            (tag(Tone::Bad, "customers-frozen"))
+        } @else if customer.paused {
+            (tag(Tone::Ask, "customers-on-pause"))
+        } @else if !customer.connected {
+            (tag(Tone::Plain, "customers-disconnected"))
+        } @else if customer.lent.is_empty() {
+            (muted_text("page-has-nothing"))
+        }
+        @for loan in customer.lent.iter().take(LOANS_SHOWN) { (render_loan(loan)) }
+        @if customer.lent.len() > LOANS_SHOWN { p { "…" } }
+    }
+}
+
+fn render_last_deed(customer: &ListedCustomerJson) -> Markup {
+    html! {
+        @if let Some(last) = &customer.last {
+            p.sentence.small { (describe_deed(&locale(), last)) }
+            span.hint { (locale().moment(last.at.0)) }
         }
     }
 }
 
 /// How to reach a customer, by the company's own record.
-fn own_values(fields: &serde_json::Value) -> Markup {
+fn render_own_values(fields: &serde_json::Value) -> Markup {
     let line = |names: &[&str]| {
         names
             .iter()
@@ -237,7 +280,7 @@ fn own_values(fields: &serde_json::Value) -> Markup {
     html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&fields::shortened(line))) } } }
 }
 
-fn lent(loan: &ListedLoanJson) -> Markup {
+fn render_loan(loan: &ListedLoanJson) -> Markup {
     let written = loan.values.iter().map(|one| {
         (
             &one.selector,
@@ -257,26 +300,26 @@ fn lent(loan: &ListedLoanJson) -> Markup {
     };
     let fields: Vec<_> = loan.selectors.iter().map(field).collect();
     let selectors = loan.selectors.iter().map(String::as_str);
-    let things = fields::group_fields(
+    let details = fields::group_fields(
         &locale(),
         selectors.zip(fields.iter().map(Option::as_ref)).collect(),
     );
 
     html! {
         @if values.is_empty() {
-            p { (join_short_names(labels(&locale(), &loan.selectors))) }
+            (render_marks(&loan.selectors))
         } @else {
-            @for thing in things.iter().take(DETAILS_SHOWN) {
+            @for detail in details.iter().take(DETAILS_SHOWN) {
                 p {
-                    span.soft.small { (bdi(&thing.label)) } " "
-                    @if thing.value.is_empty() {
+                    span.soft.small { (bdi(&detail.label)) } " "
+                    @if detail.value.is_empty() {
                         (muted_text("page-value-none"))
                     } @else {
-                        span.yours { (marked(bdi(&fields::shortened(&thing.value)))) }
+                        (marked(bdi(&fields::shortened(&detail.value))))
                     }
                 }
             }
-            @if things.len() > DETAILS_SHOWN { p { "…" } }
+            @if details.len() > DETAILS_SHOWN { p { "…" } }
         }
         span.hint {
             (bdi(&purpose_name(&locale(), &loan.purpose)))
@@ -285,7 +328,7 @@ fn lent(loan: &ListedLoanJson) -> Markup {
     }
 }
 
-fn download_form(
+fn render_download_form(
     context: &PageContext,
     table: &CustomerTableJson,
     search: Option<&str>,
@@ -293,14 +336,16 @@ fn download_form(
 ) -> Markup {
     let count = table.found - table.unconnected;
     html! {
-        form.note #download method="post" action=(context.form_action("/downloads")) {
-            (subheading("downloads-form"))
-            (paragraph(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" }))
-            @if table.unconnected > 0 { (paragraph("downloads-form-connected")) }
-            (muted_paragraph("downloads-zeros"))
-            input type="hidden" name="q" value=[search];
-            input type="hidden" name="purpose" value=[purpose];
-            (secondary_submit(msg!("downloads-form-do", count)))
+        details.fold {
+            summary { (say("downloads-form")) }
+            form.part #download method="post" action=(context.form_action("/downloads")) {
+                (paragraph(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" }))
+                @if table.unconnected > 0 { (footnote("downloads-form-connected")) }
+                (footnote("downloads-zeros"))
+                input type="hidden" name="q" value=[search];
+                input type="hidden" name="purpose" value=[purpose];
+                (secondary_submit(msg!("downloads-form-do", count)))
+            }
         }
     }
 }
@@ -319,43 +364,52 @@ async fn download(context: PageContext, sent: FormData) -> PageResult {
     Ok(attachment(&recorded.file, "text/csv; charset=utf-8", csv))
 }
 
-async fn downloads(context: PageContext) -> PageResult {
-    let all = context.list_first_page(ListDownloads::new()).await?;
-    let due = all
-        .iter()
-        .filter(|download| !download.delete_for.is_empty())
-        .count();
-    let title = msg!("downloads-title", due, count = all.len());
-    context.screen(Tab::Customers, "page-place-downloads").show(html! {
-        div.top {
-            h1 { (context.count_title(due, title)) }
-            (companies_navigation("/downloads"))
-            (lead_line("downloads-lead"))
+async fn show_downloads(context: PageContext) -> PageResult {
+    let downloads = context.list_first_page(ListDownloads::new()).await?;
+    let tabs = context.companies_tabs("/downloads").await?;
+    let shown = context.current_page(&downloads);
+    let table = Table::new("label-downloads", "downloads-column-file")
+        .column("page-serve-date")
+        .column("page-place-customers")
+        .state_column("page-status")
+        .lines(
+            shown
+                .iter()
+                .map(|download| download_line(&context, download)),
+        );
+
+    context.screen(Tab::Customers, "label-downloads").show(html! {
+        (headline("label-downloads"))
+        (tabs)
+        @if downloads.is_empty() {
+            (card(empty_state(Icon::Bill, context.count_title(0, "downloads-lead"), Markup::default())))
+        } @else {
+            (Card::untitled().part(table).footer(context.pager(downloads.len())))
         }
-        ul.ledger {
-            @for one in context.current_page(&all) {
-                li id=(one.download) {
-                    h2.name { (bdi(&one.file)) }
-                    p.soft {
-                        (msg!("downloads-holds", count = one.rows, day = locale().day(&one.at)))
-                        " "
-                        @match &one.purpose {
-                            Some(purpose) => { (purpose_name(&locale(), purpose)) "." },
-                            None => (say("downloads-no-values")),
-                        }
-                    }
-                    @if !one.delete_for.is_empty() {
-                        p { (failure_text("downloads-due")) " " (why_to_delete(one)) }
-                    }
-                    (gone_button(&context.form_action(format!("/downloads/{}/gone?then=/downloads", one.download)), one))
-                }
-            }
-        }
-        (context.pager(all.len()))
     })
 }
 
-async fn gone(context: PageContext, id: String) -> PageResult {
+fn download_line(context: &PageContext, download: &DownloadJson) -> TableLine {
+    let contents = match &download.purpose {
+        Some(purpose) => bdi(&purpose_name(&locale(), purpose)),
+        None => say("downloads-no-values"),
+    };
+    let line = TableLine::new(html! { span id=(download.download) { (bdi(&download.file)) } })
+        .line(contents)
+        .cell(locale().day(&download.at))
+        .cell(download.rows);
+
+    let line = if download.delete_for.is_empty() {
+        line.tag(Tone::Plain, "downloads-keep")
+    } else {
+        line.line(why_to_delete(download))
+            .tag(Tone::Bad, "downloads-due")
+    };
+    let path = format!("/downloads/{}/gone?then=/downloads", download.download);
+    line.action(context.post_form(path, row_button("downloads-say-gone", bdi(&download.file))))
+}
+
+async fn forget_download(context: PageContext, id: String) -> PageResult {
     context.call(ForgetDownload::new(&id)).await?;
     let said = if context.have_all_shards_answered() {
         "downloads-forgotten"
@@ -365,13 +419,14 @@ async fn gone(context: PageContext, id: String) -> PageResult {
     Ok(context.redirect_with_success(context.query.return_path(), said))
 }
 
-async fn activity(context: PageContext) -> PageResult {
+async fn show_activity(context: PageContext) -> PageResult {
     let news = context.call(ShowCustomerNews::new().so_far(true)).await?;
     context.screen(Tab::Today, "customers-deeds").show(html! {
         (back_link("/", "page-place-today"))
         (heading("customers-deeds", "customers-deeds-kept"))
-        (deeds(context.current_page(&news.deeds)))
-        (context.pager(news.deeds.len()))
+        (Card::untitled()
+            .part(deeds(context.current_page(&news.deeds)))
+            .footer(context.pager(news.deeds.len())))
     })
 }
 

@@ -1,128 +1,133 @@
-//! The section of Settings for daily backups, and their news.
+//! Daily backups: their row in Settings, the choice of their folder, and their news.
 
 use std::time::Duration;
 
 use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_RECENT_DAYS, BackupsJson, ScheduleBackups, ShowBackups, StopBackups,
-    Text,
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::Message;
-use allod_platform::shell::resolve_typed_path;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, Render, html};
 
+use super::folder_choice::{FolderChoice, chosen_folder};
 use crate::framework::{
-    Field, FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, parts::*,
-    redirect, timestamp_of,
+    FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, bdi,
+    parts::*, redirect, timestamp_of,
 };
 
-const HERE: &str = "/settings#copies";
+const IN_SETTINGS: &str = "/settings#copies";
+const FOLDER_PATH: &str = "/settings/copies";
+const STOP_PATH: &str = "/settings/copies/stop";
 /// A disk that is only sometimes plugged in is no news for this many days.
 const QUIET_DAYS: u32 = 3;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .post("/settings/copies", set)
-        .post("/settings/copies/stop", stop)
+        .get_post(FOLDER_PATH, show_folders, save_folder)
+        .post(STOP_PATH, stop)
 }
 
-fn problem(backups: &BackupsJson) -> Option<Message> {
+/// Says why the last backup could not be saved.
+fn folder_problem(backups: &BackupsJson) -> Option<Message> {
     let folder = backups.folder.as_ref()?;
     let why = backups.problem.as_ref()?;
     Some(msg!("node-backup-folder", folder, why = why.clone()))
 }
 
-fn restored(backups: &BackupsJson) -> Option<Message> {
-    Some(msg!(
-        "backups-restored",
-        folder = backups.before_restore.as_ref()?
-    ))
+/// Says that a restore has ended the daily backups.
+fn ended_by_restore(backups: &BackupsJson) -> Option<Message> {
+    let folder = backups.before_restore.as_ref()?;
+    Some(msg!("backups-restored", folder))
 }
 
+/// Renders their row in Settings.
 pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
-    let field = Field::text("folder", "backups-page-which", backups.folder.as_text()).render();
+    let title = || say("backups-page-title");
+    let row = Row::new(title());
+    let row = match (folder_problem(backups), &backups.folder) {
+        (Some(problem), _) => row.line(problem).tag(Tone::Bad, "backups-page-failing"),
+        (None, Some(folder)) if backups.same_disk => {
+            row.line(bdi(folder)).line("backups-same-disk")
+        }
+        (None, Some(folder)) => row.line(bdi(folder)),
+        (None, None) => {
+            row.line(ended_by_restore(backups).map_or_else(|| say("page-settings-off"), say))
+        }
+    };
+    if context.employee.is_some() {
+        return row.render();
+    }
+
+    let mut menu = Menu::new(title());
+    if backups.folder.is_some() || backups.before_restore.is_some() {
+        menu = menu.item(context.menu_button(STOP_PATH, "backups-page-stop"));
+    }
+    row.action(row_link(FOLDER_PATH, "backups-page-choose", title()))
+        .menu(menu)
+        .render()
+}
+
+/// Renders the choice of the backups' folder, for the screen at `path`.
+pub async fn render_folder_choice(
+    context: &PageContext,
+    path: &'static str,
+    leave: Markup,
+) -> Result<Markup, PageError> {
+    let backups = context.call(ShowBackups::new()).await?;
     let days = backups.keep.unwrap_or(BACKUP_KEEP_DAYS);
-    html! {
-        @if let Some(restored) = restored(backups) { (warning_line(restored)) }
-        @if backups.holds_lent { (paragraph("backups-lent")) }
-        @if let Some(folder) = &backups.folder {
-            p { (msg!("backups-daily", folder, days)) }
-            @if let Some(problem) = problem(backups) { (warning_line(problem)) }
-            @if backups.same_disk { (muted_paragraph("backups-same-disk")) }
-            (context.folded_form("backups-page-change", "/settings/copies", "backups-page-do", field))
-        } @else {
-            p { (msg!("backups-page-offer", days)) }
-            (context.drawer_form("backups-page-choose", "/settings/copies", "backups-page-do", field))
-        }
-        @if backups.folder.is_some() || backups.before_restore.is_some() {
-            (context.post_button("", "plain", "/settings/copies/stop", "backups-page-stop"))
-        }
-    }
+    let line = html! {
+        (msg!("backups-page-offer", days))
+        @if backups.folder.is_some() { " " (say("backups-page-earlier")) }
+        @if backups.holds_lent { " " (say("backups-lent")) }
+    };
+
+    let choice = FolderChoice {
+        path,
+        places: &[],
+        line,
+        button: "backups-page-do",
+        leave,
+    };
+    Ok(choice.render(context).await)
 }
 
-async fn set(context: PageContext, sent: FormData) -> PageResult {
-    let Some(typed) = sent.non_empty("folder") else {
-        return Ok(redirect(HERE));
-    };
-    let folder = resolve_typed_path(typed).display().to_string();
-    let keep = context.call(ShowBackups::new()).await?.keep;
-    context
-        .call_or_redirect(ScheduleBackups { folder, keep }, "/settings")
-        .await?;
-    Ok(context.redirect_with_success("/settings", "backups-page-saved"))
+async fn show_folders(context: PageContext) -> PageResult {
+    let leave = secondary_button_to(IN_SETTINGS, "page-not-now");
+    context.sheet("backups-page-title").show(html! {
+        (heading("backups-page-which", "backups-page-where"))
+        (render_folder_choice(&context, FOLDER_PATH, leave).await?)
+    })
 }
 
-/// Takes the folder that was typed during setup, if one was, and says what became of it.
-pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
-    let Some(folder) = typed.map(resolve_typed_path) else {
-        return Markup::default();
-    };
-    match context
-        .try_call(ScheduleBackups::new(folder.display().to_string()))
-        .await
-    {
-        Ok(backups) => html! {
-            " " (say("backups-page-saved"))
-            @if backups.same_disk { " " (say("backups-same-disk")) }
-        },
-        Err(error) => html! {
-            " " span.late { (context.refusal_text(&error).unwrap_or_default()) " " (say("backups-first-failed")) }
-        },
-    }
+async fn save_folder(context: PageContext, sent: FormData) -> PageResult {
+    schedule(&context, &sent, FOLDER_PATH, "/settings").await
 }
 
-/// Today's note that there is no recent backup. A company's database has backups of its own, and a
-/// demo needs none.
-pub async fn reminder(context: &PageContext) -> Markup {
-    if context.page.host().is_demo() {
-        return Markup::default();
-    }
-
-    let backups = context.try_call(ShowBackups::new()).await.ok();
-    let is_at_market = |backups: &BackupsJson| {
-        backups
-            .market
-            .as_ref()
-            .is_some_and(|kept| kept.is_healthy())
+/// Starts daily backups in the chosen folder, and goes on to `next_path`. After a failure it
+/// returns to `choice_path`, for another try.
+pub async fn schedule(
+    context: &PageContext,
+    sent: &FormData,
+    choice_path: &str,
+    next_path: &str,
+) -> PageResult {
+    let Some(folder) = chosen_folder(sent) else {
+        return Ok(redirect(choice_path));
     };
-    let last = backups
-        .filter(|backups| !context.page.host().is_shard() && !is_at_market(backups))
-        .map(|backups| timestamp_of(&backups.last));
 
-    let said = match last {
-        Some(None) => say("backups-today-none"),
-        Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => {
-            say(msg!("backups-today-old", day = at))
-        }
-        _ => return Markup::default(),
+    let request = ScheduleBackups {
+        folder: folder.to_owned(),
+        keep: context.call(ShowBackups::new()).await?.keep,
     };
-    reminder_note(said)
-}
+    let backups = context.call_or_redirect(request, choice_path).await?;
 
-pub fn reminder_note(said: Markup) -> Markup {
-    html! { p.note { (said) " " (link_to(HERE, "backups-today-link")) } }
+    let message = html! {
+        (success_text("backups-page-saved"))
+        @if backups.same_disk { " " (say("backups-same-disk")) }
+    };
+    Ok(context.redirect_with_message(next_path, message))
 }
 
 async fn stop(context: PageContext) -> PageResult {
@@ -130,24 +135,61 @@ async fn stop(context: PageContext) -> PageResult {
     Ok(context.redirect_with_message("/settings", "backups-stopped"))
 }
 
+/// Renders Today's notice that there is no recent backup. A company's database has backups of its
+/// own, and a demo needs none.
+pub async fn reminder(context: &PageContext) -> Markup {
+    let host = context.page.host();
+    if host.is_demo() || host.is_shard() {
+        return Markup::default();
+    }
+    let Ok(backups) = context.try_call(ShowBackups::new()).await else {
+        return Markup::default();
+    };
+    if backups
+        .market
+        .as_ref()
+        .is_some_and(|kept| kept.is_healthy())
+    {
+        return Markup::default();
+    }
+
+    match timestamp_of(&backups.last) {
+        None => reminder_notice(say("backups-today-none")).render(),
+        Some(day) if is_older(day, BACKUP_RECENT_DAYS) => {
+            reminder_notice(say(msg!("backups-today-old", day))).render()
+        }
+        Some(_) => Markup::default(),
+    }
+}
+
+/// Returns a notice that leads to the backups in Settings.
+pub fn reminder_notice(text: Markup) -> Notice {
+    Notice::new(Icon::Lock, text).link(IN_SETTINGS, "label-back-up")
+}
+
 /// Says until when the daily backups may hold what is removed now.
 pub async fn holding(context: &PageContext) -> Option<Markup> {
     let backups = context.try_call(ShowBackups::new()).await.ok()?;
-    Some(term_item(msg!(
-        "backups-hold",
-        day = timestamp_of(&backups.holds_until)?
-    )))
+    let day = timestamp_of(&backups.holds_until)?;
+    Some(paragraph(msg!("backups-hold", day)))
 }
 
 /// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
     let is_old = timestamp_of(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
-    let item =
-        |why| NewsItem::new(Rank::Waits, "backups-page-failing", HERE, why).without_done_button();
-    let lasting = if is_old { problem(&backups) } else { None };
-    let why = lasting.or_else(|| restored(&backups));
-    Ok(Vec::from_iter(why.map(item)))
+    let line = match folder_problem(&backups) {
+        Some(problem) if is_old => say(problem),
+        _ if backups.before_restore.is_some() => say("backups-today-restored"),
+        _ => return Ok(Vec::new()),
+    };
+
+    let item = NewsItem::new(Rank::Waits, "backups-page-title", IN_SETTINGS, line)
+        .icon(Icon::Warning)
+        .tag(Tone::Bad, "backups-page-failing")
+        .action(FOLDER_PATH, "backups-page-choose")
+        .without_done_button();
+    Ok(vec![item])
 }
 
 fn is_older(at: Timestamp, days: u32) -> bool {

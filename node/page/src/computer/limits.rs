@@ -2,28 +2,26 @@
 
 use allod_api::{LimitJson, ListLimits};
 use allod_client::ClientError;
-use maud::html;
+use maud::Render;
 
 use crate::framework::{NewsContext, NewsItem, Rank, parts::*};
 
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let item = |one: LimitJson| {
-        let line = locale()
-            .terminal_line(msg!(one.message_id(), name = &one.name))
-            .unwrap_or_default();
-        NewsItem::new(
-            Rank::Waits,
-            "limits-title",
-            "/settings/check",
-            html! { (line) },
-        )
-        .cause(format!("{} {:?}", one.message_id(), one.name))
-        .without_done_button()
-    };
-    Ok(reader
-        .list_first_page(ListLimits::new())
-        .await?
-        .into_iter()
-        .map(item)
-        .collect())
+    let limits = reader.list_first_page(ListLimits::new()).await?;
+    Ok(limits.iter().map(limit_item).collect())
+}
+
+fn limit_item(limit: &LimitJson) -> NewsItem {
+    let line = locale()
+        .terminal_line(msg!(limit.message_id(), name = &limit.name))
+        .unwrap_or_default();
+    NewsItem::new(
+        Rank::Waits,
+        "limits-title",
+        "/settings/check",
+        line.render(),
+    )
+    .icon(Icon::Warning)
+    .cause(format!("{} {:?}", limit.message_id(), limit.name))
+    .without_done_button()
 }

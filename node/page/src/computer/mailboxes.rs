@@ -11,14 +11,14 @@ use allod_api::{
 };
 use allod_client::{ClientError, IMPORT_DEADLINE};
 use allod_mail::{Server, Service};
-use allod_protocol::model::{refusal::Code, time::Timestamp};
+use allod_protocol::model::refusal::Code;
 use axum::response::Response;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::framework::{
     Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab,
-    TextArea, bdi, parts::*, redirect, timestamp_of, warning_span,
+    TextArea, bdi, parts::*, redirect, timestamp_of,
 };
 
 const HERE: &str = "/mail";
@@ -28,116 +28,117 @@ const AWAITED: Duration = Duration::from_secs(5);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(HERE, list, look_up)
+        .get_post(HERE, mailboxes_screen, look_up)
         .get_post("/mail/connect", |_| async { redirect(HERE) }, connect)
         .post("/mail/check", check)
         .post("/mail/remove", remove)
 }
 
-/// The entry on the import screen.
+/// Renders the card of the import screen that leads to the mailboxes.
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
     let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
-    Ok(html! {
-        section.part {
-            (subheading("page-mailbox-title"))
-            @if mailboxes.is_empty() {
-                (paragraph("page-mailbox-lead"))
-                (secondary_action_row_to(HERE, "page-mailbox-add"))
-            } @else {
-                p { (msg!("page-mailbox-connected", mailboxes = join_all_names(mailboxes.iter().map(|one| &one.mailbox)))) }
-                (link_line(HERE, "page-mailbox-see"))
-            }
-        }
-    })
+    let (line, action) = if mailboxes.is_empty() {
+        (say("page-mailbox-lead"), "label-connect")
+    } else {
+        (
+            join_all_names(mailboxes.iter().map(|one| &one.mailbox)),
+            "page-mailbox-see",
+        )
+    };
+
+    let row = Row::new("page-mailbox-title")
+        .badge(icon_badge(Tone::Plain, Icon::Mail))
+        .line(line)
+        .action(row_link(HERE, action, say("page-mailbox-title")));
+    Ok(card(rows([row])))
 }
 
-async fn list(context: PageContext, asked: FormData) -> PageResult {
-    listed(&context, asked.value("mailbox"), None).await
+async fn mailboxes_screen(context: PageContext, query: FormData) -> PageResult {
+    render_mailboxes(&context, query.value("mailbox"), None).await
 }
 
-/// The list, with the form for an address. `wrong` says why the one that was typed is refused.
-async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> PageResult {
+/// Renders the list, and the form for an address. `mistake` says why the typed one is refused.
+async fn render_mailboxes(
+    context: &PageContext,
+    typed: &str,
+    mistake: Option<Markup>,
+) -> PageResult {
     let mailboxes = context.list_first_page(ListMailboxes::new()).await?;
     let address = Field {
         input_type: "email",
         autocomplete: "email",
         ..Field::text("mailbox", "page-mailbox-address", typed)
     };
-    let (lead, add) = if mailboxes.is_empty() {
-        ("page-mailbox-lead", "page-mailbox-add")
-    } else {
-        ("page-mailbox-lead-after", "page-mailbox-another")
-    };
+    let form = context.part_form(
+        HERE,
+        html! {
+            @if let Some(mistake) = &mistake { (mistake) }
+            (address.render_invalid_if(mistake.is_some()))
+            (footnote("page-mailbox-looks-up"))
+            (submit("page-go-on"))
+        },
+    );
 
     context.screen(Tab::Data, "page-mailbox-title").show(html! {
-        (back_link("/import", "page-data-import"))
-        (heading("page-mailbox-title", lead))
-        @if !mailboxes.is_empty() { (ledger(&mailboxes, |one| row(context, one))) }
-        (context.part_form(HERE, html! {
-            (subheading(add))
-            @if let Some(wrong) = &wrong { (wrong) }
-            (address.render_invalid_if(wrong.is_some()))
-            (muted_paragraph("page-mailbox-looks-up"))
-            (submit("page-mailbox-next"))
-        }))
+        (back_link("/import", "label-import-a-file"))
+        (heading("page-mailbox-title", "page-mailbox-lead"))
+        (card(rows(mailboxes.iter().map(|mailbox| mailbox_row(context, mailbox)))))
+        (Card::new("page-mailbox-add").part(form))
     })
 }
 
-fn row(context: &PageContext, one: &MailboxJson) -> Markup {
-    let address = &one.mailbox;
-    let button = |to, label| {
-        context.actions_form(
-            to,
-            value_button("mailbox", address, with_screen_reader_text(label, address)),
+fn mailbox_row(context: &PageContext, mailbox: &MailboxJson) -> Row {
+    let address = &mailbox.mailbox;
+    let form = |action, button: Markup| {
+        context.post_form(
+            action,
+            html! { (hidden_field("mailbox", address)) (button) },
         )
     };
-    html! {
-        div.row {
-            h2.name.yours { (bdi(address)) }
-            (context.remove_button("/mail/remove", "mailbox", address, "page-mailbox-remove"))
-        }
-        @if one.state.is_failing() { p.late { (why(one)) } }
-        @if one.state == MailboxState::Reading { p data-wait { (say("page-mailbox-reading")) } }
-        @if let Some(last) = timestamp_of(&one.last) {
-            (muted_paragraph(msg!("page-mailbox-read", count = one.mails, when = when(last))))
-        }
-        @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
-        // A refused password is not sent again, since providers lock an account for that.
-        @if !matches!(one.state, MailboxState::Reading | MailboxState::LoginRefused) {
-            (button("/mail/check", "page-mailbox-check"))
-        }
+
+    let mut row = Row::new(bdi(address)).badge(icon_badge(Tone::Plain, Icon::Mail));
+    let mut menu = Menu::new(bdi(address));
+    if let Some(last) = timestamp_of(&mailbox.last) {
+        row = row.line(msg!(
+            "page-mailbox-read",
+            count = mailbox.mails,
+            when = locale().moment(last)
+        ));
     }
-}
 
-fn when(at: Timestamp) -> String {
-    say_text(msg!(
-        "page-mailbox-when",
-        day = at,
-        time = locale().time_of_day(at)
-    ))
-}
-
-fn why(one: &MailboxJson) -> Markup {
-    say(msg!(
-        format!("{}-why", one.state.message_id()),
-        mailbox = &one.mailbox
-    ))
-}
-
-/// Why the node refused, and what can be done about it on the page.
-fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
-    let why = context.refusal_text(error)?;
-    let has = |code: Code| matches!(error, ClientError::Rejected(error) if error.code == code);
-    Ok(html! {
-        div.note.bad #said role="alert" {
-            @if has(Code::LoginRefused) { (bold_line("page-mailbox-mistyped")) }
-            p { (warning_span(why)) }
-            @if has(Code::NeedsOauth) {
-                (paragraph("page-mailbox-thunderbird-folder"))
-                (link_line("/import?for=mail#folders", "page-collect-mail"))
-            }
+    if let Some(why) = mailbox.state.failure_id() {
+        row = row
+            .line(msg!(why, mailbox = address))
+            .tag(Tone::Bad, "page-mailbox-failing")
+            .action(form(HERE, row_button("page-mailbox-again", address)));
+        // A refused password is not sent again, since providers lock an account for that.
+        if mailbox.state != MailboxState::LoginRefused {
+            menu = menu.item(form("/mail/check", main_button("page-mailbox-check")));
         }
-    })
+    } else if mailbox.state == MailboxState::Reading {
+        row = row.end(html! { span data-wait { (tag(Tone::Ask, "page-mailbox-reading")) } });
+    } else {
+        row = row.action(form(
+            "/mail/check",
+            row_button("page-mailbox-check", address),
+        ));
+    }
+
+    row.menu(menu.item(form("/mail/remove", main_button("label-stop-reading"))))
+}
+
+/// Says why the node refused, and what can be done about it on the page.
+fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+    let why = context.refusal_text(error)?;
+    let has_code = |code: Code| matches!(error, ClientError::Rejected(error) if error.code == code);
+
+    let mut notice = Notice::warning(why.render());
+    if has_code(Code::LoginRefused) {
+        notice = notice.title("page-mailbox-mistyped");
+    } else if has_code(Code::NeedsOauth) {
+        notice = notice.link("/collect?for=mail", "page-collect-mail");
+    }
+    Ok(html! { div #said role="alert" { (notice) } })
 }
 
 async fn look_up(context: PageContext, sent: FormData) -> PageResult {
@@ -152,22 +153,25 @@ async fn look_up(context: PageContext, sent: FormData) -> PageResult {
                 user: mailbox.into(),
                 ..Default::default()
             };
-            Ok(ask_password(
+            Ok(password_screen(
                 &context,
                 &servers.unwrap_or(unknown),
                 "",
                 None,
             ))
         }
-        Err(error) => listed(&context, mailbox, Some(refusal(&context, &error)?)).await,
+        Err(error) => {
+            render_mailboxes(&context, mailbox, Some(render_refusal(&context, &error)?)).await
+        }
     }
 }
 
-fn ask_password(
+/// Asks for the password, and names the servers that will get it.
+fn password_screen(
     context: &PageContext,
     servers: &MailServersJson,
     ca: &str,
-    wrong: Option<Markup>,
+    mistake: Option<Markup>,
 ) -> Response {
     let smtp = servers.smtp.as_text();
     let named = [
@@ -200,29 +204,29 @@ fn ask_password(
     };
     let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
 
-    context.question_screen(Tab::Data, "page-mailbox-add").response(html! {
-        (back_link(HERE, "page-mailbox-title"))
-        div.top {
-            h1 { (msg!("page-mailbox-connect-title", mailbox = &servers.mailbox)) }
-            @if is_known {
-                (lead_line(msg!("page-mailbox-goes-to", hosts)))
-            } @else {
-                (lead_line("page-mailbox-is-right"))
-                (link_line(Url::new(HERE).with_param("mailbox", &servers.mailbox), "page-mailbox-correct"))
-                (paragraph("page-mailbox-unknown"))
-            }
-        }
-        (context.part_form("/mail/connect", html! {
-            @if let Some(wrong) = &wrong { (wrong) }
+    let line = if is_known {
+        say(msg!("page-mailbox-goes-to", hosts))
+    } else {
+        let correct = link_to(
+            Url::new(HERE).with_param("mailbox", &servers.mailbox),
+            "label-correct-the-address",
+        );
+        html! { (say("page-mailbox-is-right")) " " (correct) }
+    };
+
+    context.sheet("page-mailbox-add").response(html! {
+        (heading(msg!("page-mailbox-connect-title", mailbox = &servers.mailbox), line))
+        (context.form("/mail/connect", html! {
+            @if let Some(mistake) = &mistake { (mistake) }
             (hidden_field("mailbox", &servers.mailbox))
             @if servers.app_password { (hidden_field("app", "yes")) }
             @if servers.connected { (hidden_field("connected", format!("{} {smtp}", servers.imap))) }
             @if !is_known { (settings) }
-            @if servers.app_password { (paragraph("mailbox-app-password")) }
-            (password.render_invalid_if(wrong.is_some()))
-            (collapsible("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
-            (paragraph("mailbox-promise"))
-            (submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
+            (password.render_invalid_if(mistake.is_some()))
+            @if servers.app_password { (footnote("mailbox-app-password")) }
+            (fold("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
+            @let not_now = secondary_button_to(HERE, "page-not-now");
+            (decision("mailbox-promise", not_now, main_button("label-connect")))
         }))
     })
 }
@@ -246,7 +250,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
             };
             return Ok(context.redirect_with_success(HERE, msg!(id, mailbox)));
         }
-        Err(error) => refusal(&context, &error)?,
+        Err(error) => render_refusal(&context, &error)?,
     };
 
     let typed = MailServersJson {
@@ -258,7 +262,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         connected,
     };
 
-    Ok(ask_password(
+    Ok(password_screen(
         &context,
         &typed,
         sent.value("ca"),
@@ -305,12 +309,15 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mailboxes = reader.list_first_page(ListMailboxes::new()).await?;
     let item = |one: &MailboxJson| {
-        let title = msg!("page-mailbox-fails", mailbox = &one.mailbox);
-        let line = html! {
-            (why(one))
-            @if let Some(at) = timestamp_of(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
+        let line = match timestamp_of(&one.last) {
+            Some(day) => say(msg!("page-mailbox-last", day)),
+            None => say("page-mailbox-notice"),
         };
-        let item = NewsItem::new(Rank::Mail, title, HERE, line).without_done_button();
+        let item = NewsItem::new(Rank::Mail, bdi(&one.mailbox), HERE, line)
+            .icon(Icon::Mail)
+            .tag(Tone::Bad, "page-mailbox-failing")
+            .action(HERE, "page-mailbox-again")
+            .without_done_button();
         if one.state == MailboxState::Unreachable {
             return item;
         }

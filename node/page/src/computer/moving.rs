@@ -14,14 +14,14 @@ use allod_messages::{
     letters::moving,
     rights::{correct_path, path},
 };
-use itertools::chain;
-use maud::{Markup, html};
+use itertools::{Itertools, chain};
+use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
         Field, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError, PageResult,
-        Rank, Routes, Tab, bdi, company_page_link, company_path, parse_choice, parts::*, redirect,
-        revoke_path, timestamp_of, warning_span,
+        Rank, Routes, Tab, bdi, company_page_link, company_path, help::Topic, parse_choice,
+        parts::*, redirect, revoke_path, timestamp_of, warning_span,
     },
     rights::new_request::request_path,
     screens::today::address_fields,
@@ -30,7 +30,7 @@ use crate::{
 const PATH: &str = "/move";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/move", show, act)
+    Routes::new().get_post("/move", show, submit_form)
 }
 
 /// The item that stays on Today until the move is done.
@@ -49,63 +49,56 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
 
     let title = moving::title(&view, lang());
     let status = moving::status(&view);
-    let only_waits = view.stage == MoveStage::Waiting && view.open_tasks().next().is_none();
-    let mut item = NewsItem::new(
-        if only_waits { Rank::Ends } else { Rank::Waits },
-        title.clone(),
-        PATH,
-        status.clone(),
-    )
-    .action(
-        PATH,
-        if view.stage.is_on_hold() {
-            "moving-review"
-        } else {
-            "moving-open"
-        },
-    )
-    .cause(format!("{:?}", view.stage))
-    .without_done_button();
+    let open_count = view.open_tasks().count();
+    let only_waits = view.stage == MoveStage::Waiting && open_count == 0;
+    let rank = if only_waits { Rank::Ends } else { Rank::Waits };
+    let line = if view.stage == MoveStage::Cancelled {
+        &status
+    } else {
+        &title
+    };
 
-    // What is left after moving day has no deadline, and must not stand above a bill that has one.
-    if let Some(day) = view
-        .day
-        .filter(|day| !view.stage.has_moved() || *day == view.today)
-    {
-        item = item.deadline(day.0);
-        if view.stage != MoveStage::Waiting && !view.stage.has_moved() {
-            item = item.trailing_text(msg!("moving-planned-for", date = locale().date_text(day.0)));
-        }
+    let mut item = NewsItem::new(rank, "moving-title", PATH, line.clone())
+        .icon(Icon::Truck)
+        .cause(format!("{:?}", view.stage))
+        .without_done_button();
+    if open_count > 0 && !view.stage.is_on_hold() {
+        item = item.tag(Tone::Plain, msg!("moving-to-tell", count = open_count));
     }
 
-    let is_news = view.stage.is_on_hold() || view.stage.has_moved();
-    Ok(vec![if is_news {
-        item.notification(title, status)
-    } else {
-        item
-    }])
+    // What is left after moving day has no deadline, and must not stand above a bill that has one.
+    if let Some(day) = view.day
+        && (!view.stage.has_moved() || day == view.today)
+    {
+        item = item.deadline(day.0);
+    }
+    if view.stage.is_on_hold() || view.stage.has_moved() {
+        item = item.notification(title, status);
+    }
+    Ok(vec![item])
 }
 
 /// What stands below the person's own details, where the address can also be edited by hand.
 pub async fn below_details(context: &PageContext) -> Result<Markup, PageError> {
     let view = context.call(ShowMove::new().brief(true)).await?;
-    if !view.stage.is_pending() {
-        return Ok(link_line(PATH, "page-move-link"));
+    let mut row = Row::new("moving-title").badge(icon_badge(Tone::Plain, Icon::Truck));
+    if view.stage.is_pending() {
+        row = row.line(moving::title(&view, lang()));
     }
-    let line = if view.stage.is_on_hold() {
-        say(moving::status(&view))
-    } else {
-        say("moving-by-hand")
-    };
-    Ok(note(link_to(PATH, moving::title(&view, lang())), line))
+    if view.stage == MoveStage::Waiting {
+        row = row.line("moving-by-hand");
+    }
+
+    let action = row_link(PATH, "page-open", say("moving-title"));
+    Ok(card(rows([row.action(action)])))
 }
 
 async fn show(context: PageContext) -> PageResult {
-    screen(&context, &FormData::default()).await
+    show_move(&context, &FormData::default()).await
 }
 
-async fn act(mut context: PageContext, sent: FormData) -> PageResult {
-    match change(&context, &sent).await {
+async fn submit_form(mut context: PageContext, sent: FormData) -> PageResult {
+    match apply_form(&context, &sent).await {
         Ok(view) if view.stage == MoveStage::Cancelled && view.items.is_empty() => {
             Ok(context.redirect_with_success("/", moving::title(&view, lang())))
         }
@@ -115,12 +108,12 @@ async fn act(mut context: PageContext, sent: FormData) -> PageResult {
         Ok(_) => Ok(redirect(PATH)),
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            screen(&context, &sent).await
+            show_move(&context, &sent).await
         }
     }
 }
 
-async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, ClientError> {
+async fn apply_form(context: &PageContext, sent: &FormData) -> Result<MoveJson, ClientError> {
     if let Some(who) = sent.non_empty("who") {
         let tick: Option<MoveTick> = sent.non_empty("tick").map(parse_choice).transpose()?;
         return context.try_call(TickMove::new(who).tick(tick)).await;
@@ -150,66 +143,69 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
     }
 }
 
-/// `sent` is a form that was refused.
-async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
+/// Shows the form or the checklist. `sent` is a form that was refused.
+async fn show_move(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
+    let followers = load_followers_card(context, &view).await?;
     let stage = view.stage;
-    let followers = followers(context, &view).await?;
-    let contracts = context.list_optional(ListContracts::new()).await?;
-    let current = address_line(&view.current);
-    let new_suppliers = new_suppliers(context, &view).await?;
-    context.screen(Tab::Today, "moving-title").show(html! {
-        div.top {
-            h1 { (moving::title(&view, lang())) }
-            @if stage != MoveStage::Unplanned { (lead_line(moving::status(&view))) }
-        }
-        @if !current.is_empty() || stage.is_pending() {
-            dl.record {
-                @if !current.is_empty() {
-                    (definition_row("moving-current", html! { span.yours { (current) } }))
-                }
-                @if stage.is_pending() {
-                    (definition_row("moving-new", html! { span.yours { (address_line(&view.pending)) } }))
-                }
-            }
-        }
-        @if stage == MoveStage::Unplanned {
+
+    if stage == MoveStage::Unplanned {
+        let no = secondary_button_to("/", "page-not-now");
+        return context.sheet("moving-title").show(html! {
+            (PageHeader::new("moving-title").badge(icon_badge(Tone::Plain, Icon::Truck)))
+            (card(render_addresses(&view)))
             (context.form(PATH, html! {
-                section.part { (subheading("moving-new")) (fields(&view, sent)) }
+                (render_fields(&view, sent))
                 (followers)
-                (submit_or("moving-plan", "/", "page-not-now"))
+                (decision("moving-day-hint", no, main_button("page-save")))
             }))
-        } @else if stage.is_on_hold() {
-            (followers)
-            (context.part_form(PATH, html! {
-                (paragraph(moving::effect(&view, lang())))
+        });
+    }
+
+    let addresses = Card::untitled()
+        .part(render_addresses(&view))
+        .part(render_change_folds(context, &view, sent))
+        .footer(help_link(Topic::Letters));
+    let content = if stage.is_on_hold() {
+        let confirmation = context.part_form(
+            PATH,
+            html! {
                 (hidden_field("do", "confirm"))
+                (paragraph(moving::effect(&view, lang())))
                 (submit("moving-confirm"))
-            }))
-            (changes(context, &view, sent))
-        } @else if stage == MoveStage::Waiting {
-            (paragraph(moving::effect(&view, lang())))
-            (changes(context, &view, sent))
-            (followers)
-            (new_suppliers)
-            (checklist(context, &view, &contracts, sent))
-        } @else {
-            (followers)
-            (new_suppliers)
-            (checklist(context, &view, &contracts, sent))
-            (changes(context, &view, sent))
+            },
+        );
+        html! {
+            (Notice::new(Icon::Clock, moving::status(&view)))
+            (even_sides(addresses.render(), html! { (followers) (card(confirmation)) }))
         }
+    } else {
+        let checklist = load_checklist(context, &view, sent).await?;
+        sides(checklist, html! { (addresses) (followers) })
+    };
+
+    context.screen(Tab::Today, "moving-title").show(html! {
+        (heading("moving-title", moving::title(&view, lang())))
+        (content)
     })
 }
 
-/// Whether the form with the address came back.
-fn is_back(sent: &FormData) -> bool {
+fn render_addresses(view: &MoveJson) -> Markup {
+    let current = address_line(&view.current);
+    facts(html! {
+        @if !current.is_empty() { (fact("moving-current", bdi(&current))) }
+        @if view.stage.is_pending() { (fact("moving-new", bdi(&address_line(&view.pending)))) }
+    })
+}
+
+/// Whether the form with the address was refused, and is shown again.
+fn was_refused(sent: &FormData) -> bool {
     chain(MAIN_LINES, ["on"]).any(|name| sent.has(name))
 }
 
 /// The fields for the new address and the day. A further line is asked for if either address has
 /// it.
-fn fields(view: &MoveJson, sent: &FormData) -> Markup {
+fn render_fields(view: &MoveJson, sent: &FormData) -> Markup {
     let mut planned = view.pending.clone();
     if view.stage.is_pending()
         && let Some(day) = view.day
@@ -224,57 +220,59 @@ fn fields(view: &MoveJson, sent: &FormData) -> Markup {
     }
 
     let value = |name: &str| {
-        if is_back(sent) {
+        if was_refused(sent) {
             sent.value(name)
         } else {
             planned.get(name).map_or("", String::as_str)
         }
     };
+    let lacks_day = was_refused(sent) && !sent.has("on");
     html! {
-        (address_fields(MAIN_LINES.map(value)))
-        @for name in FURTHER_LINES {
-            @if view.current.contains_key(name) || planned.contains_key(name) {
-                (Field::text(name, html! { (field_label(&locale(), "contact", name)) }, value(name)))
+        fieldset.part {
+            (legend("moving-new"))
+            (address_fields(MAIN_LINES.map(value)))
+            @for name in FURTHER_LINES {
+                @if view.current.contains_key(name) || planned.contains_key(name) {
+                    (Field::text(name, field_label(&locale(), "contact", name).render(), value(name)))
+                }
             }
+            (Field::date("on", "letter-move-day", value("on")).render_invalid_if(lacks_day))
         }
-        (Field::date("on", with_hint("letter-move-day", "moving-day-hint"), value("on"))
-            .render_invalid_if(is_back(sent) && !sent.has("on")))
     }
 }
 
-/// The folded forms that change and cancel a pending move, or plan the next one.
-fn changes(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+/// Renders the folded forms that change and cancel a pending move, or plan the next one.
+fn render_change_folds(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
     let is_pending = view.stage.is_pending();
     let told = view.in_state(&[State::Sent, State::Told, State::Outdated]);
     let consequences = html! {
         @if is_pending && !told.is_empty() {
-            p.note { (msg!("moving-announced", names = join_short_names(told.iter().map(|task| &task.company)))) }
+            p.small { (msg!("moving-announced", names = join_short_names(told.iter().map(|task| &task.company)))) }
         }
-        @if !view.in_state(&[State::Draft]).is_empty() { (paragraph("moving-discards")) }
+        @if !view.in_state(&[State::Draft]).is_empty() { p.small { (say("moving-discards")) } }
     };
+
     html! {
-        div.part {
-            details open[is_back(sent)] {
-                (summary_line(if is_pending { "moving-change" } else { "moving-again" }))
-                (context.unfolded_form(PATH, html! {
-                    (fields(view, sent))
-                    (consequences)
-                    (submit(if is_pending { "moving-save" } else { "moving-plan" }))
-                }))
-            }
-            @if is_pending {
-                (context.folded_form("moving-cancel", PATH, "moving-cancel", html! {
-                    (hidden_field("do", "cancel"))
-                    (paragraph("moving-cancel-how"))
-                    (consequences)
-                }))
-            }
+        details.fold open[was_refused(sent)] {
+            summary { (say(if is_pending { "moving-change" } else { "moving-again" })) }
+            (context.part_form(PATH, html! {
+                (render_fields(view, sent))
+                p.small { (say("moving-day-hint")) }
+                (consequences)
+                (secondary_submit("page-save"))
+            }))
+        }
+        @if is_pending {
+            (context.folded_form("moving-cancel", PATH, "moving-cancel", html! {
+                (hidden_field("do", "cancel"))
+                (consequences)
+            }))
         }
     }
 }
 
-/// Lists those whose loan follows the address, and after the move whether each has received it.
-async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, PageError> {
+/// A card with those whose loan follows the address, and after the move whether each has it.
+async fn load_followers_card(context: &PageContext, view: &MoveJson) -> Result<Card, PageError> {
     let all = Vec::from_iter(
         view.items
             .iter()
@@ -282,60 +280,66 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
             .map(|task| task.peer.as_text()),
     );
     if all.is_empty() || view.stage == MoveStage::Cancelled {
-        return Ok(html! {});
+        return Ok(Card::untitled());
     }
 
     let names = context.current_page(&all);
-    let has_moved = view.stage.has_moved();
-    let peers = if has_moved {
-        crate::peers::views(context, names).await?
-    } else {
-        Vec::new()
-    };
-    let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
+    let pager = context.pager(all.len());
+    if !view.stage.has_moved() {
+        let take_back = match all[..] {
+            [peer] => revoke_path(peer, &view.paths),
+            _ => "/companies".to_owned(),
+        };
+        return Ok(Card::new("moving-followers")
+            .part(rows(
+                names.iter().map(|name| Row::new(company_page_link(name))),
+            ))
+            .padded(pager)
+            .footer(link_to(take_back, "page-move-take-back")));
+    }
 
     // No event reports that a company has received a value.
+    let peers = crate::peers::views(context, names).await?;
     let is_on_its_way = peers
         .iter()
-        .any(|peer| !has_it(peer) && peer.is_within_reach());
-    let take_back = if let [peer] = all[..] {
-        revoke_path(peer, &view.paths)
-    } else {
-        "/companies".to_owned()
-    };
-    Ok(html! {
-        section.part {
-            (subheading(if has_moved { "moving-followed" } else { "moving-followers" }))
-            ul.ledger.short aria-live="polite" data-wait[is_on_its_way] {
-                @if !has_moved { @for name in names { li { div.row { (company_page_link(name)) } } } }
-                @for peer in &peers {
-                    li {
-                        @let state = if has_it(peer) { success_text("page-moved-has") } else { say("page-moved-waits") };
-                        (dated_row(company_page_link(&peer.peer), state))
-                        @if !has_it(peer) && !peer.is_within_reach() {
-                            @let since = timestamp_of(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
-                            p { (msg!("page-moved-away", since)) }
-                        }
-                    }
-                }
-            }
-            (context.pager(all.len()))
-            @if !has_moved { p { (say("page-move-not-know")) " " (link_to(take_back, "page-move-take-back")) } }
-        }
-    })
+        .any(|peer| !has_received(peer) && peer.is_within_reach());
+    let list = html! { div aria-live="polite" data-wait[is_on_its_way] { (rows(peers.iter().map(follower_row))) } };
+    Ok(Card::new("moving-followed").part(list).padded(pager))
 }
 
-/// Offers to add the companies that the person has switched to, which no payment may show yet.
-async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup, PageError> {
+const fn has_received(peer: &PeerJson) -> bool {
+    peer.due == 0 && peer.queued == 0
+}
+
+fn follower_row(peer: &PeerJson) -> Row {
+    let row = Row::new(company_page_link(&peer.peer));
+    if has_received(peer) {
+        return row.tag(Tone::Good, "page-moved-has");
+    }
+
+    let row = row.tag(Tone::Ask, "label-waiting");
+    if peer.is_within_reach() {
+        return row;
+    }
+    let since = timestamp_of(&peer.last_seen).map(|at| locale().since(at));
+    row.line(msg!("page-moved-away", since = since.unwrap_or_default()))
+}
+
+/// Loads the names of the companies that the person has switched to and that the checklist lacks,
+/// since no payment shows them yet.
+async fn load_new_suppliers(
+    context: &PageContext,
+    view: &MoveJson,
+) -> Result<Vec<String>, PageError> {
     if !matches!(view.stage, MoveStage::Waiting | MoveStage::Moved) {
-        return Ok(html! {});
+        return Ok(Vec::new());
     }
 
     let mut wishes = context.list_first_page(ListWishes::new()).await?;
     wishes.retain(|wish| {
         let is_confirmed = |stage| matches!(stage, SwitchStage::Confirmed | SwitchStage::Done);
-        wish.switch.as_ref().is_some_and(|one| {
-            one.replaces.is_some() && one.stage.known().is_some_and(is_confirmed)
+        wish.switch.as_ref().is_some_and(|switch| {
+            switch.replaces.is_some() && switch.stage.known().is_some_and(is_confirmed)
         })
     });
 
@@ -350,68 +354,103 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
             .any(|task| key(&task.company) == key(name))
     };
 
-    Ok(html! {
-        @for choice in typed.filter(|choice| !is_listed(&choice.from)) {
-            (context.part_form(PATH, html! {
-                (hidden_field("do", "add"))
-                (hidden_field("company", &choice.from))
-                (paragraph(say_about("moving-new-supplier", &choice.from)))
-                (secondary_submit("moving-add-do"))
-            }))
-        }
-    })
+    let names = typed.map(|choice| choice.from.clone());
+    Ok(names.filter(|name| !is_listed(name)).collect())
 }
 
-fn checklist(
+fn new_supplier_row(context: &PageContext, name: &str) -> Row {
+    let fields = html! {
+        (hidden_field("do", "add"))
+        (hidden_field("company", name))
+        (row_button("page-add", bdi(name)))
+    };
+    Row::plain(say_about("moving-new-supplier", name)).action(context.post_form(PATH, fields))
+}
+
+async fn load_checklist(
     context: &PageContext,
     view: &MoveJson,
-    contracts: &[ContractJson],
     sent: &FormData,
-) -> Markup {
-    let is_cancelled = view.stage == MoveStage::Cancelled;
-    // Further lines move up as these are dealt with.
-    let open = Vec::from_iter(view.open_tasks().take(LINES_PER_PAGE));
-    let optional = view.in_state(&[State::Optional]);
-    let done = view.in_state(&[State::Sent, State::Told, State::Skipped]);
-    let rows = |tasks: &[&MoveTaskJson]| {
-        ledger(tasks, |task| {
-            row(
-                context,
-                view,
-                task,
-                !is_cancelled && has_left(task, contracts),
-            )
-        })
-    };
+) -> Result<Markup, PageError> {
+    let contracts = context.list_optional(ListContracts::new()).await?;
+    let new_suppliers = load_new_suppliers(context, view).await?;
 
+    // Further lines move up as these are dealt with.
+    let table = |tasks: &[&MoveTaskJson]| {
+        let shown = tasks.iter().take(LINES_PER_PAGE);
+        Table::new("moving-checklist", "moving-column-name")
+            .state_column("page-status")
+            .lines(shown.map(|task| task_line(context, view, task, &contracts)))
+    };
+    let open = Vec::from_iter(view.open_tasks());
+    let mut section = Card::with_count("moving-checklist", open.len())
+        .id("todo")
+        .part(table(&open));
+    if open.is_empty() {
+        section = section.part(empty_state(
+            Icon::Check,
+            moving::status(view),
+            Markup::default(),
+        ));
+    }
+    if view.stage == MoveStage::Cancelled {
+        return Ok(section.render());
+    }
+
+    section = section
+        .part(rows(
+            new_suppliers
+                .iter()
+                .map(|name| new_supplier_row(context, name)),
+        ))
+        .part(render_needs_fold(&open))
+        .part(render_add_fold(context, sent));
+
+    let optional = view.in_state(&[State::Optional]);
+    if !optional.is_empty() {
+        let content = html! {
+            (table(&optional))
+            @if optional.len() > LINES_PER_PAGE { (link_line("/companies?has=address", "page-see-all")) }
+        };
+        section = section.part(fold(
+            msg!("moving-optional", count = optional.len()),
+            content,
+        ));
+    }
+
+    let done = view.in_state(&[State::Sent, State::Told, State::Skipped]);
+    if !done.is_empty() {
+        let lines = done
+            .iter()
+            .map(|task| task_line(context, view, task, &contracts));
+        let content = table(&[]).lines(lines);
+        section = section.part(fold(msg!("moving-done", count = done.len()), content));
+    }
+    Ok(section.render())
+}
+
+/// Renders what these need to be told: each public body by itself, and companies by their group.
+fn render_needs_fold(tasks: &[&MoveTaskJson]) -> Markup {
+    let texts = tasks.iter().map(|task| match &task.needs {
+        Some(needs) => [task.company.clone(), needs.clone()],
+        None => moving::role_texts(task.role, lang()),
+    });
+    let groups = texts
+        .unique()
+        .map(|[name, needs]| Row::new(bdi(&name)).line(needs.render()));
+    html! { @if !tasks.is_empty() { (fold("moving-needs", rows(groups))) } }
+}
+
+fn render_add_fold(context: &PageContext, sent: &FormData) -> Markup {
+    let fields = html! {
+        (hidden_field("do", "add"))
+        (Field::text("company", "letter-company", sent.value("company")))
+        (secondary_submit("page-add"))
+    };
     html! {
-        div.stack #todo {
-            @for group in open.chunk_by(|one, next| one.role == next.role) {
-                @let [title, needs] = moving::role_texts(group[0].role, lang());
-                section.part { h2 { (title) } @if !is_cancelled { p.soft { (needs) } } (rows(group)) }
-            }
-            @if !is_cancelled {
-                div.part {
-                    @if open.iter().any(|task| task.who.is_some() && task.role != MoveRole::Other) {
-                        (footnote("moving-guessed"))
-                    }
-                    details open[sent.value("do") == "add"] {
-                        (summary_line("moving-add"))
-                        (context.unfolded_form(PATH, html! {
-                            (hidden_field("do", "add"))
-                            (Field::text("company", "moving-add-name", sent.value("company")))
-                            (secondary_submit("moving-add-do"))
-                        }))
-                    }
-                    @if !optional.is_empty() {
-                        (collapsible(msg!("moving-optional", count = optional.len()), html! {
-                            (rows(&optional[..optional.len().min(LINES_PER_PAGE)]))
-                            @if optional.len() > LINES_PER_PAGE { (link_line("/companies?has=address", "moving-optional-all")) }
-                        }))
-                    }
-                    @if !done.is_empty() { (collapsible(msg!("moving-done", count = done.len()), rows(&done))) }
-                }
-            }
+        details.fold open[sent.value("do") == "add"] {
+            summary { (say("page-register-add-do")) }
+            (context.part_form(PATH, fields))
         }
     }
 }
@@ -419,59 +458,119 @@ fn checklist(
 /// Whether a switch has ended the last contract with this company.
 fn has_left(task: &MoveTaskJson, contracts: &[ContractJson]) -> bool {
     let is_its = |contract: &ContractJson| addressee_id("", &contract.group) == task.id;
-    contracts.iter().any(|one| one.switched && is_its(one))
-        && !contracts.iter().any(|one| one.is_running() && is_its(one))
+    contracts
+        .iter()
+        .any(|contract| contract.switched && is_its(contract))
+        && !contracts
+            .iter()
+            .any(|contract| contract.is_running() && is_its(contract))
 }
 
-fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: bool) -> Markup {
+fn task_line(
+    context: &PageContext,
+    view: &MoveJson,
+    task: &MoveTaskJson,
+    contracts: &[ContractJson],
+) -> TableLine {
     // A peer may have taken the name of another company.
     let is_namesake = task.id.starts_with("c-") && task.who.as_ref() == Some(&task.id);
-    let name = &if is_namesake {
+    let name = if is_namesake {
         say_text(msg!("page-register-peer", name = &task.company))
     } else {
         task.company.clone()
     };
-    let tick = |value: &str, text: &'static str| {
-        html! { button.plain name="tick" value=(value) { (with_screen_reader_text(text, name)) } }
+    let title = match (&task.peer, &task.who) {
+        (Some(peer), _) => name_link(company_path(peer), &name),
+        (None, Some(_)) => name_link(company_path(&task.id), &name),
+        (None, None) => bdi(&name),
     };
 
-    html! {
-        div.row {
-            b {
-                @if let Some(peer) = &task.peer { (name_link(company_path(peer), name)) }
-                @else if task.who.is_some() { (name_link(company_path(&task.id), name)) }
-                @else { (bdi(name)) }
-            }
+    let line = TableLine::new(title)
+        .line(describe_task(view, task, contracts))
+        .cell(render_state(task.state));
+    add_actions(line, context, view, task, &name)
+}
+
+/// The line below a task's name: what is special about it, or else its group.
+fn describe_task(view: &MoveJson, task: &MoveTaskJson, contracts: &[ContractJson]) -> Markup {
+    if view.stage != MoveStage::Cancelled && task.state.is_open() && has_left(task, contracts) {
+        return say("moving-switched");
+    }
+
+    match task.state {
+        State::Outdated | State::Paused | State::Fixed => {
+            say(moving::task_state_id(task, view.stage))
         }
-        @if is_former && task.state.is_open() { (paragraph("moving-switched")) }
-        @if task.state != State::Untold { (paragraph(moving::task_state_id(task, view.stage))) }
-        @else if let Some(needs) = &task.needs { p { (needs) } }
-        @if task.role == MoveRole::Landlord && task.who.is_some() && view.stage != MoveStage::Cancelled {
-            (link_line(request_path(&task.id, "cancel"), with_screen_reader_text("moving-give-notice", name)))
+        _ if task.role == MoveRole::Landlord => say("moving-landlord"),
+        _ if task.role == MoveRole::Other || task.who.is_none() => Markup::default(),
+        _ => {
+            let [group, _] = moving::role_texts(task.role, lang());
+            group.render()
         }
-        (context.actions_form(PATH, html! {
-            (hidden_field("who", &task.id))
-            @if let Some((link, text)) = action(view, task) { (secondary_button_to(link, with_screen_reader_text(text, name))) }
-            @match task.state {
-                State::Sent => {}
-                State::Told | State::Skipped => (tick("", "moving-undo")),
-                _ => { (tick("told", "moving-told")) (tick("skipped", "moving-skip")) }
-            }
-        }))
     }
 }
 
+fn render_state(state: State) -> Markup {
+    match state {
+        State::Sent | State::Told | State::Follows => tag(Tone::Good, "moving-state-told"),
+        State::Skipped => tag(Tone::Plain, "moving-skip"),
+        State::Draft => tag(Tone::Ask, "moving-state-draft"),
+        State::Outdated => tag(Tone::Ask, "moving-state-outdated"),
+        State::Untold | State::Unaddressed | State::Paused | State::Fixed | State::Optional => {
+            tag(Tone::Plain, "moving-state-untold")
+        }
+    }
+}
+
+/// Adds a task's one action, and the menu with the others.
+fn add_actions(
+    line: TableLine,
+    context: &PageContext,
+    view: &MoveJson,
+    task: &MoveTaskJson,
+    name: &str,
+) -> TableLine {
+    let tick_form = |tick: &str, button: Markup| {
+        context.post_form(
+            PATH,
+            html! { (hidden_field("who", &task.id)) (hidden_field("tick", tick)) (button) },
+        )
+    };
+    let can_tick = !matches!(task.state, State::Sent | State::Told | State::Skipped);
+
+    let mut menu = Menu::new(bdi(name));
+    let action = match next_step(view, task) {
+        Some((link, text)) => {
+            if can_tick {
+                menu = menu.item(tick_form("told", main_button("moving-told")));
+            }
+            row_link(link, text, bdi(name))
+        }
+        None if can_tick => tick_form("told", row_button("moving-told", bdi(name))),
+        None if task.state == State::Sent => Markup::default(),
+        None => tick_form("", row_button("page-undo", bdi(name))),
+    };
+
+    if can_tick {
+        menu = menu.item(tick_form("skipped", main_button("moving-skip")));
+    }
+    if task.role == MoveRole::Landlord && task.who.is_some() && view.stage != MoveStage::Cancelled {
+        menu = menu.link(request_path(&task.id, "cancel"), "moving-give-notice");
+    }
+    line.action(action).menu(menu)
+}
+
 /// The link to the next step that Allod can help with, and its text.
-fn action(view: &MoveJson, task: &MoveTaskJson) -> Option<(String, &'static str)> {
+fn next_step(view: &MoveJson, task: &MoveTaskJson) -> Option<(String, &'static str)> {
     let request = |text: &'static str| task.request.as_deref().map(|id| (path(id), text));
     let is_notice = task.role != MoveRole::Other;
     match (task.state, task.peer.as_deref()) {
         (State::Told | State::Skipped, _) => None,
-        (State::Draft, _) => request("moving-send-letter"),
+        (State::Draft, _) => request("letter-do-review"),
         (state, _) if state == State::Sent || view.stage == MoveStage::Cancelled => {
-            request("moving-see")
+            request("page-open")
         }
-        (State::Paused, Some(peer)) => Some((company_path(peer), "moving-resume")),
+        (State::Paused, Some(peer)) => Some((company_path(peer), "page-open")),
         _ if task.who.is_none() => None,
         (_, Some(peer)) if view.stage.has_moved() => Some((correct_path(peer, ME), "moving-send")),
         (State::Fixed, _) if !is_notice => None,

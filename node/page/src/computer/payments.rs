@@ -19,16 +19,15 @@ use itertools::Itertools;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
-use self::table::{ROWS, table};
+use self::table::{ROWS, render_table};
 use crate::{
     computer::{
-        corrections::correct_link,
         insights::amounts::unsigned_list,
         tabs::{payee_link, payee_path},
     },
     framework::{
-        Field, PageContext, PageError, PageResult, Routes, Select, Tab, call_with_index, parts::*,
-        warning_span,
+        Field, FormData, PageContext, PageError, PageResult, Routes, Select, Tab, Topic,
+        call_with_index, parts::*,
     },
 };
 
@@ -36,136 +35,138 @@ use crate::{
 const CHOICES: [&str; 5] = ["company", "payee", "contract", "category", "currency"];
 
 pub fn routes() -> Routes {
-    Routes::new().get("/payments", payments)
+    Routes::new().get("/payments", show_payments)
 }
 
-async fn payments(context: PageContext) -> PageResult {
+async fn show_payments(context: PageContext) -> PageResult {
     let query = &context.query;
-    let end = |name| query.value(name).parse().ok();
     let period = Period {
-        since: end("since"),
-        until: end("until"),
+        since: query.value("since").parse().ok(),
+        until: query.value("until").parse().ok(),
     };
 
     // After unlocking, this shows the waiting screen until the books are made.
     call_with_index(&context, ListPayments::new().limit(1)).await?;
+    let request = build_request(query, period)
+        .after(context.page_offset())
+        .limit(ROWS);
+    let (found, refusal) = match context.try_call(request).await {
+        Ok(found) => (found, None),
+        Err(error) => (PaymentsJson::default(), Some(context.refusal_text(&error)?)),
+    };
+    let category = if refusal.is_none() {
+        query.non_empty("category")
+    } else {
+        None
+    };
+
+    let line_count = found
+        .totals
+        .iter()
+        .map(|total| total.count + total.refunds)
+        .sum::<u64>();
+    let list = Card::untitled()
+        .part(render_neighbours(query, period))
+        .part(render_filters(query, found.items.is_empty()))
+        .part(render_list(&found, category))
+        .footer(context.pager_with_size(usize::try_from(line_count).unwrap_or(usize::MAX), ROWS));
+
+    context.screen(Tab::Spending, "label-payments").show(html! {
+        (back_link(period.insights_url(), "insights-place"))
+        (heading("label-payments", render_choice(query, category, &found.payees)))
+        @if let Some(reason) = &refusal { div role="alert" { (Notice::warning(reason.render())) } }
+        (figures(build_figure(&found.totals, category, period)))
+        (list)
+        p.hint { (say("insights-guessed")) " " (help_link(Topic::Figures)) }
+    })
+}
+
+fn build_request(query: &FormData, period: Period) -> ListPayments {
     let [company, payee, contract, category, currency] =
         CHOICES.map(|name| query.non_empty(name).map(str::to_owned));
-    let request = ListPayments {
+    ListPayments {
         company,
         payee,
         contract,
         category,
         currency,
         ..period.list_payments()
-    };
-
-    let (found, refusal) = match context
-        .try_call(request.after(context.page_offset()).limit(ROWS))
-        .await
-    {
-        Ok(found) => (found, None),
-        Err(error) => (PaymentsJson::default(), Some(context.refusal_text(&error)?)),
-    };
-    let lines = found
-        .totals
-        .iter()
-        .map(|total| total.count + total.refunds)
-        .sum::<u64>();
-    let category = if refusal.is_none() {
-        query.non_empty("category")
-    } else {
-        None
-    };
-    let flow = category.map_or(Flow::Spending, Flow::for_category);
-    let payees = &found.payees;
-    let explanation = match flow {
-        Flow::Spending => "payments-note",
-        Flow::Income => "payments-note-income",
-        Flow::Excluded => "insights-left-out-guessed",
-    };
-
-    context.screen(Tab::Data, "insights-column-payments").show(html! {
-        (back_link(period.insights_url(), "insights-place"))
-        div.top {
-            h1 { (title(&found.totals, flow, period)) }
-            @if let Some(why) = &refusal { p role="alert" { (warning_span(why)) } }
-            @if category.is_some_and(|category| category != INCOME) || !payees.is_empty() {
-                p.lead {
-                    @if let Some(category) = category { b { (group_name(&locale(), category)) } }
-                    @if category.is_some() && !payees.is_empty() { " · " }
-                    span.yours { (join_short_list(payees.iter().map(|payee| payee_link(payee)))) }
-                }
-            }
-            @if query.has("contract") && !found.items.is_empty() {
-                (paragraph("payments-of-contract"))
-            }
-            (neighbours(&context, period))
-        }
-        @if !found.items.is_empty() {
-            div.part {
-                (table(&context, "payments-caption", &found.items, &found.totals))
-                (context.pager_with_size(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
-                (footnote(explanation))
-            }
-        }
-        @if let [payee] = &payees[..] { (about(payee, category, !found.items.is_empty())) }
-        (choice(&context, found.items.is_empty()))
-    })
-}
-
-fn title(totals: &[PaymentsTotalJson], flow: Flow, period: Period) -> Markup {
-    let (amount, is_negative) =
-        unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
-    let when = period.when_text(&locale());
-    match flow {
-        _ if totals.is_empty() => say("payments-title-none"),
-        Flow::Spending => period.spending_title(&locale(), amount, is_negative),
-        Flow::Income => say(msg!("payments-title-income", amount, when)),
-        Flow::Excluded => say(msg!("payments-title-left-out", amount, when)),
     }
 }
 
-/// Renders links to the same payments in the month or the year before and after.
-fn neighbours(context: &PageContext, period: Period) -> Markup {
+/// Renders which payments are chosen, besides their days.
+fn render_choice(query: &FormData, category: Option<&str>, payees: &[String]) -> Markup {
+    html! {
+        @if let Some(category) = category { (group_name(&locale(), category)) }
+        @if category.is_some() && !payees.is_empty() { " · " }
+        (join_short_list(payees.iter().map(|payee| payee_link(payee))))
+        @if query.has("contract") { " " (tag(Tone::Plain, "payments-of-contract")) }
+    }
+}
+
+fn build_figure(
+    totals: &[PaymentsTotalJson],
+    category: Option<&str>,
+    period: Period,
+) -> Option<Figure> {
+    if totals.is_empty() {
+        return None;
+    }
+
+    let (amount, is_negative) =
+        unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
+    let label = match category.map_or(Flow::Spending, Flow::for_category) {
+        Flow::Spending if is_negative => "insights-got-back",
+        Flow::Spending => "insights-column-spent",
+        Flow::Income => "insights-income",
+        Flow::Excluded => "insights-left-out",
+    };
+    Some(Figure::new(label, amount).hint(period.so_far_text(&locale()).render()))
+}
+
+fn render_list(found: &PaymentsJson, category: Option<&str>) -> Markup {
+    if !found.items.is_empty() {
+        return render_table(&found.items, &found.totals);
+    }
+
+    let income_link = html! {
+        @if let ([payee], None) = (&found.payees[..], category) {
+            (link_to(payee_path(payee).with_param("category", INCOME), msg!("payments-see-income", name = payee)))
+        }
+    };
+    empty_state(Icon::Search, "payments-title-none", income_link)
+}
+
+/// Renders tabs for the same payments in the month or the year before and after.
+fn render_neighbours(query: &FormData, period: Period) -> Markup {
     let today = locale().day_ahead(0);
     let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
-    let near: Vec<Period> = [1, 0, -1]
+    let neighbours = [1, 0, -1]
         .into_iter()
         .filter_map(|steps| period.earlier(steps))
         .filter(has_begun)
-        .collect();
-    let chosen = |url: Url, name| url.with_optional_param(name, context.query.non_empty(name));
-    html! {
-        @if near.len() > 1 {
-            nav.local aria-label=(say_text("insights-choose")) {
-                @for other in near {
-                    @let name = html! { span.sentence { (other.name(&locale()).unwrap_or_default()) } };
-                    @let url = CHOICES.into_iter().fold(other.add_to_url(Url::new("/payments")), chosen);
-                    (nav_link(url, other == period, name))
-                }
-            }
-        }
+        .collect_vec();
+    if neighbours.len() < 2 {
+        return Markup::default();
     }
-}
 
-/// Renders what else there is about one payee.
-fn about(payee: &str, category: Option<&str>, has_any: bool) -> Markup {
-    let income = payee_path(payee).with_param("category", INCOME);
-    html! {
-        p.actions {
-            @if !has_any && category.is_none() {
-                (link_to(income, msg!("payments-see-income", name = payee)))
-            }
-            (correct_link(payee))
-        }
-    }
+    let add_choice = |url: Url, name| url.with_optional_param(name, query.non_empty(name));
+    let url_of = |period: Period| {
+        CHOICES
+            .into_iter()
+            .fold(period.add_to_url(Url::new("/payments")), add_choice)
+    };
+    let links = neighbours.into_iter().map(|other| {
+        (
+            url_of(other),
+            html! { span.sentence { (other.name(&locale()).unwrap_or_default()) } },
+        )
+    });
+    tabs("insights-choose", url_of(period).as_str(), links)
 }
 
 /// Renders the form that chooses other payments.
-fn choice(context: &PageContext, is_open: bool) -> Markup {
-    let query = &context.query;
-    let day = |name, id| Field::date(name, id, query.value(name));
+fn render_filters(query: &FormData, is_open: bool) -> Markup {
     let category = Select::new("category", "insights-column-category")
         .option("", "payments-all-spending")
         .options(categories().map(|category| (category, group_name(&locale(), category).render())))
@@ -177,21 +178,22 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
     };
 
     html! {
-        details open[is_open] {
-            (summary_line("payments-choose"))
-            form.opened action="/payments" {
-                div.filters {
+        details.fold open[is_open] {
+            summary { (say("label-filter")) }
+            form.part action="/payments" {
+                div.inline {
                     (Field::text(who, "payments-column-payee", query.value(who)))
                     (category)
+                    (Field::date("since", "payments-since", query.value("since")))
+                    (Field::date("until", "payments-until", query.value("until")))
+                    (secondary_button("label-show"))
                 }
-                div.filters { (day("since", "payments-since")) (day("until", "payments-until")) }
-                (submit("payments-show"))
             }
         }
     }
 }
 
-/// Renders these `transaction` records with their payees and categories. Amounts have the bank's
+/// Renders a table of these `transaction` records with their payees and categories. Amounts have the bank's
 /// own sign.
 pub async fn of_records(
     context: &PageContext,
@@ -199,7 +201,7 @@ pub async fn of_records(
 ) -> Result<Markup, PageError> {
     let days: Vec<Date> = records
         .iter()
-        .map(|one| text_in(&one.fields, "date").parse())
+        .map(|record| text_in(&record.fields, "date").parse())
         .try_collect()
         .unwrap_or_default();
 
@@ -209,9 +211,9 @@ pub async fn of_records(
         since,
         until: days.iter().max().and_then(|day| day.tomorrow().ok()),
     };
-    let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
+    let paths: Vec<_> = records.iter().map(|record| &record.record).collect();
     let known = call_with_index(context, period.list_payments().record(paths)).await?;
-    let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
+    let to_payment = |SortedRecordJson { record, fields }: &SortedRecordJson| {
         let known = known.items.iter().find(|known| known.record == *record);
         let text = |name| text_in(fields, name);
         PaymentJson {
@@ -229,10 +231,8 @@ pub async fn of_records(
         }
     };
 
-    Ok(table(
-        context,
-        "payments-caption-all",
-        &records.iter().map(row).collect_vec(),
+    Ok(render_table(
+        &records.iter().map(to_payment).collect_vec(),
         &[],
     ))
 }
@@ -248,7 +248,7 @@ pub async fn of_search(context: &PageContext, words: &str) -> Markup {
         .and_then(Result::ok);
     html! {
         @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
-            (link_line(payee_path(words), msg!("payments-of-search", name = join_short_names(found.payees))))
+            (link_line(payee_path(words), msg!("payments-to", name = join_short_names(found.payees))))
         }
     }
 }

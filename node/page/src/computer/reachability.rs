@@ -7,11 +7,11 @@ use allod_api::{
 use allod_messages::{markets, reach::host_and_port};
 use allod_protocol::model::market::MarketUrl;
 use axum::http::StatusCode;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, Tab, document::bare_screen, parts::*,
-    warning_span,
+    redirect, warning_span,
 };
 
 pub const IN_SETUP: &str = "/first/reach";
@@ -23,35 +23,41 @@ pub fn routes() -> Routes {
         .get_post(IN_SETTINGS, show, choose)
 }
 
-/// What Today says: that customers can't reach the company, or whether one has.
-pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
+/// Returns what Today says: a notice that customers can't reach the company, or else a line about
+/// whether one has.
+pub fn on_today(context: &PageContext, status: &StatusJson) -> (Option<Notice>, Markup) {
     // All of a demo's customers are on this computer.
     if context.page.host().is_demo() {
-        return Markup::default();
+        return (None, Markup::default());
     }
 
     let problem = router_problem(status);
-    html! {
-        @if status.reach == NodeReach::None || problem.is_some() {
-            p.note {
-                @if !status.reachable { (say("customers-unreachable")) " " }
-                @if status.reach == NodeReach::None { (known(status)) " " }
-                @if let Some(problem) = problem { (problem) " " }
-                (link_to(IN_SETTINGS, "page-settings-reach"))
+    if status.reach == NodeReach::None || problem.is_some() {
+        let text = html! {
+            @if !status.reachable {
+                (say("customers-unreachable")) " "
+            } @else if status.reach == NodeReach::None {
+                (render_last_reached(status)) " "
             }
-        } @else if context.page.host().shard_numbers_if_several().is_none() {
-            // Each shard knows only of its own calls.
-            (muted_paragraph(known(status)))
-        }
+            @if let Some(problem) = problem { (problem) }
+        };
+        let notice = Notice::new(Icon::Warning, text).link(IN_SETTINGS, "reach-set-up");
+        return (Some(notice), Markup::default());
     }
+
+    // Each shard knows only of its own calls.
+    if context.page.host().shard_numbers_if_several().is_some() {
+        return (None, Markup::default());
+    }
+    (None, footnote(render_last_reached(status)))
 }
 
-fn known(status: &StatusJson) -> Markup {
+fn render_last_reached(status: &StatusJson) -> Markup {
     match &status.outside {
         Some(outside) if status.reach != NodeReach::None => {
             say(msg!(outside.message_id(), at = outside.reached))
         }
-        _ => say("page-markets-needed"),
+        _ => say("reach-nobody"),
     }
 }
 
@@ -61,11 +67,11 @@ fn router_problem(status: &StatusJson) -> Option<String> {
 }
 
 async fn show_in_setup(context: PageContext) -> PageResult {
-    screen(&context, IN_SETUP, &FormData::default()).await
+    show_ways(&context, IN_SETUP, &FormData::default()).await
 }
 
 async fn show(context: PageContext) -> PageResult {
-    screen(&context, IN_SETTINGS, &FormData::default()).await
+    show_ways(&context, IN_SETTINGS, &FormData::default()).await
 }
 
 async fn choose_in_setup(context: PageContext, sent: FormData) -> PageResult {
@@ -77,10 +83,10 @@ async fn choose(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// `typed` is what a refused form held.
-async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResult {
+async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageResult {
     let status = context.call(ShowStatus::new().brief(true)).await?;
     let Some(outside) = &status.outside else {
-        return Ok(crate::framework::redirect("/settings"));
+        return Ok(redirect("/settings"));
     };
 
     let ours = context.list_first_page(ListMarkets::new()).await?;
@@ -89,78 +95,119 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
         .port
         .map(|port| port.to_string())
         .unwrap_or_default();
-    let is_by_router = outside.router != RouterState::Off;
-    let ways = html! {
-        (market(context, here, &ours, typed))
-        form.part method="post" action=(context.form_action(here)) data-still {
-            (subheading("reach-router"))
-            @if is_by_router {
-                @if let Some(problem) = router_problem(&status) {
-                    p.late { (problem) }
-                } @else if let Some(address) = &address {
-                    (bold_line(msg!("reach-router-on", address)))
-                }
-                (muted_paragraph("reach-router-moves"))
-                div.actions { (value_button("way", "off", "reach-router-stop")) }
-            } @else {
-                (paragraph(msg!("reach-router-how", port = &port)))
-                (muted_paragraph("reach-router-moves"))
-                div.actions { (value_button("way", "router", "reach-router-do")) }
-            }
-        }
-        form.part method="post" action=(context.form_action(here)) data-still {
-            @let address = if is_by_router { None } else { address.as_deref() };
-            (subheading("reach-address"))
-            (paragraph(msg!("reach-address-how", port = &port)))
-            (Field::text("address", "reach-address-label", typed.value_or("address", address.unwrap_or_default())))
-            div.actions {
-                (value_button("way", "address", "reach-address-do"))
-                @if address.is_some() { (value_button("way", "off", "reach-address-stop")) }
-            }
-        }
+    let ways = Ways {
+        context,
+        here,
+        typed,
+        port,
     };
+    let is_by_router = outside.router != RouterState::Off;
+    let market = ways.render_market(&ours);
+    let others = Card::new("reach-other-ways")
+        .part(ways.render_router(&status, is_by_router))
+        .part(ways.render_address(if is_by_router {
+            None
+        } else {
+            address.as_deref()
+        }))
+        .render();
 
     if here == IN_SETUP {
         let content = html! {
             (context.said_first())
-            div.top {
-                (muted_paragraph(msg!("page-first-step", number = 5_u64)))
-                h1 { (say("reach-first-title")) }
-                (lead_line("reach-first-why"))
-            }
-            (ways)
-            (muted_text("restore-key-setup"))
-            (link_line("/", "reach-first-later"))
+            (heading("reach-first-title", msg!("page-first-step", number = 5_u64)))
+            div.stack data-still { (market) (others) }
+            (footnote("restore-key-setup"))
+            (secondary_action_row_to("/", "page-ask-later"))
         };
         return Ok(bare_screen(StatusCode::OK, "reach-first-title", &content));
     }
 
     context.screen(Tab::Settings, "reach-title").show(html! {
         (back_link("/settings", "page-place-settings"))
-        (heading("reach-title", known(&status)))
+        (heading("reach-title", render_last_reached(&status)))
         (context.one_shard_note("reach-one-shard"))
-        (ways)
+        div data-still { (even_sides(market, others)) }
     })
 }
 
-fn market(context: &PageContext, here: &str, ours: &[MarketJson], typed: &FormData) -> Markup {
-    html! {
-        form.part method="post" action=(context.form_action(here)) data-still {
-            (subheading("reach-market"))
-            (paragraph("reach-market-how"))
-            @if !ours.is_empty() {
-                (ledger(ours, |one| {
-                    dated_row(&one.market, say(if one.online { "page-markets-answers" } else { "page-markets-silent" }))
-                }))
-                (link_line("/settings/markets", "page-markets-link"))
+/// What the forms of the three ways have in common.
+struct Ways<'w> {
+    context: &'w PageContext,
+    /// The path that takes the forms.
+    here: &'w str,
+    /// What a refused form held.
+    typed: &'w FormData,
+    /// The port on which this computer listens.
+    port: String,
+}
+
+impl Ways<'_> {
+    fn render_market(&self, ours: &[MarketJson]) -> Markup {
+        let market_rows = ours.iter().map(|market| {
+            let row = Row::new(html! { (market.market) });
+            if market.online {
+                row.tag(Tone::Good, "page-serve-on")
+            } else {
+                row.tag(Tone::Bad, "systems-webhook-failing")
             }
-            @if ours.len() < 2 {
-                (paragraph("markets-two"))
-                @for market in markets::shipped() { p { (msg!("markets-suggested", market = market.as_str())) } }
-                (Field::text("market", "reach-market-label", typed.value("market")))
-                (untitled_note("page-markets-sees"))
+        });
+
+        let mut card = Card::new("reach-market").part(rows(market_rows));
+        if !ours.is_empty() {
+            card = card.link("/settings/markets", "label-edit");
+        }
+        if ours.len() < 2 {
+            card = card.part(self.context.part_form(self.here, html! {
+                (paragraph(if ours.is_empty() { "reach-market-how" } else { "reach-market-second" }))
+                @for market in markets::shipped() { (footnote(msg!("markets-suggested", market = market.as_str()))) }
+                (Field::text("market", "page-markets-address", self.typed.value("market")))
+                (footnote("page-markets-sees"))
                 div.actions { button name="way" value="market" { (say("page-markets-do")) } }
+            }));
+        }
+        card.render()
+    }
+
+    fn render_router(&self, status: &StatusJson, is_in_use: bool) -> Markup {
+        let form = html! {
+            @if !is_in_use {
+                (paragraph(msg!("reach-router-how", port = &self.port)))
+            } @else if let Some(problem) = router_problem(status) {
+                p.late { (problem) }
+            } @else if let Some(address) = &host_and_port(&status.announce) {
+                (paragraph(msg!("reach-router-on", address)))
             }
+            (footnote("reach-router-moves"))
+            div.actions {
+                @if is_in_use {
+                    (value_button("way", "off", "page-markets-remove"))
+                } @else {
+                    (value_button("way", "router", "reach-router-do"))
+                }
+            }
+        };
+        self.render_fold("reach-router", is_in_use, form)
+    }
+
+    /// `current` is the address that was entered before.
+    fn render_address(&self, current: Option<&str>) -> Markup {
+        let address = self.typed.value_or("address", current.unwrap_or_default());
+        let form = html! {
+            (Field::text("address", "reach-address-label", address))
+            (footnote(msg!("reach-address-how", port = &self.port)))
+            div.actions {
+                (value_button("way", "address", "label-use-this-address"))
+                @if current.is_some() { (value_button("way", "off", "page-markets-remove")) }
+            }
+        };
+        let is_open = current.is_some() || self.typed.value("way") == "address";
+        self.render_fold("reach-address", is_open, form)
+    }
+
+    fn render_fold(&self, title: &'static str, is_open: bool, form: Markup) -> Markup {
+        html! {
+            details.fold open[is_open] { summary { (say(title)) } (self.context.part_form(self.here, form)) }
         }
     }
 }
@@ -199,7 +246,7 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
         }
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            screen(&context, here, sent).await
+            show_ways(&context, here, sent).await
         }
     }
 }

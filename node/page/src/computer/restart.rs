@@ -5,71 +5,61 @@ use allod_client::ClientError;
 use maud::{Markup, html};
 use zeroize::Zeroizing;
 
-use crate::{
-    framework::{Choice, Field, FormData, PageContext, PageResult, Routes, parts::*},
-    screens::settings,
-};
+use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes, parts::*};
+
+const PATH: &str = "/settings/restart";
 
 pub fn routes() -> Routes {
-    Routes::new().post("/settings/restart", change)
+    Routes::new().post(PATH, change)
 }
 
-/// Renders the checkbox with its explanation.
-pub fn choice(ticked: bool) -> Markup {
+/// Renders the checkbox, with what it means.
+pub fn render_choice(is_ticked: bool) -> Markup {
     let hint = html! { (say("page-keyring-means")) " " (say("agent-keyring-means")) };
     Choice::checkbox("auto", "auto", "yes")
-        .checked(ticked)
+        .checked(is_ticked)
         .label_with_title("page-keyring", hint)
 }
 
-/// Renders its entry in Settings.
+/// Renders its disclosure in Settings.
 pub fn setting(context: &PageContext) -> Markup {
-    let chosen = context.page.uses_keyring();
-    let fields =
-        html! { (choice(chosen)) @if !chosen { (Field::passphrase("pass", "page-passphrase")) } };
-    let form = context.folded_form("page-change-it", "/settings/restart", "page-save", fields);
-    settings::setting(
-        "page-restart-title",
-        if chosen {
-            "page-keyring-opens"
-        } else {
-            "page-restart-what"
-        },
-        form,
-    )
+    let uses_keyring = context.page.uses_keyring();
+    let fields = html! {
+        (render_choice(uses_keyring))
+        (footnote("page-restart-what"))
+        @if !uses_keyring { (Field::passphrase("pass", "page-passphrase")) }
+    };
+    context.folded_form("page-restart-title", PATH, "page-save", fields)
 }
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
-    let page = &context.page;
-    let wanted = sent.value("auto") == "yes";
-    let pass = sent.untrimmed("pass");
-    let wrong = if wanted == page.uses_keyring() {
-        None
-    } else if wanted {
-        match context
-            .try_call(Unlock::new().passphrase(Secret::new(pass)))
-            .await
-        {
-            Ok(_)
-                if page
-                    .set_keyring(Some(Zeroizing::new(pass.to_owned())))
-                    .await =>
-            {
-                page.enable_autostart().await;
-                None
-            }
-            Ok(_) => Some("page-keyring-failed"),
-            Err(ClientError::Rejected(_)) => Some("page-locked-wrong"),
-            Err(error) => return Err(context.error_screen(&error)),
-        }
-    } else {
-        (!page.set_keyring(None).await).then_some("page-keyring-stays")
-    };
+    let is_wanted = sent.value("auto") == "yes";
+    let is_changed = is_wanted != context.page.uses_keyring();
+    if is_changed && is_wanted {
+        return store_passphrase(&context, sent.untrimmed("pass")).await;
+    }
+    if is_changed && !context.page.set_keyring(None).await {
+        return Ok(context.redirect_with_message("/settings", failure_text("page-keyring-stays")));
+    }
+    Ok(context.redirect_with_success("/settings", "page-saved"))
+}
 
-    Ok(context.redirect_with_message(
-        "/settings",
-        html! {
-            span.late[wrong.is_some()].best[wrong.is_none()] { (say(wrong.unwrap_or("page-saved"))) }
-        },
-    ))
+/// Checks the passphrase, and puts it in the keyring.
+async fn store_passphrase(context: &PageContext, passphrase: &str) -> PageResult {
+    let refuse = |id| Ok(context.redirect_with_message("/settings", failure_text(id)));
+    match context
+        .try_call(Unlock::new().passphrase(Secret::new(passphrase)))
+        .await
+    {
+        Ok(_) => {}
+        Err(ClientError::Rejected(_)) => return refuse("page-locked-wrong"),
+        Err(error) => return Err(context.error_screen(&error)),
+    }
+
+    let passphrase = Zeroizing::new(passphrase.to_owned());
+    if !context.page.set_keyring(Some(passphrase)).await {
+        return refuse("page-keyring-failed");
+    }
+    context.page.enable_autostart().await;
+    Ok(context.redirect_with_success("/settings", "page-saved"))
 }

@@ -1,8 +1,8 @@
 //! The screen of the review after a restore, and its news.
 
 use allod_api::{
-    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ShowDomain,
-    ShowReview,
+    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ReviewJson,
+    ShowDomain, ShowReview,
 };
 use allod_client::ClientError;
 use allod_messages::Message;
@@ -10,10 +10,10 @@ use allod_protocol::{
     operations::review::{ALL, GIFTS, SYSTEMS},
     sharing::{api_keys::KeyId, systems::MIRROR},
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::framework::{
-    FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, parts::*,
+    FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Tab, bdi, parts::*,
 };
 
 const HERE: &str = "/review";
@@ -28,7 +28,9 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut items = Vec::new();
     if !waiting.is_empty() {
         items.push(
-            NewsItem::new(Rank::Overdue, "review-title", HERE, "review-why").without_done_button(),
+            NewsItem::new(Rank::Overdue, "review-title", HERE, "review-held")
+                .icon(Icon::Warning)
+                .without_done_button(),
         );
     }
     let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
@@ -39,12 +41,19 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     if key == NewKey::Unpublished {
         items.push(
             NewsItem::new(Rank::Overdue, "review-publish", SITE, "review-publish-why")
+                .icon(Icon::Upload)
                 .without_done_button(),
         );
     }
 
     // Some customers never come back, so the owner can hide this until the next restore.
-    let count = NewsItem::new(Rank::Waits, count_of(&customers), HERE, key.outlook());
+    let count = NewsItem::new(
+        Rank::Waits,
+        "page-place-customers",
+        HERE,
+        count_of(&customers),
+    )
+    .icon(Icon::Person);
     items.push(count.cause(customers.restored.0.as_millis()));
     Ok(items)
 }
@@ -91,19 +100,18 @@ fn count_of(customers: &CustomersBackJson) -> Message {
     )
 }
 
-/// How many customers are back, and what brings back the others.
-fn progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
-    html! {
-        section.part {
-            h2 { (count_of(customers)) }
-            @if customers.away > 0 {
-                (paragraph(key.outlook()))
-                @if key == NewKey::Unpublished { (link_line(SITE, "review-publish")) }
-                (paragraph("review-phones"))
-                (muted_paragraph("review-back-by-hand"))
-            }
-        }
+/// Renders how many customers are back, and what brings back the others.
+fn render_progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
+    let mut card = Card::new("page-place-customers").padded(paragraph(bold(count_of(customers))));
+    if customers.away > 0 {
+        card = card.padded(html! {
+            (footnote(key.outlook()))
+            (footnote("review-phones"))
+            (footnote("review-back-by-hand"))
+            @if key == NewKey::Unpublished { (secondary_action_row_to(SITE, "review-publish")) }
+        });
     }
+    card.render()
 }
 
 async fn show(context: PageContext) -> PageResult {
@@ -111,91 +119,129 @@ async fn show(context: PageContext) -> PageResult {
     let key = NewKey::of(&NewsContext::for_screen(&context))
         .await
         .map_err(|error| context.error_screen(&error))?;
-    let row = |title: Message, line: Message, id: &str| {
-        html! {
-            li { div.part {
-                h2.name { (title) }
-                p { (line) }
-                (context.actions_form(HERE, html! {
-                    @let action = if id == SYSTEMS { "review-page-complete" } else { "review-page-turn-on" };
-                    (value_button("id", id, action))
-                    @if ![SYSTEMS, MIRROR, GIFTS].contains(&id) {
-                        button.plain name="remove" value=(id) { (say("review-page-remove")) }
-                    }
-                }))
-            } }
-        }
-    };
 
-    let title = if waiting.is_empty() {
-        "review-done"
+    let main = if waiting.is_empty() {
+        card(empty_state(
+            Icon::Check,
+            "review-done",
+            button_to("/", "page-back-today"),
+        ))
     } else {
-        "review-title"
+        let approve_all = context.post_form(HERE, value_button("id", ALL, "review-page-all"));
+        Card::new("review-held")
+            .part(rows(waiting_rows(&context, &waiting)))
+            .footer(html! { (footnote("review-page-all-how")) (approve_all) })
+            .render()
     };
-    context.screen(Tab::Today, title).show(html! {
+    let progress = html! { @if let Some(customers) = &waiting.customers { (render_progress(customers, key)) } };
+
+    context.screen(Tab::Today, "review-title").show(html! {
         @if waiting.is_empty() {
-            (headline(title))
-            (action_row_to("/", "page-place-today"))
+            (headline("review-title"))
         } @else {
-            (heading(title, "review-why"))
-            (untitled_note("review-erasures"))
-            ul.ledger {
-                @if let Some(systems) = &waiting.systems {
-                    @let line = msg!("review-page-systems-how", count = systems.len(), systems = join_all_names(systems));
-                    (row("review-page-systems".into(), line, SYSTEMS))
-                }
-                @for key in &waiting.keys {
-                    @let line = msg!("review-page-key-how", scopes = key.scopes.join(", "));
-                    (row(msg!("review-page-key", name = &key.name), line, &key.key))
-                }
-                @for login in &waiting.logins {
-                    li { div.part {
-                        h2.name { (msg!("review-page-login", name = &login.name)) }
-                        (paragraph("review-page-login-how"))
-                        (context.actions_form(HERE, html! {
-                            (value_button("id", &login.login, "review-page-turn-on"))
-                            button.plain name="login" value=(login.name) { (say("review-page-remove")) }
-                        }))
-                    } }
-                }
-                @for code in &waiting.codes {
-                    @let title = msg!("review-page-code", made = locale().moment(code.made.0));
-                    (row(title, "review-page-code-how".into(), &code.code))
-                }
-                @if waiting.mirror { (row("review-page-mirror".into(), "review-page-mirror-how".into(), MIRROR)) }
-                @if waiting.gifts { (row("review-page-gifts".into(), "review-page-gifts-how".into(), GIFTS)) }
-            }
-            div.part {
-                (paragraph("review-page-all-how"))
-                (context.actions_form(HERE, value_button("id", ALL, "review-page-all")))
-            }
+            (heading("review-title", "review-why"))
+            (Notice::new(Icon::Warning, "review-erasures"))
         }
-        @if let Some(customers) = &waiting.customers { (progress(customers, key)) }
+        (sides(main, progress))
     })
 }
 
-/// Says on the screen of the counter codes that some are off.
-pub async fn codes_off(context: &PageContext) -> Markup {
+/// A row for each thing that is on hold, with what to check before it is approved.
+fn waiting_rows(context: &PageContext, waiting: &ReviewJson) -> Vec<Row> {
+    let held = |title: Markup, advice: Message, id: &str, removal: Option<(&str, &str)>| {
+        let action = if id == SYSTEMS {
+            "review-page-complete"
+        } else {
+            "review-page-turn-on"
+        };
+        let approve = html! { (hidden_field("id", id)) (row_button(action, &title)) };
+
+        let mut menu = Menu::new(title.clone());
+        if let Some((name, value)) = removal {
+            let remove = html! { (hidden_field(name, value)) (main_button("page-remove")) };
+            menu = menu.item(context.post_form(HERE, remove));
+        }
+        Row::new(title)
+            .line(advice)
+            .action(context.post_form(HERE, approve))
+            .menu(menu)
+    };
+
+    let mut rows = Vec::new();
+    if let Some(systems) = &waiting.systems {
+        let advice = msg!(
+            "review-page-systems-how",
+            count = systems.len(),
+            systems = join_all_names(systems)
+        );
+        rows.push(held(say("review-page-systems"), advice, SYSTEMS, None));
+    }
+    for key in &waiting.keys {
+        let title = say(msg!("audit-key", name = &key.name));
+        let advice = msg!("review-page-key-how", scopes = key.scopes.join(", "));
+        rows.push(held(title, advice, &key.key, Some(("remove", &key.key))));
+    }
+    for login in &waiting.logins {
+        let advice = "review-page-login-how".into();
+        rows.push(held(
+            bdi(&login.name),
+            advice,
+            &login.login,
+            Some(("login", &login.name)),
+        ));
+    }
+    for code in &waiting.codes {
+        let title = say(msg!(
+            "review-page-code",
+            made = locale().moment(code.made.0)
+        ));
+        let advice = "review-page-code-how".into();
+        rows.push(held(
+            title,
+            advice,
+            &code.code,
+            Some(("remove", &code.code)),
+        ));
+    }
+    if waiting.mirror {
+        rows.push(held(
+            say("review-page-mirror"),
+            "review-page-mirror-how".into(),
+            MIRROR,
+            None,
+        ));
+    }
+    if waiting.gifts {
+        rows.push(held(
+            say("review-page-gifts"),
+            "review-page-gifts-how".into(),
+            GIFTS,
+            None,
+        ));
+    }
+    rows
+}
+
+/// Fetches the notice that some counter codes are off since a restore, if any are.
+pub async fn load_codes_notice(context: &PageContext) -> Markup {
     let waiting = context
         .try_call(ShowReview::new())
         .await
         .unwrap_or_default();
-    html! { @if !waiting.codes.is_empty() { p.note { (say("review-page-codes-off")) } } }
+    html! {
+        @if !waiting.codes.is_empty() { (Notice::warning("review-page-codes-off").link(HERE, "review-title")) }
+    }
 }
 
 async fn approve(context: PageContext, sent: FormData) -> PageResult {
     let (request, done) = match sent.non_empty("remove") {
-        Some(key) if key.starts_with(KeyId::PREFIX) => (
-            RemoveKey::new(key).to_call().untyped(),
-            "review-page-removed",
-        ),
-        Some(code) => (
-            RemoveCode::new(code).to_call().untyped(),
-            "review-page-removed",
-        ),
+        Some(key) if key.starts_with(KeyId::PREFIX) => {
+            (RemoveKey::new(key).to_call().untyped(), "page-removed")
+        }
+        Some(code) => (RemoveCode::new(code).to_call().untyped(), "page-removed"),
         None if sent.has("login") => (
             RemoveLogin::new(sent.value("login")).to_call().untyped(),
-            "review-page-removed",
+            "page-removed",
         ),
         None => (
             ApproveReview::new(sent.value("id")).to_call().untyped(),

@@ -1,95 +1,273 @@
-//! The search in My data, and its table of transactions.
+//! The one search of a person's page, the search in a company's records, and the table of all
+//! transactions.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use allod_api::{Search, SortedRecordJson, Url};
+use allod_api::{FoundJson, ListDocuments, Search, SortedRecordJson, Url};
+use allod_formats::import::mail::name_key;
 use allod_messages::fields::{self, field_label, kind_label, split_path};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     computer::{
-        companies,
+        bills, companies,
         payments::{self, table::ROWS},
     },
+    domain::load_unverified,
     framework::{
-        LINES_PER_PAGE, OpenGrants, PageContext, PageResult, Tab, bdi, call_with_index,
-        load_own_details, marked, parts::*, record_path, record_summary, search_form,
+        Field, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        call_with_index, company_path, load_own_details, marked, parts::*, record_path,
+        record_summary, redirect,
     },
     screens::{data::own_screen, holders::holders_among},
 };
 
-pub fn search_box(value: &str) -> Markup {
-    search_form("/data", ["page-data-search", "page-data-search-for"], value)
+/// How many results of one group are in sight.
+const RESULTS_SHOWN: usize = 5;
+
+pub fn routes() -> Routes {
+    Routes::new().get("/search", show_results)
 }
 
-pub async fn found(context: &PageContext, words: &str) -> PageResult {
-    let answer = call_with_index(context, Search::new(words).limit(LINES_PER_PAGE)).await?;
-    let lent = OpenGrants::load_all(context).await?;
-    let mine = load_own_details(context).await?;
-    let others = companies::without_allod(context).await?;
-    let elsewhere = |path: &str| {
-        mine.iter()
-            .find(|own| own.path == path)
-            .map_or(0, |own| holders_among(&others, own).sure)
-    };
-    let (screens, found): (BTreeSet<_>, Vec<_>) = answer
-        .items
-        .iter()
-        .map(|field| own_screen(&field.path).ok_or(field))
-        .partition_result();
-    let has_payments = !context.is_company()
-        && found
-            .iter()
-            .any(|field| split_path(&field.path).0 == "transaction");
-    let paid = if has_payments {
-        payments::of_search(context, words).await
-    } else {
-        Markup::default()
-    };
-    let count = screens.len() + found.len();
-    let is_all = answer.items.len() < LINES_PER_PAGE;
+/// The address of a person's results for these words.
+pub fn results_path(words: &str) -> Url {
+    Url::new("/search").with_param("q", words)
+}
 
-    context.screen(Tab::Data, words.to_owned()).show(html! {
-        (back_link("/data", "page-place-data"))
-        (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
-        (context.shard_navigation("page-shards-records", Url::new("/data").with_param("q", words).as_str()))
-        (search_box(words))
-        (paid)
-        ul.ledger {
-            @for (screen, title) in screens { li { (link_to(screen, title)) } }
-            @for field in found {
-                @let path = &field.path;
-                @let (kind, _, name) = split_path(path);
-                @let holders = lent.holders(path).len() + elsewhere(path);
-                @let beside = record_summary(&locale(), &field.beside);
-                li {
-                    div.row {
-                        a.yours href=(record_path(path)) {
-                            @let value = fields::format_value(&locale(), path, field.r#type.as_str(), &field.value);
-                            @let shown = hits(&value, words);
-                            @if holders > 0 { (marked(shown)) } @else { (shown) }
-                        }
-                        @if !context.is_company() {
-                            p.end.until { (msg!("page-have", count = holders)) }
-                        }
-                    }
-                    p.small.soft {
-                        @if fields::is_own_detail(path) {
-                            (say("page-about-me"))
-                        } @else {
-                            (kind_label(&locale(), kind))
-                        }
-                        ", "
-                        (field_label(&locale(), kind, name))
-                        @if let Some(of) = &field.record { ", " (bdi(of)) }
-                        @if !beside.is_empty() { ", " (beside) }
-                    }
-                }
-            }
-        }
-        (muted_paragraph("page-found-not"))
+async fn show_results(context: PageContext) -> PageResult {
+    let words = context.query.value("q");
+    if context.is_company() {
+        return Ok(redirect(Url::new("/customers").with_param("q", words)));
+    }
+    if words.is_empty() {
+        return context
+            .screen(Tab::Search, "page-search")
+            .show(headline("page-search"));
+    }
+
+    let cards = render_groups(&context, words).await?;
+    context.screen(Tab::Search, "page-search").show(html! {
+        (heading("page-search", quoted(words)))
+        @if cards.0.is_empty() { (render_nothing_found()) } @else { (cards) }
     })
+}
+
+/// Renders a card for each group that has results.
+async fn render_groups(context: &PageContext, words: &str) -> Result<Markup, PageError> {
+    let found = find_values(context, words).await?;
+    let values = ValueRows::load(context, words).await?;
+    let (paid, others): (Vec<_>, Vec<_>) = found
+        .iter()
+        .partition(|field| split_path(&field.path).0 == "transaction");
+
+    let mut payments = Card::new("label-payments").id("payments");
+    if !paid.is_empty() {
+        let paid = paid.into_iter().unique_by(|field| record_path(&field.path));
+        payments = with_rows(
+            payments,
+            &paid.map(|field| values.render(field)).collect_vec(),
+        )
+        .footer(payments::of_search(context, words).await);
+    }
+
+    // Only Bills can tell whether a document is from the company that it names.
+    let others = others
+        .into_iter()
+        .filter(|field| !bills::is_listed(&field.path));
+    let screens = found
+        .iter()
+        .filter_map(|field| own_screen(&field.path))
+        .filter(|(path, _)| *path != "/companies")
+        .unique()
+        .map(|(path, title)| Row::new(link_to(path, title)));
+    let data = others
+        .filter(|field| own_screen(&field.path).is_none())
+        .map(|field| values.render(field))
+        .chain(screens)
+        .collect_vec();
+
+    Ok(html! {
+        (render_companies(context, words).await?)
+        (render_bills(context, words).await?)
+        (payments)
+        (with_rows(Card::new("page-place-data").id("data"), &data))
+        (render_limit(&found))
+    })
+}
+
+/// Adds the first rows to a card, and the others in a disclosure.
+fn with_rows(card: Card, all: &[Row]) -> Card {
+    let (first, others) = all.split_at(all.len().min(RESULTS_SHOWN));
+    let card = card.part(rows(first));
+    if others.is_empty() {
+        return card;
+    }
+    card.part(fold("page-see-all", rows(others)))
+}
+
+async fn render_companies(context: &PageContext, words: &str) -> Result<Card, PageError> {
+    let overview = context.load_overview().await?;
+    let register = companies::without_allod(context).await?;
+    let suspects = bills::SuspectCompanies::load(context, ListDocuments::new()).await?;
+    let key = name_key(&words.to_lowercase());
+    let is_match = |name: &str| !key.is_empty() && name_key(name).contains(&key);
+
+    let connected = overview
+        .companies
+        .iter()
+        .filter(|(name, company)| !company.is_device && is_match(name))
+        .map(|(name, _)| name.as_str())
+        .take(LINES_PER_PAGE)
+        .collect_vec();
+    let unverified = load_unverified(context, connected.clone()).await?;
+
+    let row = |name: &str, path| Row::new(name_link(path, name)).badge(letter_badge(name));
+    let connected_rows = connected.into_iter().map(|name| {
+        let state = html! { @if unverified.contains(name) { (unverified_tag()) } };
+        row(name, company_path(name)).end(state)
+    });
+    let known_rows = register
+        .iter()
+        .filter(|company| is_match(&company.who.company))
+        .sorted_by_key(|company| suspects.contains(company))
+        .map(|company| {
+            let row = row(&company.who.company, company_path(&company.who.id));
+            if suspects.contains(company) {
+                row.tag(Tone::Danger, "documents-tag-scam")
+            } else {
+                row
+            }
+        });
+
+    let found = connected_rows
+        .chain(known_rows)
+        .take(LINES_PER_PAGE)
+        .collect_vec();
+    Ok(with_rows(
+        Card::new("page-place-companies").id("companies"),
+        &found,
+    ))
+}
+
+async fn render_bills(context: &PageContext, words: &str) -> Result<Card, PageError> {
+    let documents = call_with_index(context, ListDocuments::new().q(words))
+        .await?
+        .items;
+
+    let table = bills::render_found(context, &documents, RESULTS_SHOWN).await?;
+    let card = Card::new("documents-place").id("bills").part(table);
+    if documents.len() > RESULTS_SHOWN {
+        return Ok(card.link(
+            Url::new("/documents").with_param("q", words),
+            "page-see-all",
+        ));
+    }
+    Ok(card)
+}
+
+/// Renders the filter above a company's records.
+pub fn render_records_filter(words: &str) -> Markup {
+    let field = Field {
+        input_type: "search",
+        ..Field::text("q", "page-data-search", words)
+    };
+    html! { form.inline action="/data" { (field) (secondary_button("page-search")) } }
+}
+
+/// Shows the values in a company's own records that contain these words.
+pub async fn show_company_records(context: &PageContext, words: &str) -> PageResult {
+    let found = find_values(context, words).await?;
+    let values = ValueRows::load(context, words).await?;
+    let own_values = found
+        .iter()
+        .filter(|field| own_screen(&field.path).is_none());
+    let list = rows(own_values.map(|field| values.render(field)));
+    let address = Url::new("/data").with_param("q", words);
+
+    context.screen(Tab::Data, "page-search").show(html! {
+        (back_link("/data", "page-place-data"))
+        (headline("page-search"))
+        (context.shard_navigation("page-shards-records", address.as_str()))
+        (render_records_filter(words))
+        @if list.0.is_empty() { (render_nothing_found()) } @else { (card(list)) }
+        (render_limit(&found))
+    })
+}
+
+async fn find_values(context: &PageContext, words: &str) -> Result<Vec<FoundJson>, PageError> {
+    let request = Search::new(words).limit(LINES_PER_PAGE);
+    Ok(call_with_index(context, request).await?.items)
+}
+
+fn render_nothing_found() -> Markup {
+    card(empty_state(
+        Icon::Search,
+        "page-found-not",
+        Markup::default(),
+    ))
+}
+
+/// Says that there may be more results, if the search returned as many as it may.
+fn render_limit(found: &[FoundJson]) -> Markup {
+    html! { @if found.len() >= LINES_PER_PAGE { (footnote("page-found-many")) } }
+}
+
+/// What the row of a found value needs to know.
+struct ValueRows<'w> {
+    words: &'w str,
+    grants: OpenGrants,
+    /// For each of the person's own details, how many companies have it without a grant.
+    other_holders: BTreeMap<String, usize>,
+}
+
+impl<'w> ValueRows<'w> {
+    async fn load(context: &PageContext, words: &'w str) -> Result<Self, PageError> {
+        let register = companies::without_allod(context).await?;
+        let details = load_own_details(context).await?;
+        let other_holders = details
+            .iter()
+            .map(|detail| (detail.path.clone(), holders_among(&register, detail).sure))
+            .collect();
+
+        Ok(Self {
+            words,
+            grants: OpenGrants::load_all(context).await?,
+            other_holders,
+        })
+    }
+
+    fn render(&self, field: &FoundJson) -> Row {
+        let locale = locale();
+        let path = &field.path;
+        let (kind, _, name) = split_path(path);
+        let count = self.grants.holders(path).len() + self.other_holders.get(path).unwrap_or(&0);
+
+        let value = fields::format_value(&locale, path, field.r#type.as_str(), &field.value);
+        let value = hits(&value, self.words);
+        let value = if count > 0 { marked(value) } else { value };
+        let place = html! {
+            @if fields::is_own_detail(path) { (say("page-about-me")) } @else { (kind_label(&locale, kind)) }
+            " · " (field_label(&locale, kind, name))
+            @if let Some(record) = &field.record { " · " (bdi(record)) }
+        };
+
+        let value = html! { bdi { (value) } };
+        let link = record_path(path);
+        let mut row = match &field.record {
+            _ if kind != "transaction" => Row::new(link_to(link, value)).line(place),
+            // The row's end has the amount and the day.
+            Some(payee) if count == 0 && field.beside.get(name).is_some() => {
+                Row::new(name_link(link, payee))
+            }
+            Some(payee) => Row::new(name_link(link, payee)).line(value),
+            None => Row::new(link_to(link, value)),
+        };
+        if count > 0 && !locale.for_company {
+            row = row.line(msg!("page-have", count));
+        }
+        row.end(muted_text(record_summary(&locale, &field.beside).render()))
+    }
 }
 
 /// The text with what was searched for in bold.
@@ -118,13 +296,15 @@ pub fn hits(value: &str, words: &str) -> Markup {
     }
 }
 
-pub async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
+/// Shows a page of a person's transactions.
+pub async fn show_transactions(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
     let title = kind_label(&locale(), "transaction");
     let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
+    let pager = context.pager_with_size(context.page_offset() + records.len(), ROWS);
+
     context.screen(Tab::Data, &title).show(html! {
         (back_link("/data", "page-place-data"))
-        div.top { h1 { (title) } (link_line("/insights", "page-import-spending")) }
-        (search_box(""))
-        div.part { (table) (context.pager_with_size(context.page_offset() + records.len(), ROWS)) }
+        (PageHeader::new(title.render()).action(secondary_button_to("/insights", "insights-place")))
+        (Card::untitled().part(table).footer(pager))
     })
 }

@@ -1,4 +1,4 @@
-//! A company's screens for its offers: the list, one offer, writing, changing and withdrawing.
+//! A company's screens for its offers: the lists, one offer, writing, changing and withdrawing.
 
 mod draft;
 mod form;
@@ -9,7 +9,7 @@ use allod_api::{
     ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson,
     ShowOwnOffer, ShowSelling, Text, Url, WithdrawOffer,
 };
-use allod_formats::offer::facts;
+use allod_formats::offer::facts::for_category;
 use allod_messages::{
     answers,
     customers::{labels, purpose_name, time_element},
@@ -19,50 +19,60 @@ use allod_protocol::model::market::{Category, ComputedAnswer};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
-use self::{draft::Rest, form::Form};
+use self::{draft::Rest, form::OfferForm};
 use crate::{
     computer::{
         customers::link,
         offer_file::{Criterion, OfferFile},
-        offer_form::Mistake,
+        offer_form::{FilledForm, Mistake, capitalised_tag, duration_text},
     },
     framework::{
         Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Routes, Tab, bdi,
-        not_found_screen, parts::*, redirect, sub_navigation, timestamp_of,
+        help::Topic, not_found_screen, parts::*, redirect,
     },
 };
 
-const OFFERS: &str = "/shop/offers";
-const WISHES: &str = "/shop/wishes";
-const ALL: &str = "/shop/all-offers";
+const OFFERS_PATH: &str = "/shop/offers";
+const NEW_OFFER_PATH: &str = "/shop/offers/new";
+const WISHES_PATH: &str = "/shop/wishes";
+const ALL_OFFERS_PATH: &str = "/shop/all-offers";
+
+/// The node stops counting followers here.
+const FOLLOWERS_COUNTED_MAX: u64 = 10_000;
+/// The node lists at most this many customers who chose an offer.
+const CHOICES_LISTED_MAX: usize = 1_000;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get(OFFERS, standing)
-        .get(ALL, all)
-        .get_post("/shop/offers/new", new, add)
-        .get("/shop/offers/{id}", one)
-        .get_post("/shop/offers/{id}/change", edit, change)
+        .get(OFFERS_PATH, show_standing_offers)
+        .get(ALL_OFFERS_PATH, show_all_offers)
+        .get_post(NEW_OFFER_PATH, show_new_form, add)
+        .get("/shop/offers/{id}", show_offer)
+        .get_post("/shop/offers/{id}/change", show_change_form, change)
         .get_post("/shop/offers/{id}/withdraw", ask_to_withdraw, withdraw)
-        .get(WISHES, wishes::list)
-        .get_post("/shop/wishes/{id}", wishes::one, wishes::answer)
+        .get(WISHES_PATH, wishes::show_list)
+        .get_post("/shop/wishes/{id}", wishes::show, wishes::answer)
         .post("/shop/wishes/{id}/reuse", wishes::reuse)
 }
 
-fn places(here: &str) -> Markup {
-    let all = [
-        (OFFERS, "offers-place-standing"),
-        (WISHES, "offers-place-wishes"),
-        (ALL, "offers-place-all"),
+/// The header and the tabs that the three lists share.
+fn render_top(current_path: &str) -> Markup {
+    let links = [
+        (OFFERS_PATH, "offers-place-standing"),
+        (WISHES_PATH, "offers-place-wishes"),
+        (ALL_OFFERS_PATH, "offers-place-all"),
     ];
-    sub_navigation("offers-place", here, &all)
+    html! {
+        (PageHeader::new("label-offers").action(button_to(NEW_OFFER_PATH, "offers-write")))
+        (tabs("label-offers", current_path, links))
+    }
 }
 
-fn path(offer: &str) -> Url {
-    Url::new(OFFERS).segment(offer)
+fn offer_path(offer: &str) -> Url {
+    Url::new(OFFERS_PATH).segment(offer)
 }
 
-async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
+async fn load_selling(context: &PageContext) -> Result<SellingJson, PageError> {
     if context.is_company() {
         context.call(ShowSelling::new()).await
     } else {
@@ -70,7 +80,7 @@ async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
     }
 }
 
-async fn fetch(context: &PageContext, id: &str) -> Result<OwnOfferJson, PageError> {
+async fn load_offer(context: &PageContext, id: &str) -> Result<OwnOfferJson, PageError> {
     context.call(ShowOwnOffer::new(id)).await
 }
 
@@ -81,97 +91,115 @@ fn category_of(offer: &OwnOfferJson) -> Category {
         .unwrap_or(Category::Other)
 }
 
-async fn standing(context: PageContext) -> PageResult {
-    let selling = selling(&context).await?;
-    context.screen(Tab::Offers, "offers-place").show(html! {
-        div.top {
-            h1 { (msg!("offers-title", count = selling.standing.len())) }
-            (places(OFFERS))
-            (lead_line("offers-lead"))
-            (action_row_to("/shop/offers/new", "offers-write"))
-        }
-        (ledger(selling.standing.iter().rev(), row))
-        section.part {
-            (subheading("offers-reach"))
-            p { (msg!("offers-reach-followers", count = selling.followers)) }
-            (markets(&selling))
-        }
+async fn show_standing_offers(context: PageContext) -> PageResult {
+    let selling = load_selling(&context).await?;
+    context.screen(Tab::Offers, "label-offers").show(html! {
+        (render_top(OFFERS_PATH))
+        (card(render_offers(selling.standing.iter().rev())))
+        (reach_card(&selling))
     })
 }
 
-/// Says at which markets the company sells, or what it needs for that.
-fn markets(selling: &SellingJson) -> Markup {
-    html! {
-        @if selling.has_domain && !selling.markets.is_empty() {
-            p { (msg!("offers-reach-markets", markets = join_all_names(&selling.markets))) }
-        } @else {
-            (paragraph("offers-reach-needs"))
-            ol.terms {
-                li { (link_to("/shop/domain", "offers-reach-domain")) }
-                li { (link_to("/settings/markets", "offers-reach-market")) }
-            }
-        }
-    }
+/// Who can see the company's offers, and what it still needs to sell at a market.
+fn reach_card(selling: &SellingJson) -> Card {
+    let markets = if !selling.has_domain {
+        link_to("/shop/domain", "offers-reach-domain")
+    } else if selling.markets.is_empty() {
+        link_to("/settings/markets", "page-markets-add")
+    } else {
+        join_all_names(&selling.markets)
+    };
+    let followers =
+        html! { (selling.followers) @if selling.followers >= FOLLOWERS_COUNTED_MAX { "+" } };
+
+    Card::new("offers-reach")
+        .link(Topic::Selling.path(), "page-help")
+        .part(facts(html! {
+            (fact("offers-reach-followers", followers))
+            (fact("page-markets-title", markets))
+        }))
 }
 
-fn row(offer: &OwnOfferJson) -> Markup {
-    let lang = lang();
-    html! {
-        (titled_row(name_link(path(&offer.offer), &offer.name), html! {
-                (selling::state_text(lang, offer))
-                @if offer.ended.is_none() && !offer.closed && !offer.is_won() {
-                    ", " (locale().until(timestamp_of(&offer.until)))
-                }
-            }))
-        p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
-        @match (&offer.peer, &offer.intent) {
-            (Some(peer), _) => (muted_paragraph(say_about("offers-for-customer", peer))),
-            (None, Some(_)) => (muted_paragraph("offers-for-stranger")),
-            (None, None) => {},
-        }
-        @if !offer.chosen_by.is_empty() {
-            p { (success_text(msg!("offers-chosen-count", count = offer.chosen_by.len()))) }
-        }
+/// A table of offers, or an empty state.
+fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) -> Markup {
+    if offers.len() == 0 {
+        return empty_state(Icon::Offer, "offers-empty", Markup::default());
     }
+
+    Table::new("label-offers", "offers-column-offer")
+        .column("offers-column-price")
+        .column("column-expires")
+        .column("offers-column-chosen")
+        .state_column("page-status")
+        .lines(offers.map(offer_line))
+        .render()
 }
 
-/// The part of a customer's screen that names the offers which they chose.
+fn offer_line(offer: &OwnOfferJson) -> TableLine {
+    let is_running = offer.ended.is_none() && !offer.closed && !offer.is_won();
+    let audience = match (&offer.peer, &offer.intent) {
+        (Some(peer), _) => say_about("offers-for-customer", peer),
+        (None, Some(_)) => say("offers-for-stranger"),
+        (None, None) => selling::category(lang(), category_of(offer).as_str()).render(),
+    };
+    let choices = offer.chosen_by.len();
+
+    TableLine::new(name_link(offer_path(&offer.offer), &offer.name))
+        .line(audience)
+        .cell(selling::price(lang(), &offer.file))
+        .cell(html! { @if is_running { (locale().day(&offer.until)) } })
+        .cell(html! { @if choices > 0 { (render_choice_count(choices)) } })
+        .cell(state_tag(offer))
+}
+
+fn render_choice_count(count: usize) -> Markup {
+    html! { (count) @if count >= CHOICES_LISTED_MAX { "+" } }
+}
+
+fn state_tag(offer: &OwnOfferJson) -> Markup {
+    let tone = match offer.state.known() {
+        _ if offer.ended.is_some() || offer.closed => Tone::Plain,
+        _ if offer.is_won() => Tone::Good,
+        Some(OfferDelivery::Queued) => Tone::Ask,
+        Some(OfferDelivery::Unsent) => Tone::Bad,
+        Some(OfferDelivery::Sent) | None => Tone::Plain,
+    };
+    capitalised_tag(tone, selling::state_text(lang(), offer).render())
+}
+
+/// The card of a customer's screen that names the offers which they chose.
 pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Markup {
-    html! {
-        @if !chosen.is_empty() {
-            section.part #chosen {
-                (subheading(msg!("offers-customer-chose", count = chosen.len())))
-                (ledger(chosen, |one| html! {
-                    (titled_row(name_link(path(&one.offer), &one.name), locale().day(&one.at)))
-                    p { (selling::price(lang(), &one.file)) }
-                }))
-                (paragraph("offers-chosen-next"))
-            }
-        }
+    if chosen.is_empty() {
+        return Markup::default();
     }
+
+    let row = |choice: &ChosenOfferJson| {
+        Row::new(name_link(offer_path(&choice.offer), &choice.name))
+            .line(selling::price(lang(), &choice.file).render())
+            .end(locale().day(&choice.at))
+    };
+    Card::new(msg!("offers-customer-chose", count = chosen.len()))
+        .id("chosen")
+        .part(rows(chosen.iter().map(row)))
+        .footer(footnote("offers-chosen-next"))
+        .render()
 }
 
-async fn all(context: PageContext, asked: FormData) -> PageResult {
-    let page = context
-        .call(
-            ListOwnOffers::new()
-                .limit(LINES_PER_PAGE)
-                .after(asked.non_empty("after")),
-        )
-        .await?;
+async fn show_all_offers(context: PageContext, asked: FormData) -> PageResult {
+    let request = ListOwnOffers::new()
+        .limit(LINES_PER_PAGE)
+        .after(asked.non_empty("after"));
+    let page = context.call(request).await?;
+
     context.screen(Tab::Offers, "offers-place-all").show(html! {
-        div.top {
-            h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
-            (places(ALL))
-            (muted_paragraph("offers-all-how"))
-        }
-        (ledger(&page.items, row))
-        (more(Url::new(ALL), page.next))
+        (render_top(ALL_OFFERS_PATH))
+        (card(render_offers(page.items.iter())))
+        (next_page_link(Url::new(ALL_OFFERS_PATH), page.next))
     })
 }
 
 /// Links to the next page of a list, if there is one.
-fn more(list: Url, next: Option<String>) -> Markup {
+fn next_page_link(list: Url, next: Option<String>) -> Markup {
     html! {
         @if let Some(next) = next {
             p { a rel="next" href=(list.with_param("after", &next).as_str()) { (say("page-more")) } }
@@ -179,165 +207,192 @@ fn more(list: Url, next: Option<String>) -> Markup {
     }
 }
 
-async fn one(context: PageContext, id: String) -> PageResult {
-    let offer = fetch(&context, &id).await?;
-    let here = || path(&offer.offer);
+async fn show_offer(context: PageContext, id: String) -> PageResult {
+    let offer = load_offer(&context, &id).await?;
     let is_standing = offer.followers.is_some();
+    let path = |action| offer_path(&offer.offer).literal_segment(action);
+
+    let summary =
+        html! { (selling::category(lang(), category_of(&offer).as_str())) " " (state_tag(&offer)) };
+    let mut header = PageHeader::new(bdi(&offer.name)).line(summary);
+    if offer.ended.is_none() {
+        if is_standing {
+            header = header.action(button_to(path("change"), "page-change"));
+        }
+        header = header.action(secondary_button_to(path("withdraw"), "label-withdraw"));
+    }
+
+    context.screen(Tab::Offers, &offer.name).show(html! {
+        (back_link(if is_standing { OFFERS_PATH } else { ALL_OFFERS_PATH }, "label-offers"))
+        (header)
+        (sides(
+            html! { (render_choices(&context, &offer)) (card(render_offer_facts(&offer))) },
+            delivery_card(&offer).render(),
+        ))
+    })
+}
+
+/// Which markets and customers have the offer.
+fn delivery_card(offer: &OwnOfferJson) -> Card {
+    let sentences = selling::delivery_sentences(lang(), offer);
+    // No event says that a market has taken it, so the screen looks again by itself meanwhile.
     let is_untried = offer
         .markets
         .iter()
         .any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
-    context.screen(Tab::Offers, &offer.name).show(html! {
-        @if is_standing { (back_link(OFFERS, "offers-place-standing")) }
-        @else { (back_link(ALL, "offers-place-all")) }
-        div.top {
-            h1 { (bdi(&offer.name)) }
-            p.lead.sentence { (selling::state_text(lang(), &offer)) }
-            // No event says that a market has taken it, so the screen looks again by itself
-            // meanwhile.
-            div.tight data-wait[is_untried] {
-                @for line in selling::delivery_sentences(lang(), &offer) { p { (line) } }
-            }
-        }
-        @if !offer.choices.is_empty() {
-            section.part {
-                h2 { (msg!("offers-chosen-count", count = offer.choices.len())) }
-                ul.happened {
-                    @for choice in context.current_page(&offer.choices) {
-                        li { (time_element(&locale(), choice.at)) p { (link(&choice.who)) } }
-                    }
-                }
-                (context.pager(offer.choices.len()))
-                p.small.soft { (say("offers-chosen-how")) }
-            }
-        }
-        (content(&offer))
-        @if offer.ended.is_none() {
-            div.actions {
-                @if is_standing { (button_to(here().literal_segment("change"), "offers-change")) }
-                (link_to(here().literal_segment("withdraw"), "offers-withdraw"))
-            }
+
+    Card::new("wishes-column-sent").part(html! {
+        @if !sentences.is_empty() {
+            div.part.small data-wait[is_untried] { @for sentence in sentences { p { (sentence) } } }
         }
     })
 }
 
+/// The customers who chose the offer.
+fn render_choices(context: &PageContext, offer: &OwnOfferJson) -> Markup {
+    if offer.choices.is_empty() {
+        return Markup::default();
+    }
+
+    let count = tag(Tone::Plain, render_choice_count(offer.choices.len()));
+    let customers = context
+        .current_page(&offer.choices)
+        .iter()
+        .map(|choice| Row::new(link(&choice.who)).end(time_element(&locale(), choice.at)));
+    let choices = Card::new(html! { (say("offers-column-chosen")) " " (count) })
+        .part(rows(customers))
+        .footer(footnote("offers-chosen-next"));
+    html! { (choices) (context.pager(offer.choices.len())) }
+}
+
 /// All that an offer says.
-fn content(offer: &OwnOfferJson) -> Markup {
+fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
     let file = OfferFile::of(offer);
     let asks = labels(&locale(), &file.asks);
     let purpose = purpose_name(&locale(), file.purpose.as_text());
-    let span = form::span(file.keeps.as_text());
-    html! {
-        dl.record {
-            (definition_row("offers-column-price", selling::price(lang(), &offer.file)))
-            (definition_row("offers-form-areas", file.areas_text()))
-            (definition_row("offers-form-valid", locale().day(&offer.until)))
-            @for fact in facts::for_category(category_of(offer)) {
-                @if let Some(value) = file.facts.get(&fact.name) {
-                    (definition_row(fact.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
-                }
+    let span = duration_text(file.keeps.as_text());
+
+    facts(html! {
+        (fact("offers-column-price", selling::price(lang(), &offer.file)))
+        (fact("offers-form-areas", file.areas_text()))
+        (fact("column-expires", locale().day(&offer.until)))
+        @for kind in for_category(category_of(offer)) {
+            @if let Some(value) = file.facts.get(&kind.name) {
+                (fact(kind.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
             }
-            (definition_row("offers-who-may", html! {
-                @if offer.followers.is_none() { (paragraph("offers-only-wisher")) }
-                @else if file.requires.is_empty() { (say("offers-no-criteria")) }
-                @for one in &file.requires { p { (criterion(one)) } }
-            }))
-            (definition_row("offers-you-get", html! {
-                @if asks.is_empty() { (say("offers-asks-nothing")) }
-                @else { p { (asks.join(", ")) } (muted_paragraph(msg!("offers-kept-for", purpose, span))) }
-            }))
-            (definition_row("column-agreement", html! {
-                @if offer.takes_terms { (say("offers-terms-theirs")) }
-                @else if file.terms.is_empty() { (link_to("/shop/terms", "offers-terms-none")) }
-                @else { (file.terms.join(", ")) }
-            }))
         }
-    }
+        (fact("offers-who-may", html! {
+            @if offer.followers.is_none() { (paragraph("offers-only-wisher")) }
+            @else if file.requires.is_empty() { (say("offers-no-criteria")) }
+            @for criterion in &file.requires { p { (render_criterion(criterion)) } }
+        }))
+        (fact("offers-you-get", html! {
+            @if asks.is_empty() { (say("label-nothing")) }
+            @else { (with_hint(asks.join(", ").render(), msg!("offers-kept-for", purpose, span))) }
+        }))
+        (fact("offers-wish-terms", html! {
+            @if offer.takes_terms { (say("offers-terms-theirs")) }
+            @else if file.terms.is_empty() { (link_to("/shop/terms", "offers-terms-none")) }
+            @else { (file.terms.join(", ")) }
+        }))
+    })
 }
 
-fn criterion(one: &Criterion) -> Markup {
-    let Some(answer) = ComputedAnswer::parse(&one.answer) else {
+fn render_criterion(criterion: &Criterion) -> Markup {
+    let Some(answer) = ComputedAnswer::parse(&criterion.answer) else {
         return Markup::default();
     };
 
-    let bounds = one
-        .bounds()
-        .map(|(bound, number)| (bound, fields::money(&locale(), &number.into())))
-        .chain(
-            one.is
-                .iter()
-                .map(|is| ("is", fields::format_untyped(&locale(), is))),
-        )
-        .map(|(bound, value)| msg!(format!("offers-bound-{bound}"), value));
-    let label = answers::label(lang(), answer);
-    let bounds = join_full_list(bounds);
-    let unit = format!("offers-unit-{}", answers::id_suffix(answer));
+    let mut bounds = Vec::new();
+    for (id, bound) in [
+        ("wishes-needs-min", &criterion.min),
+        ("wishes-needs-max", &criterion.max),
+    ] {
+        if let Some(number) = bound {
+            bounds.push(say(msg!(
+                id,
+                number = fields::money(&locale(), &number.as_str().into())
+            )));
+        }
+    }
+    if let Some(value) = &criterion.is {
+        bounds.push(bdi(&fields::format_untyped(&locale(), value)));
+    }
+
     html! {
-        (msg!("offers-criterion", label, bounds))
-        @if locale().has(&unit) { " " span.hint { (say(&unit)) } }
+        (answers::label(lang(), answer)) (say("label-colon")) (join_full_list(bounds))
+        @if let Some(id) = form::unit_id(answer) { " " span.hint { (say(id)) } }
     }
 }
 
 /// Asks for the category first, since each has a form of its own.
-async fn new(context: PageContext, asked: FormData) -> PageResult {
-    let selling = selling(&context).await?;
+async fn show_new_form(context: PageContext, asked: FormData) -> PageResult {
+    let selling = load_selling(&context).await?;
     if let Some(category) = Category::parse(asked.value("category")) {
-        return writing(&context, None, category, &form::empty(&selling, ""), None);
+        return render_form(
+            context,
+            None,
+            category,
+            &form::initial_values(&selling, ""),
+            None,
+        );
     }
 
-    context
-        .question_screen(Tab::Offers, "offers-write")
-        .show(html! {
-            (back_link(OFFERS, "offers-place-standing"))
-            form.part action="/shop/offers/new" {
-                fieldset {
-                    (title_legend("offers-which-category"))
-                    @for word in Category::iter().map(Category::as_str) {
-                        (Choice::radio("category", word, word).required(true)
-                            .label(selling::category(lang(), word).render()))
-                    }
+    context.sheet("offers-write").show(html! {
+        (headline("offers-which-category"))
+        form.stack action=(NEW_OFFER_PATH) {
+            fieldset.card {
+                legend.unseen { (say("wishes-column-category")) }
+                @for word in Category::iter().map(Category::as_str) {
+                    (Choice::radio("category", word, word).required(true)
+                        .label(selling::category(lang(), word).render()))
                 }
-                (submit("offers-go-on"))
             }
-        })
-}
-
-/// The form of a standing offer. `former` is the one that it changes.
-fn writing(
-    context: &PageContext,
-    former: Option<&OwnOfferJson>,
-    category: Category,
-    sent: &FormData,
-    wrong: Option<&Mistake>,
-) -> PageResult {
-    let form = Form {
-        category,
-        sent,
-        rest: &rest_of(former),
-        wrong,
-        is_quote: false,
-    };
-    let (title, action) = match former {
-        Some(former) => (
-            "offers-change",
-            path(&former.offer).literal_segment("change"),
-        ),
-        None => ("offers-write", path("new")),
-    };
-
-    context.question_screen(Tab::Offers, title).bad_request_if(wrong.is_some()).show(html! {
-        (back_link(OFFERS, "offers-place-standing"))
-        div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
-        (form.alert())
-        form.stack method="post" action=(context.form_action(&action)) data-still {
-            (hidden_field("category", category.as_str()))
-            (form.controls())
-            div.part {
-                (paragraph(if former.is_some() { "offers-change-how" } else { "offers-publish-how" }))
-                (submit("offers-publish"))
-            }
+            (submit_or("page-go-on", OFFERS_PATH, "page-not-now"))
         }
     })
+}
+
+/// Renders the form of a standing offer. `former` is the one that it changes.
+fn render_form(
+    mut context: PageContext,
+    former: Option<&OwnOfferJson>,
+    category: Category,
+    typed: &FormData,
+    mistake: Option<Mistake>,
+) -> PageResult {
+    let form = OfferForm {
+        category,
+        filled: FilledForm::new(&mut context, typed, mistake),
+        rest: &rest_of(former),
+        is_quote: false,
+    };
+    let (title, action, consequence) = match former {
+        Some(former) => (
+            "offers-change",
+            offer_path(&former.offer).literal_segment("change"),
+            "offers-change-how",
+        ),
+        None => (
+            "offers-write",
+            Url::new(NEW_OFFER_PATH),
+            "offers-publish-how",
+        ),
+    };
+    let no = secondary_button_to(OFFERS_PATH, "page-not-now");
+
+    context
+        .sheet(title)
+        .bad_request_if(form.filled.has_mistake())
+        .show(html! {
+            (heading(title, selling::category(lang(), category.as_str()).render()))
+            form.stack method="post" action=(context.form_action(&action)) data-still {
+                (no_default_button())
+                (hidden_field("category", category.as_str()))
+                (form)
+                (decision(consequence, no, main_button("wishes-page-publish")))
+            }
+        })
 }
 
 fn rest_of(former: Option<&OwnOfferJson>) -> Rest {
@@ -350,74 +405,82 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     let Some(category) = Category::parse(sent.value("category")) else {
         return Ok(not_found_screen(context).await);
     };
-    publish(&context, None, category, &sent).await
+    publish(context, None, category, &sent).await
 }
 
-async fn edit(context: PageContext, id: String) -> PageResult {
-    let former = fetch(&context, &id).await?;
-    let (sent, _) = draft::filled(category_of(&former), OfferFile::of(&former));
-    writing(&context, Some(&former), category_of(&former), &sent, None)
+async fn show_change_form(context: PageContext, id: String) -> PageResult {
+    let former = load_offer(&context, &id).await?;
+    let (typed, _) = draft::filled(category_of(&former), OfferFile::of(&former));
+    render_form(context, Some(&former), category_of(&former), &typed, None)
 }
 
 async fn change(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let former = fetch(&context, &id).await?;
-    publish(&context, Some(&former), category_of(&former), &sent).await
+    let former = load_offer(&context, &id).await?;
+    publish(context, Some(&former), category_of(&former), &sent).await
 }
 
 async fn publish(
-    context: &PageContext,
+    context: PageContext,
     former: Option<&OwnOfferJson>,
     category: Category,
     sent: &FormData,
 ) -> PageResult {
     let name = sent.value("name");
-    let again = |wrong| writing(context, former, category, sent, Some(&wrong));
+    let show_again = |context, mistake| render_form(context, former, category, sent, Some(mistake));
+
     // The same name would replace another offer, which nobody expects of this form.
     let is_renamed = former.is_none_or(|former| former.name != name);
     if is_renamed
-        && selling(context)
+        && load_selling(&context)
             .await?
             .standing
             .iter()
             .any(|other| other.name == name)
     {
-        return again(Mistake::at("name", "offers-wrong-taken"));
+        return show_again(context, Mistake::at("name", "offers-wrong-taken"));
     }
 
     let Some(file) = draft::file(category, sent, rest_of(former)) else {
-        return again(form::mistake("hours", ""));
+        return show_again(context, Mistake::at("hours", "wishes-page-hours-wrong"));
     };
     if file.areas.is_none() {
-        return again(form::mistake("areas", ""));
+        return show_again(context, Mistake::at("areas", "offers-wrong-areas"));
     }
 
     let offer = match context.try_call(PublishOffer::new(file.to_json())).await {
         Ok(offer) => offer,
-        Err(error) => return again(form::refused(context, &error)?),
+        Err(error) => {
+            let mistake = form::mistake_of_refusal(&context, &error)?;
+            return show_again(context, mistake);
+        }
     };
-    if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
+    if let Some(former) = former
+        && is_renamed
+        && former.followers.is_some()
+    {
         context.call(WithdrawOffer::new(&former.offer)).await?;
     }
-    Ok(context.redirect_with_success(path(&offer.offer), "offers-saved"))
+    Ok(context.redirect_with_success(offer_path(&offer.offer), "page-saved"))
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
-    let offer = fetch(&context, &id).await?;
-    let here = path(&offer.offer);
-    let is_strangers = offer.intent.is_some() && offer.peer.is_none();
-    let how = if is_strangers {
-        "offers-withdraw-quote-how"
+    let offer = load_offer(&context, &id).await?;
+    let is_for_stranger = offer.intent.is_some() && offer.peer.is_none();
+    let consequence = if is_for_stranger {
+        "offers-withdrawal-unsent"
     } else {
         "offers-withdraw-how"
     };
-    context.question_screen(Tab::Offers, "offers-withdraw").show(html! {
-        (back_link(&here, bdi(&offer.name)))
-        (heading(msg!("offers-withdraw-title", name = &offer.name), how))
-        (context.confirmation_form(path(&offer.offer).literal_segment("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
+    let no = secondary_button_to(offer_path(&offer.offer), "page-not-now");
+    let buttons = decision(consequence, no, main_button("label-withdraw"));
+
+    context.sheet("label-withdraw").show(html! {
+        (headline(msg!("offers-withdraw-title", name = &offer.name)))
+        (context.form(offer_path(&offer.offer).literal_segment("withdraw"), buttons))
     })
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawOffer::new(&id)).await?;
-    Ok(context.redirect_with_success(path(&id), "offers-withdrawn-said"))
+    Ok(context.redirect_with_success(offer_path(&id), "offers-withdrawn-said"))
 }

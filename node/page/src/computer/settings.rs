@@ -6,42 +6,39 @@ use allod_api::ZIP_FORMAT;
 use allod_client::files::{Archive, ArchiveChunk};
 use axum::body::Body;
 use futures::stream;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     framework::{PageContext, PageResult, parts::*},
-    screens::settings::attached,
+    screens::settings::{attached, export_row},
 };
 
-pub fn sections(context: &PageContext) -> Markup {
+/// The screens of a company's settings: each one's path, and the id of its name.
+const COMPANY_SETTINGS: [(&str, &str); 7] = [
+    ("/staff", "staff-title"),
+    ("/audit", "audit-title"),
+    ("/systems", "systems-title"),
+    ("/shop/terms", "page-serve-terms"),
+    ("/shop/recipients", "page-settings-firm-recipients"),
+    ("/shop/domain", "page-serve-site"),
+    ("/shop/leak", "page-serve-leak"),
+];
+
+/// Renders the cards that only a computer has.
+pub fn render_cards(context: &PageContext) -> Markup {
+    let links = COMPANY_SETTINGS.map(|(path, name)| Row::plain(link_to(path, name)));
     html! {
-        @if context.is_company() {
-            section.part {
-                (subheading("page-settings-firm"))
-                ul.ledger {
-                    li { h3 { (link_to("/staff", "staff-title")) } (paragraph("staff-setting-how")) }
-                    li { h3 { (link_to("/audit", "audit-title")) } (paragraph("audit-lead")) }
-                    li { h3 { (link_to("/systems", "systems-title")) } (paragraph("systems-lead")) }
-                    @for name in ["terms", "recipients", "domain", "leak"] {
-                        li {
-                            h3 { a href={ "/shop/" (name) } { (say(format!("page-settings-firm-{name}"))) } }
-                            p { (say(format!("page-settings-firm-{name}-how"))) }
-                        }
-                    }
-                }
-            }
-        }
+        @if context.is_company() { (Card::new("page-settings-firm").part(rows(links))) }
         (super::assistants::setting())
     }
 }
 
-pub fn export_link() -> Markup {
-    link_line(
-        format!("/settings/everything?format={ZIP_FORMAT}"),
-        "page-leaving-do",
-    )
+/// Renders the row of the export that includes the original files.
+pub fn render_export_row() -> Markup {
+    export_row(ZIP_FORMAT, "page-leaving-do").render()
 }
 
+/// Sends everything as an archive, with the original files.
 pub async fn with_originals(context: &PageContext) -> PageResult {
     let archive = Archive::begin(&context.client, None)
         .await

@@ -23,13 +23,13 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
 
 use crate::{
-    computer::{daily_backups, importing::import_trial, restart},
+    computer::{daily_backups, importing, restart},
     framework::{
         Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare_screen, get,
         parts::*, redirect,
@@ -42,11 +42,14 @@ use crate::{
 /// The largest backup that can be uploaded here.
 const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 
+/// The step at which the folder for daily backups is chosen.
+const BACKUP_PATH: &str = "/first/backup";
+
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/first", language, speak)
-        .get_post("/first/who", who, answered)
-        .get_post("/first/name", name, named)
+        .get_post("/first", show_welcome, save_language)
+        .get_post("/first/who", ask_kind, save_kind)
+        .get_post("/first/name", ask_name, save_name)
         .route(
             "/first/try",
             get(statement_preview::show)
@@ -54,10 +57,11 @@ pub fn routes() -> Routes {
                 .layer(DefaultBodyLimit::disable()),
         )
         .post("/first/try/drop", statement_preview::drop_file)
-        .get_post("/first/passphrase", passphrase, chosen)
-        .get("/first/words", words)
-        .get_post("/first/check", check, checked)
-        .get("/first/details", details)
+        .get_post("/first/passphrase", ask_passphrase, save_passphrase)
+        .get("/first/words", show_words)
+        .get_post("/first/check", ask_words, check_words)
+        .get_post(BACKUP_PATH, ask_backup_folder, save_backup_folder)
+        .get("/first/details", ask_details)
         .route(
             "/first/restore",
             get(ask_to_restore)
@@ -70,12 +74,9 @@ fn screen(title: impl Title, content: &Markup) -> Response {
     bare_screen(StatusCode::OK, title, content)
 }
 
-fn step(number: u64) -> Markup {
-    muted_paragraph(msg!("page-first-step", number))
-}
-
-fn step_heading(number: u64, title: impl Phrase, lead: impl Phrase) -> Markup {
-    html! { div.top { (step(number)) h1 { (title.markup()) } (lead_line(lead)) } }
+/// Renders the top of a step: its title, its number, and the message that the last action left.
+fn step_header(context: &PageContext, number: u64, title: impl Phrase) -> Markup {
+    html! { (heading(title, msg!("page-first-step", number))) (context.said_first()) }
 }
 
 /// Whether the home is still to be made.
@@ -83,44 +84,38 @@ fn is_asking(context: &PageContext) -> bool {
     matches!(*context.page.first_visit().stage(), Stage::NoHome { .. })
 }
 
-async fn language(context: PageContext) -> Response {
+async fn show_welcome(context: PageContext) -> Response {
     if !is_asking(&context) {
         return redirect("/first/words");
     }
 
-    let locales: Vec<_> = Lang::iter()
-        .map(|lang| (lang.as_str(), Locale::new(lang)))
-        .collect();
     let content = html! {
-        div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
-        form.sides.even method="post" action=(context.form_action("/first")) {
-            @for (lang, locale) in &locales {
-                div.part lang=(lang) {
-                    p.lead { (locale.say("page-first-benefit")) }
-                    ul.tight.gains {
-                        @for gain in ["renews", "dearer", "letters"] {
-                            li.best { (locale.say(format!("page-first-gain-{gain}"))) }
-                        }
-                    }
-                    p { (locale.say("page-first-what")) }
-                    div.actions { button name="lang" value=(lang) { (locale.say("page-first-language")) } }
-                }
-            }
-        }
-        form #before.soft method="post" action=(context.form_action("/first")) {
-            (hidden_field("restore", "yes"))
-            @for (lang, locale) in &locales {
-                p lang=(lang) {
-                    (locale.say("page-first-before")) " "
-                    button.plain form="before" name="lang" value=(lang) { (locale.say("page-first-use-words")) }
-                }
-            }
-        }
+        (headline(html! { span lang="en" { "Hello." } " " span lang="fr" { "Bonjour." } }))
+        (context.form("/first", html! { @for language in Lang::iter() { (render_welcome(language)) } }))
+        form #before method="post" action=(context.form_action("/first")) { (hidden_field("restore", "yes")) }
     };
     screen("Allod".to_owned(), &content)
 }
 
-async fn speak(context: PageContext, sent: FormData) -> Response {
+/// Renders what Allod does and the ways to begin, in one language.
+fn render_welcome(language: Lang) -> Markup {
+    let locale = Locale::new(language);
+    let code = language.as_str();
+    let introduction = html! {
+        h2 { (locale.say("page-first-benefit")) }
+        (paragraph(locale.say("page-first-what")))
+        div.actions {
+            button.second[language != lang()] name="lang" value=(code) { (locale.say("page-first-language")) }
+        }
+        p.hint {
+            (locale.say("page-first-before")) " "
+            button.plain form="before" name="lang" value=(code) { (locale.say("page-first-use-words")) }
+        }
+    };
+    html! { div lang=(code) { (Card::untitled().padded(introduction)) } }
+}
+
+async fn save_language(context: PageContext, sent: FormData) -> Response {
     context.page.host().set_lang(sent.lang());
     redirect(if sent.has("restore") {
         "/first/restore"
@@ -129,30 +124,28 @@ async fn speak(context: PageContext, sent: FormData) -> Response {
     })
 }
 
-async fn who(context: PageContext) -> Response {
+async fn ask_kind(context: PageContext) -> Response {
     if !is_asking(&context) {
         return redirect("/first/words");
     }
 
+    let option = |kind: &str, line: &'static str, button: &'static str| {
+        let content =
+            html! { (paragraph(line)) div.actions { (value_button("kind", kind, button)) } };
+        Card::untitled().padded(content).render()
+    };
     let content = html! {
-        (back_link("/first", "page-first-language-word"))
-        (headline("page-first-who"))
-        form.sides.even method="post" action=(context.form_action("/first/who")) {
-            @for kind in ["person", "company"] {
-                div.part {
-                    (lead_line(say(format!("page-first-who-{kind}-how"))))
-                    div.actions {
-                        button name="kind" value=(kind) { (say(format!("page-first-who-{kind}-do"))) }
-                    }
-                }
-            }
-        }
-        (muted_paragraph("page-first-who-final"))
+        (back_link("/first", "page-first-back"))
+        (heading("page-first-who", "page-first-who-final"))
+        (context.form("/first/who", html! {
+            (option("person", "page-first-who-person-how", "page-first-who-person-do"))
+            (option("company", "page-first-who-company-how", "page-first-who-company-do"))
+        }))
     };
     screen("page-first-who", &content)
 }
 
-async fn answered(context: PageContext, sent: FormData) -> Response {
+async fn save_kind(context: PageContext, sent: FormData) -> Response {
     // The stage stays locked meanwhile, so that the answer can't change once the home is made.
     if let Stage::NoHome { .. } = &*context.page.first_visit().stage() {
         context.page.set_is_company(sent.value("kind") == "company");
@@ -160,45 +153,40 @@ async fn answered(context: PageContext, sent: FormData) -> Response {
     redirect("/first/name")
 }
 
-async fn name(context: PageContext) -> Response {
+async fn ask_name(context: PageContext) -> Response {
     let known = match &*context.page.first_visit().stage() {
         Stage::NoHome { name, .. } => name.clone(),
         Stage::ConfirmingWords { .. } => return redirect("/first/words"),
         Stage::Over => return redirect("/"),
     };
+    let field = Field {
+        autocomplete: if context.is_company() {
+            "organization"
+        } else {
+            "name"
+        },
+        ..Field::text("name", "label-name", &known)
+    };
     let content = html! {
-        (back_link("/first/who", "page-first-who"))
-        (context.said_first())
+        (back_link("/first/who", "page-first-back"))
+        (step_header(&context, 1, "page-first-name"))
         (context.form("/first/name", html! {
-            div.part {
-                div.top { (step(1)) h1 { label for="name" { (say("page-first-name")) } } }
-                div.field {
-                    input #name name="name" autocomplete=(if context.is_company() { "organization" } else { "name" })
-                        required
-                        aria-describedby=(if context.flash.is_some() { "said where" } else { "where" })
-                        autofocus[context.flash.is_some()] value=(known);
-                    span.hint #where { (say("page-first-name-where")) }
-                }
-            }
+            (field.render_invalid_if(context.flash.is_some()))
+            (footnote("page-first-name-where"))
             (submit("page-go-on"))
-            @if !context.is_company() {
-                section.note {
-                    (subheading("page-first-try-offer"))
-                    (paragraph("page-first-try-how"))
-                    p { (value_button("try", "yes", "page-first-try-do")) }
-                }
-            }
+            @if !context.is_company() { div.actions { (value_button("try", "yes", "page-first-try-do")) } }
         }))
     };
     screen("page-first-name", &content)
 }
 
-async fn named(context: PageContext, sent: FormData) -> Response {
+async fn save_name(context: PageContext, sent: FormData) -> Response {
     let typed = normalize_own_name(sent.value("name")).filter(|name| is_valid_node_name(name));
     match (&mut *context.page.first_visit().stage(), typed) {
         (Stage::NoHome { name, .. }, Some(typed)) => *name = typed,
         (Stage::NoHome { .. }, None) => {
-            return context.redirect_with_message("/first/name", "page-first-name-none");
+            return context
+                .redirect_with_message("/first/name", failure_text("page-first-name-none"));
         }
         _ => {}
     }
@@ -210,37 +198,32 @@ async fn named(context: PageContext, sent: FormData) -> Response {
     })
 }
 
-async fn passphrase(context: PageContext) -> Response {
+async fn ask_passphrase(context: PageContext) -> Response {
     if !is_asking(&context) {
         return redirect("/first/words");
     }
 
     let content = html! {
-        (back_link("/first/name", "page-first-your-name"))
-        (context.said_first())
+        (back_link("/first/name", "page-first-back"))
+        (step_header(&context, 2, "page-first-passphrase"))
         (context.form("/first/passphrase", html! {
-            div.part {
-                (step_heading(2, "page-first-passphrase", "page-first-passphrase-how"))
-                (Field::new_passphrase("page-passphrase", context.flash.is_some()))
-            }
-            section.part {
-                (subheading("page-restart-title"))
-                (paragraph("page-restart-what"))
-                (restart::choice(false))
-            }
+            (Field::new_passphrase("page-passphrase", context.flash.is_some()))
+            (card(restart::render_choice(false)))
             (submit("page-go-on"))
         }))
     };
     screen("page-first-passphrase", &content)
 }
 
-async fn chosen(context: PageContext, sent: FormData) -> Response {
+async fn save_passphrase(context: PageContext, sent: FormData) -> Response {
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.redirect_with_message("/first/passphrase", wrong),
+        Err(wrong) => {
+            return context.redirect_with_message("/first/passphrase", failure_text(wrong));
+        }
     };
     let page = context.page.clone();
-    match spawn_blocking(move || make(&page, typed, sent.value("auto") == "yes")).await {
+    match spawn_blocking(move || create_home(&page, typed, sent.value("auto") == "yes")).await {
         Ok(Ok(())) => redirect("/first/words"),
         Ok(Err(failure)) => context.redirect_with_message("/first/passphrase", why_failed(failure)),
         Err(_) => redirect("/first/passphrase"),
@@ -248,7 +231,7 @@ async fn chosen(context: PageContext, sent: FormData) -> Response {
 }
 
 /// Creates the home, still marked as unfinished. Sending the form twice creates only one.
-fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
+fn create_home(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
     let mut stage = page.first_visit().stage();
     let Stage::NoHome { name, .. } = &*stage else {
         return Ok(());
@@ -261,7 +244,7 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     } else {
         NodeKind::Person
     };
-    let (home, shown) = init::begin(InitOptions {
+    let (home, initialised) = init::begin(InitOptions {
         home,
         name,
         kind,
@@ -272,9 +255,8 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
         *stage = Stage::ConfirmingWords {
             word_numbers: three_of_24(),
             keyring,
-            folder: String::new(),
             home,
-            initialised: shown,
+            initialised,
             passphrase,
             on_created,
         };
@@ -282,142 +264,146 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     Ok(())
 }
 
-async fn words(context: PageContext) -> Response {
+async fn show_words(context: PageContext) -> Response {
     let words = match &*context.page.first_visit().stage() {
-        Stage::ConfirmingWords {
-            initialised: shown, ..
-        } => shown.phrase.clone(),
+        Stage::ConfirmingWords { initialised, .. } => initialised.phrase.clone(),
         Stage::NoHome { .. } => return redirect("/first"),
         Stage::Over => return redirect("/"),
     };
     let content = html! {
-        (step_heading(3, "page-first-words", "page-first-words-why"))
+        (step_header(&context, 3, "page-first-words"))
+        (paragraph("page-first-words-why"))
         (recovery::words_list(&words))
         form.actions action="/first/check" { (main_button("page-first-words-done")) }
     };
     screen("page-first-words", &content)
 }
 
-async fn check(context: PageContext) -> Response {
-    let (asked, folder) = match &*context.page.first_visit().stage() {
-        Stage::ConfirmingWords {
-            word_numbers: asked,
-            folder,
-            ..
-        } => (*asked, folder.clone()),
+async fn ask_words(context: PageContext) -> Response {
+    let asked = match &*context.page.first_visit().stage() {
+        Stage::ConfirmingWords { word_numbers, .. } => *word_numbers,
         Stage::NoHome { .. } => return redirect("/first"),
         Stage::Over => return redirect("/"),
     };
     let [one, two, three] = asked;
     let content = html! {
-        (back_link("/first/words", "page-first-words-again"))
-        (context.said_first())
+        (step_header(&context, 3, msg!("page-first-check", one, two, three)))
         (context.form("/first/check", html! {
-            div.part {
-                (step_heading(4, msg!("page-first-check", one, two, three), "page-first-check-why"))
-                (recovery::word_fields(&context, asked))
-            }
-            section.part {
-                (subheading("backups-first-title"))
-                (paragraph("backups-first-why"))
-                (Field::text("folder", "backups-first-which", &folder))
-            }
-            (submit("page-check"))
+            (recovery::word_fields(&context, asked))
+            (submit_or("page-check", "/first/words", "page-first-words-again"))
         }))
     };
     screen("page-words-word", &content)
 }
 
-async fn checked(context: PageContext, sent: FormData) -> Response {
-    let passed = {
+/// Finishes the home and starts its node, if the three words are right.
+async fn check_words(context: PageContext, sent: FormData) -> Response {
+    let passed_stage = {
         let mut stage = context.page.first_visit().stage();
         let Stage::ConfirmingWords {
-            word_numbers: asked,
-            initialised: shown,
-            folder,
+            word_numbers,
+            initialised,
             ..
-        } = &mut *stage
+        } = &*stage
         else {
             return redirect("/");
         };
-
-        sent.value("folder").clone_into(folder);
-        recovery::are_right(&shown.phrase, *asked, &sent).then(|| mem::take(&mut *stage))
+        recovery::are_right(&initialised.phrase, *word_numbers, &sent)
+            .then(|| mem::take(&mut *stage))
     };
-
     let Some(Stage::ConfirmingWords {
         home,
         passphrase,
-        on_created: made,
+        on_created,
         keyring,
         ..
-    }) = passed
+    }) = passed_stage
     else {
-        return context.redirect_with_message("/first/check", "page-first-check-wrong");
+        return context
+            .redirect_with_message("/first/check", failure_text("page-first-check-wrong"));
     };
 
     if let Err(failure) = home.finish() {
-        return screen("Allod".to_owned(), &why_failed(failure));
+        let content =
+            html! { (headline("page-trouble-refused")) (Notice::warning(why_failed(failure))) };
+        return screen("page-trouble-refused", &content);
     }
 
-    start(&context, made, passphrase.clone()).await;
-    let keyring_failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
-    let brought = match statement_preview::take(&context) {
-        Some(upload) => Some(import_trial(&context, upload).await),
+    start_node(&context, on_created, passphrase.clone()).await;
+    let has_keyring_failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
+    let is_imported = match statement_preview::take(&context) {
+        Some(upload) => Some(importing::import_trial(&context, upload).await),
         None => None,
     };
-    let backups = daily_backups::begin(&context, sent.non_empty("folder")).await;
-    context.set_flash(html! {
+
+    let message = html! {
         (say("page-first-check-right"))
-        (backups)
-        @if brought == Some(true) { " " (say("page-first-try-kept")) }
-        @if brought == Some(false) { " " (failure_text("page-first-try-not-in")) }
-        @if keyring_failed { " " (failure_text("page-keyring-failed")) }
-    });
-    redirect(match brought {
-        _ if context.is_company() => super::reachability::IN_SETUP,
-        Some(false) => "/import/done",
-        _ => "/first/details",
-    })
+        @if is_imported == Some(true) { " " (say("page-first-try-kept")) }
+        @if is_imported == Some(false) { " " (failure_text("page-first-try-not-in")) }
+        @if has_keyring_failed { " " (failure_text("page-keyring-failed")) }
+    };
+    context.redirect_with_message(BACKUP_PATH, message)
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
-async fn start(
+async fn start_node(
     context: &PageContext,
-    made: oneshot::Sender<Option<Zeroizing<String>>>,
+    on_created: oneshot::Sender<Option<Zeroizing<String>>>,
     passphrase: Zeroizing<String>,
 ) {
     context.page.save_settings();
     context.page.enable_autostart().await;
-    let _ = made.send(Some(passphrase));
+    let _ = on_created.send(Some(passphrase));
+
     let begun = Instant::now();
     while begun.elapsed() < START_WITHIN && context.try_call(ShowStatus::new()).await.is_err() {
         sleep(Duration::from_millis(100)).await;
     }
 }
 
-async fn details(context: PageContext) -> PageResult {
-    let name = context.call(ShowStatus::new()).await?.name;
-    let field = |name, id, kind, complete, value| Field {
-        name,
-        label: say(id),
-        input_type: kind,
-        autocomplete: complete,
-        value,
+async fn ask_backup_folder(context: PageContext) -> PageResult {
+    let later = secondary_button_to(path_after_backup(&context), "page-later");
+    let content = html! {
+        (step_header(&context, 4, "backups-page-which"))
+        p { (say("backups-first-why")) " " (say("backups-page-where")) }
+        (daily_backups::render_folder_choice(&context, BACKUP_PATH, later).await?)
+    };
+    Ok(screen("backups-page-title", &content))
+}
+
+async fn save_backup_folder(context: PageContext, sent: FormData) -> PageResult {
+    daily_backups::schedule(&context, &sent, BACKUP_PATH, path_after_backup(&context)).await
+}
+
+fn path_after_backup(context: &PageContext) -> &'static str {
+    if context.is_company() {
+        super::reachability::IN_SETUP
+    } else if importing::has_unfinished_files(context) {
+        "/import/done"
+    } else {
+        "/first/details"
+    }
+}
+
+async fn ask_details(context: PageContext) -> PageResult {
+    let own_name = context.call(ShowStatus::new()).await?.name;
+    let field = |name, label: &'static str, input_type, autocomplete, value| Field {
+        input_type,
+        autocomplete,
+        ..Field::text(name, label, value)
     };
     let content = html! {
-        (context.said_first())
+        (step_header(&context, 5, "page-first-details"))
         (context.form("/me", html! {
-            div.part {
-                (step_heading(5, "page-first-details", "page-first-details-why"))
-                (field("name", "page-field-name", "text", "name", &name))
+            div.fields {
+                (field("name", "label-name", "text", "name", &own_name))
                 (address_fields([""; 3]))
                 (Field::country("page-field-country"))
-                (field("phone", "page-field-phone", "tel", "tel", ""))
+                (field("phone", "label-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
                 (Field::birthday("birthday"))
             }
-            (submit_or("page-first-details-keep", "/", "page-later"))
+            (decision("page-first-details-why", secondary_button_to("/", "page-later"), main_button("page-save")))
         }))
     };
     Ok(screen("page-first-details", &content))
@@ -437,7 +423,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     let (sent, files) = FormData::from_multipart(form).await.unwrap_or_default();
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.redirect_with_message("/first/restore", wrong),
+        Err(wrong) => return context.redirect_with_message("/first/restore", failure_text(wrong)),
     };
     let (backup, path) = match recovery::sent_backup(&context, &sent, files).await {
         Ok(found) => found,
@@ -463,11 +449,8 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     match spawn_blocking(work).await {
         Ok(Ok((about, _))) => {
             let stage = mem::take(&mut *context.page.first_visit().stage());
-            if let Stage::NoHome {
-                on_created: made, ..
-            } = stage
-            {
-                start(&context, made, typed).await;
+            if let Stage::NoHome { on_created, .. } = stage {
+                start_node(&context, on_created, typed).await;
             }
             context.redirect_with_message("/", recovery::restored(about.created_at))
         }

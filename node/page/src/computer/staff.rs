@@ -2,19 +2,22 @@
 //! looked.
 
 use allod_api::{
-    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage,
-    RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
+    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, LoginJson,
+    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
 };
 use allod_formats::import::paper::iban;
 use allod_messages::customers::purpose_name;
-use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
+use allod_protocol::{
+    model::audit::{ActorKind, AuditAction},
+    sharing::staff::Role,
+};
 use axum::{
     extract::State,
     http::{StatusCode, header::CONTENT_TYPE},
     response::{IntoResponse, Response},
     routing,
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
 use crate::{
@@ -37,9 +40,9 @@ pub fn routes() -> Routes {
         .get_post(HERE, show, add)
         .post("/staff/remove", remove)
         .post(ACCOUNT, set_account)
-        .post("/staff/page", open)
-        .post("/staff/page/close", close)
-        .get(AUDIT, audit)
+        .post("/staff/page", open_page)
+        .post("/staff/page/close", close_page)
+        .get(AUDIT, show_audit)
         .route(CERTIFICATE, routing::get(certificate))
 }
 
@@ -48,43 +51,66 @@ async fn show(context: PageContext) -> PageResult {
     let logins = context.list_first_page(ListStaff::new()).await?;
     let page = context.call(ShowStaffPage::new()).await?;
     let own = load_own_details(&context).await?;
+
+    let main = html! {
+        (render_logins(&context, &logins))
+        (render_account(&context, own_detail(&own, "iban")))
+    };
     context.screen(Tab::Settings, "staff-title").show(html! {
         (back_link("/settings", "page-place-settings"))
-        (heading("staff-title", "staff-setting-how"))
-        section.part {
-            (subheading("staff-page-title"))
-            (state(&context, &page))
-        }
-        section.part {
-            (subheading("staff-logins"))
-            @if logins.is_empty() { (paragraph("staff-none")) }
-            (ledger(&logins, |login| html! {
-                div.row {
-                    h3 { (name_link(Url::new(AUDIT).with_param("by", &login.name), &login.name)) }
-                    (context.remove_button("/staff/remove", "name", &login.name, "staff-remove"))
-                }
-                (muted_paragraph(say(format!("staff-role-{}", login.role))))
-                @if login.off { (link_line("/review", "staff-off")) }
-            }))
-        }
-        (context.part_form(HERE, html! {
-            (subheading("staff-add"))
-            (Field::text("name", "staff-name", ""))
-            (choice_group("staff-role", html! {
-                @for role in Role::iter().map(Role::as_str) {
-                    @let title = say(format!("staff-role-{role}"));
-                    @let how = say(format!("staff-role-{role}-how"));
-                    (Choice::radio("role", role, role).required(true).label_with_title(title, how))
-                }
-            }))
-            (submit("staff-add"))
-        }))
-        (context.part_form(ACCOUNT, html! {
-            (subheading("staff-account"))
-            (Field::text("iban", with_hint("staff-account-iban", "staff-account-how"), own_detail(&own, "iban")))
-            (secondary_submit("page-save"))
-        }))
+        (PageHeader::new("staff-title").action(secondary_button_to(AUDIT, "audit-title")))
+        (even_sides(render_page_state(&context, &page), main))
     })
+}
+
+/// The ids of a role's name and of what it allows.
+const fn role_messages(role: Role) -> (&'static str, &'static str) {
+    match role {
+        Role::View => ("staff-role-view", "staff-role-view-how"),
+        Role::Serve => ("staff-role-serve", "staff-role-serve-how"),
+        Role::Owner => ("staff-role-owner", "staff-role-owner-how"),
+    }
+}
+
+fn render_logins(context: &PageContext, logins: &[LoginJson]) -> Markup {
+    let roles = html! {
+        @for role in Role::iter() {
+            @let (name, allowed) = role_messages(role);
+            (Choice::radio("role", role.as_str(), role.as_str()).required(true).label_with_title(name, allowed))
+        }
+    };
+    let fields =
+        html! { (Field::text("name", "staff-name", "")) (choice_group("staff-role", roles)) };
+
+    Card::with_count("staff-logins", logins.len())
+        .part(rows(logins.iter().map(|login| login_row(context, login))))
+        .part(context.folded_form("staff-add", HERE, "staff-add", fields))
+        .render()
+}
+
+fn login_row(context: &PageContext, login: &LoginJson) -> Row {
+    let name = &login.name;
+    let mut row =
+        Row::new(name_link(Url::new(AUDIT).with_param("by", name), name)).badge(letter_badge(name));
+    if let Some(role) = login.role.known() {
+        row = row.line(role_messages(role).0);
+    }
+    if login.off {
+        row = row.line(link_to("/review", "staff-off"));
+    }
+
+    let remove = html! { (hidden_field("name", name)) (row_button("page-remove", bdi(name))) };
+    row.action(context.post_form("/staff/remove", remove))
+}
+
+fn render_account(context: &PageContext, account: &str) -> Markup {
+    let fields = html! { (Field::text("iban", "staff-account-iban", account)) (footnote("staff-account-how")) };
+    Card::new("staff-account")
+        .part(facts(
+            html! { @if !account.is_empty() { (fact("staff-account-iban", bdi(account))) } },
+        ))
+        .part(context.folded_form("label-edit", ACCOUNT, "page-save", fields))
+        .render()
 }
 
 /// Saves the company's bank account, which is the only one that any employee may name.
@@ -99,47 +125,67 @@ async fn set_account(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_success(HERE, "page-saved"))
 }
 
-/// Says where employees find the page, with the forms that change that.
-fn state(context: &PageContext, page: &StaffPageJson) -> Markup {
-    html! {
-        @match (&page.url, &page.certificate) {
-            (None, _) => {
-                (paragraph("staff-page-closed"))
-                (context.post_button("actions", "", "/staff/page", "staff-page-open"))
-            }
-            (Some(url), _) if page.failing => {
-                (warning_line(msg!("staff-failing", url)))
-                (context.post_button("actions", "", "/staff/page", "staff-page-open"))
-            }
-            (Some(url), None) => { (paragraph(msg!("staff-open-proxy", url))) }
-            (Some(url), Some(certificate)) => {
+/// Renders where employees find the page, with the forms that change that.
+fn render_page_state(context: &PageContext, page: &StaffPageJson) -> Markup {
+    let titled = |tone, state: &'static str| {
+        Card::new(html! { (say("staff-page-title")) " " (tag(tone, state)) })
+    };
+    let open = context.actions_form("/staff/page", main_button("staff-page-open"));
+
+    let card = match (&page.url, &page.certificate) {
+        (None, _) => titled(Tone::Plain, "page-serve-off")
+            .padded(html! { (footnote("staff-page-closed")) (open) }),
+        (Some(url), _) if page.failing => titled(Tone::Bad, "systems-webhook-failing")
+            .padded(html! { (paragraph(msg!("staff-failing", url))) (open) }),
+        (Some(url), None) => {
+            titled(Tone::Good, "page-serve-on").padded(paragraph(msg!("staff-open-proxy", url)))
+        }
+        (Some(url), Some(certificate)) => titled(Tone::Good, "page-serve-on")
+            .padded(html! {
                 (paragraph(msg!("staff-open", url)))
                 div.qr role="img" aria-label=(url) { (drawn(url)) }
-                (paragraph(msg!("staff-certificate", url, until = certificate.until)))
-                pre.code {
-                    @for line in certificate.fingerprint.as_bytes().chunks(16) {
-                        @for pair in line.chunks(2) { (String::from_utf8_lossy(pair)) " " }
-                        "\n"
-                    }
-                }
+            })
+            .padded(html! {
+                (footnote(msg!("staff-certificate", url, until = certificate.until)))
+                (render_fingerprint(&certificate.fingerprint))
                 (link_line(CERTIFICATE, "staff-certificate-download"))
+            }),
+    };
+
+    card.part(context.folded_form("staff-page-other", "/staff/page", "staff-page-open", html! {
+        (Field::text("address", "staff-page-address", ""))
+        (Choice::checkbox("proxy", "proxy", "yes").label_with_title("staff-page-proxy", "staff-page-proxy-how"))
+        (Choice::checkbox("sso", "sso", "yes").label_with_title("staff-page-sso", "staff-page-sso-how"))
+    }))
+    .footer(html! {
+        @if page.url.is_some() { (context.post_form("/staff/page/close", secondary_button("staff-page-close"))) }
+    })
+    .render()
+}
+
+/// Renders hexadecimal digits in pairs, as a device shows them.
+fn render_fingerprint(fingerprint: &str) -> Markup {
+    html! {
+        pre.code {
+            @for line in fingerprint.as_bytes().chunks(16) {
+                @for pair in line.chunks(2) { (String::from_utf8_lossy(pair)) " " }
+                "\n"
             }
         }
-        @if page.url.is_some() { (context.post_button("actions", "second", "/staff/page/close", "staff-page-close")) }
-        (context.folded_form("staff-page-other", "/staff/page", "staff-page-open", html! {
-            (Field::text("address", with_hint("staff-page-address", "staff-page-address-how"), ""))
-            (Choice::checkbox("proxy", "proxy", "yes").label_with_title("staff-page-proxy", "staff-page-proxy-how"))
-            (Choice::checkbox("sso", "sso", "yes").label_with_title("staff-page-sso", "staff-page-sso-how"))
-        }))
     }
 }
 
 /// Shows a secret as the answer to its form, so that it is kept nowhere.
-fn once(context: &PageContext, lead: impl Phrase, secret: &str) -> PageResult {
-    context.screen(Tab::Settings, "staff-title").show(html! {
-        div.top data-still { h1 { (say("staff-once")) } (lead_line(lead)) }
-        pre.code #secret { (secret) }
-        (action_row_to(HERE, "page-go-on"))
+pub fn show_secret(
+    context: &PageContext,
+    explanation: impl Phrase,
+    secret: &str,
+    next_path: &str,
+) -> PageResult {
+    context.sheet("staff-once").show(html! {
+        (heading("staff-once", explanation))
+        div data-still { pre.code #secret { (secret) } }
+        (action_row_to(next_path, "page-go-on"))
     })
 }
 
@@ -150,11 +196,8 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
             HERE,
         )
         .await?;
-    once(
-        &context,
-        msg!("staff-added", name = &added.name),
-        &added.password,
-    )
+    let explanation = msg!("staff-added", name = &added.name);
+    show_secret(&context, explanation, &added.password, HERE)
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
@@ -164,18 +207,18 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_success(HERE, msg!("staff-removed", name = &removed.name)))
 }
 
-async fn open(context: PageContext, sent: FormData) -> PageResult {
+async fn open_page(context: PageContext, sent: FormData) -> PageResult {
     let request = OpenStaffPage::new().address(sent.non_empty("address"));
     let request = request
         .behind_proxy(sent.has("proxy"))
         .single_sign_on(sent.has("sso"));
     match context.call_or_redirect(request, HERE).await?.proxy_secret {
-        Some(secret) => once(&context, "staff-proxy-secret", &secret),
-        None => Ok(context.redirect_with_success(HERE, "staff-page-opened")),
+        Some(secret) => show_secret(&context, "staff-proxy-secret", &secret, HERE),
+        None => Ok(context.redirect_with_success(HERE, "page-saved")),
     }
 }
 
-async fn close(context: PageContext) -> PageResult {
+async fn close_page(context: PageContext) -> PageResult {
     context.call(CloseStaffPage::new()).await?;
     Ok(context.redirect_with_success(HERE, "staff-closed"))
 }
@@ -199,7 +242,7 @@ async fn certificate(State(page): State<Page>) -> Response {
     }
 }
 
-async fn audit(context: PageContext, asked: FormData) -> PageResult {
+async fn show_audit(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
     let customer = asked.non_empty("customer");
     let by = asked.non_empty("by");
@@ -218,20 +261,40 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
         .limit(LINES_PER_PAGE)
         .after(asked.non_empty("after"));
     let lines = context.call_or_redirect(request, AUDIT).await?;
-    context.screen(Tab::Settings, "audit-title").show(html! {
-        (back_link("/settings", "page-place-settings"))
-        (heading("audit-title", "audit-lead"))
-        form.filters role="search" action=(AUDIT) {
+
+    let filters = html! {
+        form.inline role="search" aria-label=(say_text("audit-title")) action=(AUDIT) {
             (Field::text("customer", "audit-column-customer", asked.value("customer")))
             (Field::text("by", "audit-by", asked.value("by")))
-            (main_button("page-search"))
+            (secondary_button("page-search"))
         }
-        @if lines.items.is_empty() { (paragraph(context.count_title(0, "audit-none"))) }
-        (ledger(&lines.items, line))
-        @if let Some(next) = &lines.next {
-            @let same = Url::new(AUDIT).with_optional_param("customer", customer).with_optional_param("by", by);
-            (link_line(same.with_param("after", next), "page-more"))
-        }
+    };
+    let table = Table::new("audit-title", "audit-by")
+        .column("page-ask-details")
+        .column("audit-column-customer")
+        .column("page-serve-date")
+        .lines(lines.items.iter().map(audit_line));
+
+    let mut card = Card::untitled().padded(filters).part(table);
+    if lines.items.is_empty() {
+        card = card.part(empty_state(
+            Icon::Eye,
+            context.count_title(0, "audit-none"),
+            Markup::default(),
+        ));
+    }
+    if let Some(next) = &lines.next {
+        let next_page = Url::new(AUDIT)
+            .with_optional_param("customer", customer)
+            .with_optional_param("by", by)
+            .with_param("after", next);
+        card = card.footer(link_to(next_page, "page-more"));
+    }
+
+    context.screen(Tab::Settings, "audit-title").show(html! {
+        (back_link("/settings", "page-place-settings"))
+        (heading("audit-title", "audit-scope"))
+        (card)
     })
 }
 
@@ -248,29 +311,62 @@ async fn only_match(context: &PageContext, words: &str) -> Result<Option<String>
         .map(|one| one.who.person))
 }
 
-fn line(one: &AuditJson) -> Markup {
-    let who = match one.by_kind.known() {
+fn audit_line(entry: &AuditJson) -> TableLine {
+    let actor = match entry.by_kind.known() {
         Some(ActorKind::Computer) => say("audit-computer"),
-        Some(ActorKind::Key) => say(msg!("audit-key", name = &one.by)),
-        _ => bdi(&one.by),
+        Some(ActorKind::Key) => say(msg!("audit-key", name = &entry.by)),
+        _ => bdi(&entry.by),
     };
-    let title = html! {
-        (link_to(Url::new(AUDIT).with_param("by", &one.by), who)) " · " (say(format!("audit-deed-{}", one.deed)))
-        @if let (Some(id), Some(name)) = (&one.person, &one.name) { " · " (name_link(customer_path(id), name)) }
+    let deed = match entry.deed.known() {
+        Some(deed) => say(deed_id(deed)),
+        None => bdi(entry.deed.as_str()),
     };
+    let customer = entry.person.as_ref().zip(entry.name.as_ref());
 
-    html! {
-        (dated_row(title, locale().moment(one.from.0)))
-        p.soft {
-            @if !one.paths.is_empty() {
-                @match allod_messages::audit::subjects(lang(), one) {
-                    Some(subjects) => (bdi(&subjects.join(", "))),
-                    None => (list_peer_details(&one.paths)),
-                }
-                ". "
+    TableLine::new(link_to(Url::new(AUDIT).with_param("by", &entry.by), actor))
+        .line(deed)
+        .cell(render_subjects(entry))
+        .cell(html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } })
+        .cell(html! {
+            (locale().moment(entry.from.0))
+            @if entry.count > 1 {
+                " " span.hint { (msg!("audit-times", count = entry.count, last = locale().moment(entry.to.0))) }
             }
-            @if let Some(purpose) = &one.purpose { (bdi(&purpose_name(&locale(), purpose))) ". " }
-            @if one.count > 1 { (msg!("audit-times", count = one.count, last = locale().moment(one.to.0))) }
+        })
+}
+
+/// Renders which details an entry is about, and for which purpose.
+fn render_subjects(entry: &AuditJson) -> Markup {
+    html! {
+        @if !entry.paths.is_empty() {
+            @match allod_messages::audit::subjects(lang(), entry) {
+                Some(subjects) => (bdi(&subjects.join(", "))),
+                None => (list_peer_details(&entry.paths)),
+            }
         }
+        @if let Some(purpose) = &entry.purpose { " " span.hint { (bdi(&purpose_name(&locale(), purpose))) } }
+    }
+}
+
+const fn deed_id(deed: AuditAction) -> &'static str {
+    match deed {
+        AuditAction::Opened => "audit-deed-opened",
+        AuditAction::Read => "audit-deed-read",
+        AuditAction::Downloaded => "audit-deed-downloaded",
+        AuditAction::Answered => "audit-deed-answered",
+        AuditAction::Exported => "audit-deed-exported",
+        AuditAction::Passed => "audit-deed-passed",
+        AuditAction::Wrote => "audit-deed-wrote",
+        AuditAction::Numbered => "audit-deed-numbered",
+        AuditAction::Searched => "audit-deed-searched",
+        AuditAction::Checked => "audit-deed-checked",
+        AuditAction::Viewed => "audit-deed-viewed",
+        AuditAction::Gave => "audit-deed-gave",
+        AuditAction::Renamed => "audit-deed-renamed",
+        AuditAction::Asked => "audit-deed-asked",
+        AuditAction::Connected => "audit-deed-connected",
+        AuditAction::Disconnected => "audit-deed-disconnected",
+        AuditAction::Changed => "audit-deed-changed",
+        AuditAction::Refused => "audit-deed-refused",
     }
 }

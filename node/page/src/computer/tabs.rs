@@ -3,51 +3,33 @@
 use allod_api::Url;
 use maud::Markup;
 
-use crate::framework::{
-    PageContext, PageError, Tab, frame::TabLink, parts::*, payee_company_path, redirect,
-    sub_navigation,
-};
+use crate::framework::{PageContext, PageError, parts::*, payee_company_path, redirect};
 
-pub const OF_A_PERSON: &[TabLink] = &[
-    Tab::TODAY,
-    (Tab::Contracts, "/contracts", "contracts-place"),
-    (Tab::Bills, "/documents", "documents-place"),
-    Tab::COMPANIES,
-    Tab::DATA,
-    (Tab::Buy, "/buy", "page-place-buy"),
-    Tab::SETTINGS,
-];
+impl PageContext {
+    /// Renders the tabs within My data. A company's records stand under Customers.
+    pub async fn data_tabs(&self, current_path: &str) -> Result<Markup, PageError> {
+        if self.is_company() {
+            return self.companies_tabs(current_path).await;
+        }
 
-pub const OF_A_COMPANY: &[TabLink] = &[
-    Tab::TODAY,
-    (Tab::Customers, "/customers", "page-place-customers"),
-    (Tab::Offers, "/shop/offers", "offers-place"),
-    (Tab::Requests, "/requests", "page-place-requests"),
-    Tab::DATA,
-    Tab::SETTINGS,
-];
+        let mut links = vec![
+            ("/data", "page-data-records"),
+            ("/import", "label-import-a-file"),
+        ];
+        if current_path == "/answers" || self.has_connected_company().await? {
+            links.push(("/answers", "answers-place"));
+        }
+        Ok(tabs("page-place-data", current_path, links))
+    }
+}
 
-const DATA_PLACES: [(&str, &str); 4] = [
-    ("/data", "page-data-records"),
-    ("/answers", "answers-place"),
-    ("/insights", "insights-place"),
-    ("/import", "page-data-import"),
-];
-
-/// Renders the navigation within My data.
-#[must_use]
-pub fn data_places(here: &str) -> Markup {
-    let [records, .., import] = DATA_PLACES;
-    let of_a_company = [records, import];
-    sub_navigation(
-        "page-place-data",
-        here,
-        if locale().for_company {
-            &of_a_company
-        } else {
-            &DATA_PLACES
-        },
-    )
+/// Renders the tabs within Contracts.
+pub fn contracts_tabs(current_path: &str) -> Markup {
+    let links = [
+        ("/contracts", "contracts-place"),
+        ("/buy", "page-place-buy"),
+    ];
+    tabs("contracts-place", current_path, links)
 }
 
 /// Sends a person to `instead` from a screen that is only for a company.

@@ -5,7 +5,7 @@ use allod_protocol::sharing::systems::MIRROR;
 use maud::{Markup, html};
 
 use crate::{
-    computer::tabs::for_a_company,
+    computer::{staff::show_secret, tabs::for_a_company},
     framework::{Field, FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*},
 };
 
@@ -18,40 +18,47 @@ pub fn routes() -> Routes {
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/settings")?;
     let mut systems = context.list_first_page(ListSystems::new()).await?;
-    systems.retain(|one| one.system != MIRROR);
+    systems.retain(|system| system.system != MIRROR);
     context.screen(Tab::Settings, "systems-title").show(html! {
         (back_link("/settings", "page-place-settings"))
-        (heading("systems-title", "systems-lead"))
-        @if systems.is_empty() { (paragraph("systems-none")) }
-        @for one in &systems { (section(&context, one)) }
+        (headline("systems-title"))
+        @if systems.is_empty() { (card(empty_state(Icon::Settings, "systems-none", Markup::default()))) }
+        div.columns { @for system in &systems { (system_card(&context, system)) } }
     })
 }
 
-fn section(context: &PageContext, one: &SystemJson) -> Markup {
-    let named = hidden_field("name", &one.system);
+fn system_card(context: &PageContext, system: &SystemJson) -> Card {
+    let failed_status = system.webhook_failed.map(u64::from);
+    let state = match failed_status {
+        Some(_) => tag(Tone::Bad, "systems-webhook-failing"),
+        None if system.webhook => tag(Tone::Good, "page-serve-on"),
+        None => tag(Tone::Plain, "page-serve-off"),
+    };
+    let name = hidden_field("name", &system.system);
     // Each system has this form, and a label finds its control by the name.
-    let address = format!("url-{}", one.system);
-    html! {
-        section.part {
-            h2 { (bdi(&one.system)) }
-            @match one.webhook_failed.map(u64::from) {
-                Some(status) => { (warning_line(msg!("systems-webhook-failed", status))) }
-                None if one.webhook => { (paragraph("systems-webhook-set")) }
-                None => { (paragraph("systems-webhook-none")) }
-            }
-            (context.folded_form("systems-webhook-move", HERE, "page-save", html! {
-                (named)
-                (Field::text(&address, with_hint("systems-webhook-address", "systems-webhook-address-how"), ""))
-            }))
-            @if one.webhook {
-                (context.folded_form("systems-webhook-renew", HERE, "systems-webhook-renew", html! {
-                    (named)
-                    (hidden_field("new_secret", "yes"))
-                    (paragraph("systems-webhook-renew-how"))
-                }))
-            }
-        }
+    let address = format!("url-{}", system.system);
+
+    let card = Card::new(html! { (bdi(&system.system)) " " (state) })
+        .padded(html! { @if let Some(status) = failed_status { (footnote(msg!("systems-webhook-failed", status))) } })
+        .part(context.folded_form("systems-webhook-move", HERE, "page-save", html! {
+            (name)
+            (Field::text(&address, "systems-webhook-address", ""))
+            (footnote("systems-webhook-address-how"))
+        }));
+    if !system.webhook {
+        return card;
     }
+
+    card.part(context.folded_form(
+        "systems-webhook-renew",
+        HERE,
+        "systems-webhook-renew",
+        html! {
+            (name)
+            (hidden_field("new_secret", "yes"))
+            (footnote("systems-webhook-renew-how"))
+        },
+    ))
 }
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
@@ -68,13 +75,11 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
             .redirect_with_success(HERE, msg!("systems-webhook-moved", name = &changed.system)));
     };
 
-    // The secret is the answer to its form, so that it is kept nowhere.
-    context.screen(Tab::Settings, "systems-title").show(html! {
-        div.top data-still { h1 { (say("staff-once")) } (lead_line("systems-added-secret")) }
-        pre.code #secret { (secret) }
+    let explanation = html! {
         @if let Some(until) = changed.former_secret_until {
-            (paragraph(msg!("systems-webhook-overlap", until = locale().moment(until.0))))
+            (msg!("systems-webhook-overlap", until = locale().moment(until.0))) " "
         }
-        (action_row_to(HERE, "page-go-on"))
-    })
+        (say("systems-added-secret"))
+    };
+    show_secret(&context, explanation, &secret, HERE)
 }

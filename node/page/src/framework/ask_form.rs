@@ -7,6 +7,7 @@ use allod_formats::import::derive_field_name;
 use allod_messages::{
     answers,
     fields::{ME, field_label, groups_of_selectors},
+    purpose_id,
 };
 use allod_protocol::model::{
     limits::TEXT_MAX_BYTES,
@@ -18,7 +19,7 @@ use maud::{Markup, html};
 use strum::IntoEnumIterator;
 
 use super::{
-    form::{Choice, Select},
+    form::{Choice, Select, labelled_control},
     form_data::FormData,
     parts::*,
 };
@@ -97,7 +98,7 @@ const DURATIONS: [(u32, &str); 4] = [
 const DEFAULT_DAYS: &str = "365";
 /// The choices for each detail: the value in the form, and the id of its label.
 const DETAIL_CHOICES: [(&str, &str); 3] = [
-    ("no", "page-asking-is-no"),
+    ("no", "label-no"),
     ("needed", "page-asking-is-needed"),
     ("optional", "page-asking-is-optional"),
 ];
@@ -180,96 +181,75 @@ impl AskDraft {
 /// Renders the form's questions, filled in from `form`. If that is empty, nothing is asked for.
 #[must_use]
 pub fn questions(form: &FormData) -> Markup {
+    let duration = Select::new("days", "page-asking-days")
+        .options(DURATIONS)
+        .selected(form.value_or("days", DEFAULT_DAYS));
+
     html! {
-        (details_question(form))
-        (purpose_question(form))
-        (duration_question(form))
+        (render_details(form))
+        (render_purpose(form))
+        (duration)
     }
 }
 
 /// Renders the choice of standard details, computed answers and custom details.
-fn details_question(form: &FormData) -> Markup {
+fn render_details(form: &FormData) -> Markup {
     let askable = askable_details();
     let (standard, computed) = askable.split_at(STANDARD_DETAILS.len());
     let asks_for_computed = computed
         .iter()
         .any(|(name, _)| matches!(form.value(name), "needed" | "optional"));
+    let computed = html! {
+        details.fold open[asks_for_computed] {
+            summary { (say("page-asking-answers")) }
+            div.part { (footnote("page-asking-answers-how")) (render_detail_rows(form, computed)) }
+        }
+    };
 
     html! {
-        fieldset.part {
-            (legend("page-asking-what"))
-            (muted_paragraph("page-asking-what-how"))
-            div.wanted {
-                @for (name, selectors) in standard { (detail_choice(form, name, selectors)) }
-            }
-            details open[asks_for_computed] {
-                summary { span { (say("answers-asking")) } }
-                div.opened {
-                    (muted_paragraph("answers-asking-how"))
-                    div.wanted {
-                        @for (name, selectors) in computed {
-                            (detail_choice(form, name, selectors))
-                        }
-                    }
-                }
-            }
-            (custom_detail_inputs(form))
-        }
+        (Card::new("page-ask-details")
+            .hint("page-asking-what-how")
+            .part(render_detail_rows(form, standard))
+            .part(computed)
+            .part(render_custom_details(form)))
     }
 }
 
 /// Renders the list of purposes, and the field for a reason in the company's own words.
-fn purpose_question(form: &FormData) -> Markup {
+fn render_purpose(form: &FormData) -> Markup {
     let purposes = Select::new(
         "purpose",
         with_hint("page-asking-purpose", "page-asking-purpose-how"),
     )
     .option("", "page-asking-purpose-choose")
-    .options(PURPOSES.map(|purpose| (purpose, say(format!("purpose-{purpose}")))))
+    .options(PURPOSES.map(|purpose| (purpose, say(purpose_id(purpose)))))
     .selected(form.value("purpose"))
     .required();
-
-    html! {
-        div.part {
-            (purposes)
-            div.field {
-                label for="reason" { (with_hint("page-asking-reason", "page-asking-reason-how")) }
-                input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
-                    value=(form.value("reason"));
-            }
-        }
-    }
-}
-
-fn duration_question(form: &FormData) -> Markup {
-    let choices = html! {
-        @for (days, label_id) in DURATIONS {
-            @let id = format!("days{days}");
-            @let value = days.to_string();
-            (Choice::radio("days", &id, &value)
-                .checked(form.value_or("days", DEFAULT_DAYS) == value)
-                .label(label_id))
-        }
+    let reason = html! {
+        input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
+            value=(form.value("reason"));
     };
-    choice_group("page-asking-days", choices)
+
+    html! { (purposes) (labelled_control("reason", &say("page-asking-reason"), reason)) }
 }
 
-fn custom_detail_inputs(form: &FormData) -> Markup {
+fn render_custom_details(form: &FormData) -> Markup {
     let is_filled_in = CUSTOM_INPUTS.iter().any(|(input, _)| form.has(input));
     html! {
-        details #own open[is_filled_in] {
-            (summary_line("page-asking-own"))
-            div.opened {
-                (muted_paragraph("page-asking-own-how"))
+        details.fold #own open[is_filled_in] {
+            summary { (say("page-asking-own")) }
+            div.part {
                 @for (index, (input, checkbox)) in CUSTOM_INPUTS.into_iter().enumerate() {
-                    div.field {
-                        label for=(input) { (msg!("page-asking-own-name", number = index + 1)) }
-                        input id=(input) type="text" name=(input) list="suggested"
-                            autocomplete="off" maxlength="40" value=(form.value(input));
+                    @let label = say(msg!("page-asking-own-name", number = index + 1));
+                    div.inline {
+                        (labelled_control(input, &label, html! {
+                            input id=(input) type="text" name=(input) list="suggested"
+                                autocomplete="off" maxlength="40" value=(form.value(input));
+                        }))
+                        (Choice::checkbox(checkbox, checkbox, "needed")
+                            .checked(form.has(checkbox))
+                            .label("page-asking-is-needed"))
                     }
-                    (Choice::checkbox(checkbox, checkbox, "needed")
-                        .checked(form.has(checkbox))
-                        .label("page-asking-is-needed"))
                 }
                 datalist #suggested {
                     @for field in SUGGESTED_CUSTOM_FIELDS {
@@ -281,22 +261,28 @@ fn custom_detail_inputs(form: &FormData) -> Markup {
     }
 }
 
-/// Renders the radio buttons that say whether one detail is not asked for, required or optional.
-fn detail_choice(form: &FormData, name: &str, selectors: &[String]) -> Markup {
-    html! {
-        fieldset {
-            legend.label {
-                @for group in groups_of_selectors(&locale(), selectors) { (group.label) }
-            }
-            div {
-                @for (value, label_id) in DETAIL_CHOICES {
-                    (Choice::radio(name, &format!("{name}_{value}"), value)
-                        .checked(form.value_or(name, "no") == value)
-                        .label(label_id))
-                }
+fn render_detail_rows(form: &FormData, details: &[(String, Vec<String>)]) -> Markup {
+    rows(
+        details
+            .iter()
+            .map(|(name, selectors)| detail_row(form, name, selectors)),
+    )
+}
+
+/// The radio buttons that say whether one detail is not asked for, required or optional.
+fn detail_row(form: &FormData, name: &str, selectors: &[String]) -> Row {
+    let label = html! { @for group in groups_of_selectors(&locale(), selectors) { (group.label) } };
+    let label_id = format!("{name}_label");
+
+    Row::new(html! { span id=(label_id) { (label) } }).end(html! {
+        div.inline.small role="radiogroup" aria-labelledby=(label_id) {
+            @for (value, text) in DETAIL_CHOICES {
+                (Choice::radio(name, &format!("{name}_{value}"), value)
+                    .checked(form.value_or(name, "no") == value)
+                    .label(text))
             }
         }
-    }
+    })
 }
 
 /// Renders the submitted answers as hidden inputs, for a screen that asks for a confirmation.

@@ -54,10 +54,10 @@ pub fn html_document(
 /// session.
 pub fn bare_screen(status: StatusCode, title: impl Title, content: &Markup) -> Response {
     let body = html! {
-        header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
+        header.rail { span.brand { (PreEscaped(LOGO)) span { "Allod" } } }
         main #page tabindex="-1" { (content) }
     };
-    html_document(status, title, "frame asking", &body)
+    html_document(status, title, "sheet bare", &body)
 }
 
 /// Answers a request without a session. It explains how to sign in, and shows nothing personal.

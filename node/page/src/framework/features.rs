@@ -9,7 +9,7 @@ use maud::Markup;
 use super::{
     Routes,
     context::PageContext,
-    frame::{PageError, TabLink},
+    frame::{PageError, Tab},
     news::{NewsContext, NewsSource},
 };
 
@@ -22,7 +22,7 @@ pub trait Features: Sync {
     fn routes(&self) -> Routes;
 
     /// The tabs of the main navigation, for a company or for a person.
-    fn tabs(&self, is_company: bool) -> &'static [TabLink];
+    fn tabs(&self, is_company: bool) -> &'static [Tab];
 
     /// All sources of news. Items of the same rank keep this order.
     fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>>;
@@ -67,7 +67,7 @@ pub trait Features: Sync {
         add_nothing()
     }
 
-    /// When the last backup was made, and the part of Settings for automatic ones.
+    /// When the last backup was made, and the row of Settings for automatic ones.
     fn backups<'c>(&self, _: &'c PageContext) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
         add_nothing()
     }
@@ -99,13 +99,13 @@ pub enum Section<'c> {
     },
     /// On the screen of the record at this path, below its fields.
     BelowFields(&'c str),
-    /// List items about what a removal leaves behind.
+    /// Paragraphs about what a removal leaves behind.
     Removal,
-    /// In Settings, below the node's state.
+    /// In Settings, further cards.
     Settings,
-    /// In Settings, list items about other ways to unlock.
+    /// In Settings, disclosures about other ways to unlock.
     Unlocking,
-    /// In Settings, further ways to export.
+    /// In Settings, rows with further ways to export.
     Exports,
 }
 
@@ -125,6 +125,8 @@ pub enum ReplaceableScreen<'c> {
     SearchResults(&'c str),
     /// The list of the records of this kind.
     Kind(&'c str, &'c [SortedRecordJson]),
+    /// The record at this path.
+    Record(&'c str),
     /// A screen that relies on the 24 words, such as that of a backup. The address leads back to
     /// it.
     NeedsRecoveryPhrase(&'c str),
@@ -135,26 +137,31 @@ pub enum ReplaceableScreen<'c> {
 /// What Companies lists besides the connected companies.
 #[derive(Default)]
 pub struct OtherCompanies {
-    /// The peers that are listed here, and not among the companies.
+    /// The peers that `cards` list, and that are no companies.
     pub peers: Vec<String>,
-    /// How many companies are known without being connected.
-    pub known_count: usize,
-    /// How many of the known ones fit the search.
-    pub matching_count: usize,
-    pub above_pager: Markup,
-    pub at_end: Markup,
+    /// How many lines the longest list in `cards` has on all its pages.
+    pub line_count: usize,
+    pub cards: Markup,
+    /// Items for the header's menu.
+    pub menu_items: Markup,
+    /// The button that is offered if no company is listed.
+    pub empty_action: Markup,
 }
 
 /// The added parts of a company's screen.
 #[derive(Default)]
 pub struct CompanySections {
-    pub notes: Markup,
-    pub above_grants: Markup,
-    pub below_grants: Markup,
+    pub notice: Markup,
+    /// Items for the header's menu.
+    pub menu_items: Markup,
+    /// Cards for the wide column, below what the company has.
+    pub main_cards: Markup,
+    /// Cards for the narrow column.
+    pub side_cards: Markup,
+    /// Disclosures for the last card.
+    pub folds: Markup,
     /// The requests to it, also by letter and to the peers that were merged with it.
     pub requests: Vec<RequestJson>,
-    pub below_requests: Markup,
-    pub below_events: Markup,
 }
 
 impl PageContext {

@@ -14,7 +14,7 @@ use maud::{Markup, Render, html};
 use super::{
     context::PageContext,
     form::Field,
-    frame::{PageError, Tab, is_refusal},
+    frame::{PageError, is_refusal},
     navigation::record_path,
     parts::*,
 };
@@ -53,7 +53,7 @@ pub async fn write_labelled_fields(
         Ok(written) => Ok(written),
         Err(ClientError::Rejected(error)) if is_refusal(&error) => {
             // An example of the expected type helps more than the node's own reason.
-            let example = locale().find(&format!("page-write-{}", error.fact("expected")));
+            let example = example_id(error.fact("expected")).map(say_text);
             let reason = example.unwrap_or_else(|| context.error_text(&error));
             Err(correction_screen(
                 context,
@@ -64,6 +64,17 @@ pub async fn write_labelled_fields(
             ))
         }
         Err(error) => Err(context.error_screen(&error)),
+    }
+}
+
+/// The id of the sentence that shows how to type a value of the type with this name.
+fn example_id(type_name: &str) -> Option<&'static str> {
+    match type_name {
+        "integer" => Some("page-write-integer"),
+        "decimal" => Some("page-write-decimal"),
+        "date" => Some("page-write-date"),
+        "instant" => Some("page-write-instant"),
+        _ => None,
     }
 }
 
@@ -133,16 +144,12 @@ fn correction_screen(
             @let field = Field::text(path, label(path).render(), value);
             (field.render_invalid_if(index == wrong_index))
         }
-        (submit("page-try-again"))
+        (submit_or("page-try-again", return_path, "page-not-now"))
     };
     let content = html! {
-        (back_link("/data", "page-place-data"))
-        div.top { h1 { (title) } }
-        div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (reason) } } }
-        (context.part_form(Url::new("/set/again").with_param("then", return_path), inputs))
+        (headline(title.render()))
+        div #said role="alert" { (Notice::warning(html! { (reason) " " (say("page-trouble-safe")) })) }
+        (context.form(Url::new("/set/again").with_param("then", return_path), inputs))
     };
-    context
-        .question_screen(Tab::Data, &title)
-        .response(content)
-        .into()
+    context.sheet(&title).response(content).into()
 }

@@ -4,17 +4,6 @@ use maud::{Markup, Render, html};
 
 use super::{context::PageContext, parts::*};
 
-/// Renders a form that searches the list at `path`. `label` and `example` are message ids.
-pub fn search_form(path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
-    html! {
-        form.search role="search" action=(path) {
-            input type="search" name="q" value=(value) aria-label=(say_text(label))
-                placeholder=(say_text(example));
-            (main_button("page-search"))
-        }
-    }
-}
-
 /// A field to type into.
 pub struct Field<'f> {
     pub name: &'f str,
@@ -116,21 +105,19 @@ impl<'f> Field<'f> {
         html! {
             (field("p1", label.markup()).render_invalid_if(is_wrong))
             (field("p2", say("page-passphrase-again")))
-            p.soft { (say("page-passphrase-suggestion")) " " b lang="en" { (suggestion) } }
+            p.hint { (say("page-passphrase-suggestion")) " " b lang="en" { (suggestion) } }
         }
     }
 
     /// Renders the field. If it is wrong, it gets the focus and refers to the error message
     /// `#said`.
     pub fn render_invalid_if(&self, is_wrong: bool) -> Markup {
-        html! {
-            div.field {
-                label for=(self.name) { (self.label) }
-                input type=(self.input_type) id=(self.name) name=(self.name) autocomplete=(self.autocomplete)
-                    value=(self.value) autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
-                    aria-describedby=[is_wrong.then_some("said")];
-            }
-        }
+        let input = html! {
+            input type=(self.input_type) id=(self.name) name=(self.name) autocomplete=(self.autocomplete)
+                value=(self.value) placeholder=" " autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
+                aria-describedby=[is_wrong.then_some("said")];
+        };
+        labelled_control(self.name, &self.label, input)
     }
 }
 
@@ -253,8 +240,9 @@ impl Render for Select<'_> {
     }
 }
 
-fn labelled_control(id: &str, label: &Markup, control: Markup) -> Markup {
-    html! { div.field { label for=(id) { (label) } (control) } }
+/// Renders a field. The label wraps the control with this `id`, so that the whole box takes a tap.
+pub fn labelled_control(id: &str, label: &Markup, control: Markup) -> Markup {
+    html! { label.field for=(id) { span { (label) } " " (control) } }
 }
 
 /// A radio button or a checkbox.
@@ -301,32 +289,19 @@ impl<'c> Choice<'c> {
 
     /// Renders the input with this label.
     pub fn label(self, label: impl Phrase) -> Markup {
-        self.render_with_class("choice", label)
-    }
-
-    /// Renders it as a line of a `div.asked`.
-    pub fn list_item(self, label: Markup) -> Markup {
-        self.render_with_class("item", label)
-    }
-
-    /// Renders it as a detail that can be lent: its name, its value, and the text that is shown
-    /// while it is not ticked.
-    pub fn lendable_item(self, name: impl Render, value: Markup, unticked: impl Phrase) -> Markup {
-        self.list_item(html! {
-            span.what { (name) } " "
-            span.value { (value) } " "
-            span.stays { (unticked.markup()) }
-        })
-    }
-
-    fn render_with_class(self, class: &str, label: impl Phrase) -> Markup {
         html! {
-            div class=(class) {
+            label.choice for=(self.id) {
                 input type=(self.input_type) id=(self.id) name=(self.name) value=(self.value)
                     checked[self.is_checked] required[self.is_required];
-                label for=(self.id) { (label.markup()) }
+                span { (label.markup()) }
             }
         }
+    }
+
+    /// Renders it as a detail that can be lent, with its name above its value. In a `.asked`, the
+    /// value is highlighted only while the box is ticked.
+    pub fn detail(self, name: impl Render, value: Markup) -> Markup {
+        self.label(html! { span.hint { (name) } " " (value) })
     }
 
     /// Renders the input with a bold title and a hint as its label.
@@ -351,65 +326,21 @@ impl PageContext {
         self.form_with_class("actions", action.as_ref(), content)
     }
 
-    /// Renders a form that a `details` unfolds.
-    pub fn unfolded_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
-        self.form_with_class("opened", action.as_ref(), content)
-    }
-
     fn form_with_class(&self, class: &str, action: &str, content: Markup) -> Markup {
         html! { form class=(class) method="post" action=(self.form_action(action)) { (content) } }
     }
 
-    /// Renders a form of one button. An empty class is left out.
-    pub fn post_button(
-        &self,
-        form_class: &str,
-        button_class: &str,
-        action: impl AsRef<str>,
-        text: impl Phrase,
-    ) -> Markup {
-        let form_class = Some(form_class).filter(|class| !class.is_empty());
-        let button_class = Some(button_class).filter(|class| !class.is_empty());
-        html! {
-            form class=[form_class] method="post" action=(self.form_action(action)) {
-                button class=[button_class] { (text.markup()) }
-            }
-        }
+    /// Renders a form that holds only hidden fields and a button, such as a [`row_button`].
+    pub fn post_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        html! { form method="post" action=(self.form_action(action)) { (content) } }
     }
 
-    /// Renders the button at the end of a row that removes it. A screen reader also says which
-    /// `value` it sends.
-    pub fn remove_button(
-        &self,
-        action: &str,
-        name: &str,
-        value: &str,
-        text: impl Phrase,
-    ) -> Markup {
-        html! {
-            form.end method="post" action=(self.form_action(action)) {
-                button.plain name=(name) value=(value) { (with_screen_reader_text(text, value)) }
-            }
-        }
+    /// Renders a form of one button as an item of a [`Menu`].
+    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
+        self.post_form(action, main_button(text))
     }
 
-    /// Renders a button that unfolds a form.
-    pub fn drawer_form(
-        &self,
-        summary: impl Phrase,
-        action: impl AsRef<str>,
-        button: impl Phrase,
-        fields: Markup,
-    ) -> Markup {
-        html! {
-            details {
-                summary.button.second { (summary.markup()) }
-                (self.unfolded_form(action, html! { (fields) (submit(button)) }))
-            }
-        }
-    }
-
-    /// Renders a plain line that unfolds a form.
+    /// Renders a [`fold`] with a form.
     pub fn folded_form(
         &self,
         summary: impl Phrase,
@@ -417,15 +348,12 @@ impl PageContext {
         button: impl Phrase,
         fields: Markup,
     ) -> Markup {
-        html! {
-            details {
-                (summary_line(summary))
-                (self.unfolded_form(action, html! { (fields) (submit(button)) }))
-            }
-        }
+        let form = self.part_form(action, html! { (fields) (secondary_submit(button)) });
+        html! { details.fold { summary { (summary.markup()) } (form) } }
     }
 
-    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `cancel_path`.
+    /// Renders a sheet's [`decision`] between a link to `cancel_path` and a button that submits
+    /// `hidden`.
     pub fn confirmation_form(
         &self,
         action: impl AsRef<str>,
@@ -436,9 +364,8 @@ impl PageContext {
     ) -> Markup {
         let content = html! {
             @for (name, value) in hidden { (hidden_field(name, value)) }
-            (main_button(confirm_text))
-            (link_to(cancel_path, cancel_text))
+            (submit_or(confirm_text, cancel_path, cancel_text))
         };
-        self.actions_form(action, content)
+        self.form(action, content)
     }
 }

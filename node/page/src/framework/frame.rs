@@ -23,33 +23,47 @@ use super::{
     warning_span,
 };
 
-/// How many tabs fit at the bottom of a narrow screen. The stylesheet shows one more at the top.
-const BOTTOM_TABS_MAX: usize = 6;
-
-/// The tabs of the main navigation.
+/// The places of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
     Today,
-    Contracts,
     Bills,
-    Data,
+    Contracts,
+    Spending,
     /// On a company's page, this stands for Customers or Requests.
     Companies,
+    /// On a company's page, this stands for Customers.
+    Data,
     Customers,
-    Offers,
+    /// On a person's page, this stands for Companies.
+    Messages,
     Requests,
-    Buy,
+    Offers,
+    Help,
     Settings,
+    /// The results of the search, which are under none of the places.
+    Search,
 }
 
-/// A tab with its path and the id of its name.
-pub type TabLink = (Tab, &'static str, &'static str);
-
 impl Tab {
-    pub const TODAY: TabLink = (Self::Today, "/", "page-place-today");
-    pub const DATA: TabLink = (Self::Data, "/data", "page-place-data");
-    pub const COMPANIES: TabLink = (Self::Companies, "/companies", "page-place-companies");
-    pub const SETTINGS: TabLink = (Self::Settings, "/settings", "page-place-settings");
+    /// Its path, the id of its name, and its icon.
+    const fn link(self) -> (&'static str, &'static str, Icon) {
+        match self {
+            Self::Today => ("/", "page-place-today", Icon::Home),
+            Self::Bills => ("/documents", "documents-place", Icon::Bill),
+            Self::Contracts => ("/contracts", "contracts-place", Icon::Contract),
+            Self::Spending => ("/insights", "insights-place", Icon::Chart),
+            Self::Companies => ("/companies", "page-place-companies", Icon::Shop),
+            Self::Data => ("/data", "page-place-data", Icon::Person),
+            Self::Customers => ("/customers", "page-place-customers", Icon::Person),
+            Self::Messages => ("/messages", "threads-place", Icon::Message),
+            Self::Requests => ("/requests", "label-requests", Icon::Clock),
+            Self::Offers => ("/shop/offers", "label-offers", Icon::Offer),
+            Self::Help => ("/help", "page-help", Icon::Question),
+            Self::Search => ("/search", "page-search", Icon::Search),
+            Self::Settings => ("/settings", "page-place-settings", Icon::Settings),
+        }
+    }
 }
 
 /// The response that is sent instead of a screen that failed or was replaced.
@@ -85,9 +99,9 @@ pub async fn not_found_screen(context: PageContext) -> Response {
 #[must_use]
 pub struct Screen<'c> {
     context: &'c PageContext,
-    tab: Tab,
+    /// `None` for a sheet, which has no navigation.
+    tab: Option<Tab>,
     title: String,
-    class: &'static str,
     status: StatusCode,
 }
 
@@ -122,9 +136,9 @@ impl Screen<'_> {
         };
 
         let body = html! {
-            (self.header())
+            @if let Some(tab) = self.tab { (self.rail(tab)) } @else { header.rail { (home_link()) } }
             main #page tabindex="-1" data-stopped=(say_text(stopped_id)) {
-                @if let Some(message) = &context.flash { div.said #said role="status" { (message) } }
+                @if let Some(message) = &context.flash { div.note #said role="status" { (message) } }
                 (context.missing_shards_note())
                 (rewrite_links_for_shard(context.shard, &content))
             }
@@ -134,64 +148,101 @@ impl Screen<'_> {
         // This makes the browser leave the screen when the session times out, even with scripts
         // off.
         let refresh = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.unlock_path());
-        let page = html_document(self.status, self.title, self.class, &body);
+        let class = if self.tab.is_some() { "frame" } else { "sheet" };
+        let page = html_document(self.status, self.title, class, &body);
         ([(REFRESH, refresh)], page).into_response()
     }
 
-    /// Renders the logo, the tabs, and the button that signs out or locks.
-    fn header(&self) -> Markup {
+    /// Renders the logo, the search, the places, and the button that signs out or locks.
+    fn rail(&self, tab: Tab) -> Markup {
         let context = self.context;
-        let tabs = context.page.features().tabs(context.is_company());
-        let current_tab = self.current_tab();
-        let tab_link = |&(tab, path, id): &TabLink| nav_link(path, tab == current_tab, say(id));
+        let current_tab = self.current_tab(tab);
+        let tab_item = |tab: Tab| {
+            let (path, name, icon) = tab.link();
+            html! { li { (nav_link(path, tab == current_tab, html! { (icon) span { (say(name)) } })) } }
+        };
+        let lock_item = |action: &str, text: Markup| {
+            html! { li { (context.post_form(action, html! { button { (Icon::Lock) span { (text) } } })) } }
+        };
 
         html! {
             header.rail {
-                a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
+                (home_link())
+                @if !context.is_phone() { (self.search()) }
                 nav.places aria-label=(say_text("page-places")) {
-                    ul { @for tab in tabs { li { (tab_link(tab)) } } }
+                    ul { @for tab in context.page.features().tabs(context.is_company()) { (tab_item(*tab)) } }
                 }
-                @if let Some(tab) = tabs.get(BOTTOM_TABS_MAX) { span.spare { (tab_link(tab)) } }
-                @if let Some(employee) = &context.employee {
-                    @let text = html! { span { (msg!("page-sign-out", name = &employee.name)) } };
-                    (context.post_button("lock", "plain", SIGN_OUT_PATH, text))
-                } @else if context.can_lock() {
-                    (context.post_button("lock", "plain", "/lock", "page-lock"))
+                ul.spare {
+                    (tab_item(Tab::Help))
+                    (tab_item(Tab::Settings))
+                    @if let Some(employee) = &context.employee {
+                        (lock_item(SIGN_OUT_PATH, say(msg!("page-sign-out", name = &employee.name))))
+                    } @else if context.can_lock() {
+                        (lock_item("/lock", say("page-lock")))
+                    }
                 }
             }
         }
     }
 
-    /// The tab to highlight. A company has no tab Companies, so the shared screens of that tab
-    /// appear under Requests or Customers.
-    fn current_tab(&self) -> Tab {
-        if self.tab != Tab::Companies || !self.context.is_company() {
-            self.tab
-        } else if self.context.current_uri.path().starts_with("/requests") {
-            Tab::Requests
+    /// Renders the one search. A company's finds customers.
+    fn search(&self) -> Markup {
+        let context = self.context;
+        let (path, label) = if context.is_company() {
+            ("/customers", say_text("page-search-customers"))
         } else {
-            Tab::Customers
+            ("/search", say_text("page-search"))
+        };
+        let is_on_results = context.current_uri.path() == path;
+        let words = if is_on_results {
+            context.query.value("q")
+        } else {
+            ""
+        };
+
+        html! {
+            form.search role="search" action=(path) {
+                (Icon::Search)
+                input type="search" name="q" value=(words) aria-label=(label) placeholder=(label);
+            }
         }
     }
+
+    /// The place to highlight. A screen that a person and a company share may stand under another
+    /// place for each.
+    fn current_tab(&self, tab: Tab) -> Tab {
+        let is_company = self.context.is_company();
+        let is_request = self.context.current_uri.path().starts_with("/requests");
+        match tab {
+            Tab::Companies if is_company && is_request => Tab::Requests,
+            Tab::Companies | Tab::Data if is_company => Tab::Customers,
+            Tab::Messages if !is_company => Tab::Companies,
+            _ => tab,
+        }
+    }
+}
+
+fn home_link() -> Markup {
+    html! { a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) span { "Allod" } } }
 }
 
 impl PageContext {
     /// Begins a screen with the main navigation.
     pub fn screen(&self, tab: Tab, title: impl Title) -> Screen<'_> {
         Screen {
-            context: self,
-            tab,
-            title: title.text(),
-            class: "frame",
-            status: StatusCode::OK,
+            tab: Some(tab),
+            ..self.sheet(title)
         }
     }
 
-    /// Begins a screen that asks one question. On a phone, the navigation is hidden.
-    pub fn question_screen(&self, tab: Tab, title: impl Title) -> Screen<'_> {
+    /// Begins a sheet, which is a narrow screen for one decision. It has no navigation, so it must
+    /// offer a way to say no or go back.
+    pub fn sheet(&self, title: impl Title) -> Screen<'_> {
         Screen {
-            class: "frame asking",
-            ..self.screen(tab, title)
+            context: self,
+            tab: None,
+            title: title.text(),
+            status: StatusCode::OK,
         }
     }
 
@@ -267,9 +318,11 @@ impl PageContext {
         };
         let content = html! {
             (headline(title))
-            div.note.bad role="alert" {
-                @if let Some(reason) = reason { (bold_line(bdi(&reason))) }
-                @if let Some(outcome) = outcome_message(error) { (paragraph(outcome)) }
+            div role="alert" {
+                (Notice::warning(html! {
+                    @if let Some(reason) = reason { (bdi(&reason)) " " }
+                    @if let Some(outcome) = outcome_message(error) { (say(outcome)) }
+                }))
             }
             (action_row_to("/", "page-back-today"))
         };
@@ -291,10 +344,12 @@ impl PageContext {
 
         let content = html! {
             (headline("page-shards-away"))
-            div.note.bad role="alert" {
-                p { (bold("page-shards-away-why")) " " (self.operator_hint(shard.as_slice())) }
-                // The shard may have failed while it handled the form.
-                @if is_submitted_form { (paragraph("page-shards-away-unsure")) }
+            div role="alert" {
+                (Notice::warning(html! {
+                    (self.operator_hint(shard.as_slice()))
+                    // The shard may have failed while it handled the form.
+                    @if is_submitted_form { " " (say("page-shards-away-unsure")) }
+                }).title("page-shards-away-why"))
             }
             (action_row_to("/customers", "customers-see"))
         };
@@ -376,16 +431,6 @@ fn may_have_changed(error: &ErrorBody) -> bool {
 /// Redirects to a screen.
 pub fn redirect(path: impl AsRef<str>) -> Response {
     Redirect::to(path.as_ref()).into_response()
-}
-
-/// A row of a `dl.record` with a value that a company has or would get.
-pub fn lent_row(label: &str, value: &str) -> Markup {
-    html! { div { dt { (bdi(label)) } dd.value { mark { (value) } } } }
-}
-
-/// Renders a tally mark for each detail that a company holds, up to eight.
-pub fn tally_marks(count: usize) -> Markup {
-    html! { span.tally aria-hidden="true" { @for _ in 0..count.min(8) { i {} } } }
 }
 
 /// A company's name as a link to its page.

@@ -17,7 +17,7 @@ use maud::{Markup, Render, html};
 use super::{
     Routes,
     context::PageContext,
-    form::search_form,
+    form::Field,
     form_data::FormData,
     frame::{PageError, PageResult, Tab, back_to_company, peer_mention},
     navigation::company_path,
@@ -25,6 +25,9 @@ use super::{
     paging::LINES_PER_PAGE,
     parts::*,
 };
+
+/// How many details [`render_marks`] names.
+const MARKS_SHOWN: usize = 8;
 
 /// The route of the history screen.
 pub fn routes() -> Routes {
@@ -201,7 +204,7 @@ fn describe_merging_reports(entries: &[Arc<EntryJson>], limit: usize) -> Vec<His
     events
 }
 
-/// Renders the line below a report, which warns of unusual use and links to the company's chart. It
+/// Renders what follows a report, which warns of unusual use and links to the company's chart. It
 /// is empty for a single report of usual use.
 async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Markup, PageError> {
     let totals = context.call(ShowUseTotals::new(&report.peer)).await?;
@@ -211,11 +214,9 @@ async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Mark
     }
 
     Ok(html! {
-        br;
-        span.small {
-            @if let Some(count) = exceeded_count { (msg!("page-used-unusual", count)) " " }
-            (link_to(company_path(&report.peer) + "#used", "page-used-see"))
-        }
+        " "
+        @if exceeded_count.is_some() { (tag(Tone::Bad, "page-happened-unusual")) " " }
+        (link_to(company_path(&report.peer) + "?used=open#used", "page-happened-why"))
     })
 }
 
@@ -352,11 +353,9 @@ fn message_id(entry: &EntryJson) -> Option<&'static str> {
 
 /// Renders the message `id` with the facts of an entry about these selectors.
 fn main_sentence(id: &str, entry: &EntryJson, selectors: &[&str]) -> Markup {
-    let purpose_id = format!("page-for-{}", text_fact(entry, "purpose"));
-    let purpose = if locale().has(&purpose_id) {
-        say_text(&purpose_id)
-    } else {
-        String::new()
+    let purpose = match text_fact(entry, "purpose") {
+        "" => Markup::default(),
+        purpose => fields::purpose(&locale(), purpose),
     };
 
     say(msg!(
@@ -501,19 +500,29 @@ fn name_as_theirs(group: &FieldGroup) -> Markup {
     }
 }
 
-/// Renders events as a list, each with its time.
+/// Renders the labels of the details that a company holds as [`marks`], and counts the rest of a
+/// long list.
+#[must_use]
+pub fn render_marks(selectors: &[impl AsRef<str>]) -> Markup {
+    let groups = fields::groups_of_selectors(&locale(), selectors);
+    let mut labels: Vec<Markup> = groups
+        .iter()
+        .take(MARKS_SHOWN)
+        .map(|group| bdi(&group.label))
+        .collect();
+    if groups.len() > MARKS_SHOWN {
+        labels.push(html! { "+" (groups.len() - MARKS_SHOWN) });
+    }
+    marks(labels)
+}
+
+/// Renders events as [`rows`], each with its time.
 #[must_use]
 pub fn render_events(events: &[HistoryEvent]) -> Markup {
-    html! {
-        ul.happened {
-            @for event in events {
-                li {
-                    time datetime=(event.at) { (locale().when(&event.at)) }
-                    p { (event.sentence) }
-                }
-            }
-        }
-    }
+    rows(events.iter().map(|event| {
+        Row::plain(event.sentence.clone())
+            .line(html! { time datetime=(event.at) { (locale().when(&event.at)) } })
+    }))
 }
 
 /// One page of the history.
@@ -578,29 +587,35 @@ async fn history_screen(context: PageContext, query: FormData) -> PageResult {
 
     let is_search_partial =
         !search.is_empty() && overview.latest_entries.len() == CACHED_ENTRIES_MAX;
-    let search_labels = ["page-happened-search", "page-happened-search-for"];
     let month = |event: &HistoryEvent| locale().month(event.at.0);
-    let content = html! {
+    let menu = Menu::new("page-happened-short").link("/settings/check", "page-happened-same");
+
+    context.screen(Tab::Today, "page-happened-short").show(html! {
         @match peer {
             Some(peer) => (back_to_company(peer)),
             None => (back_link("/", "page-place-today")),
         }
-        (heading("page-happened-title", "page-happened-same"))
-        (search_form("/happened", search_labels, query.untrimmed("q")))
-        @if page.events.is_empty() && search.is_empty() {
-            (paragraph("page-happened-nothing"))
-        } @else if page.events.is_empty() {
-            p { (msg!("page-found-title", count = 0_u64, words = query.untrimmed("q"))) }
+        (PageHeader::new("page-happened-short").menu(menu))
+        @if peer.is_none() && !overview.latest_entries.is_empty() {
+            form.inline action="/happened" {
+                (Field::text("q", "page-happened-search-for", query.untrimmed("q")))
+                (secondary_button("label-filter"))
+            }
         }
+        @if page.events.is_empty() { (card(empty_state(Icon::Clock, "page-happened-nothing", Markup::default()))) }
         @for events in page.events.chunk_by(|event, next| month(event) == month(next)) {
-            section.part { h2.sentence { (month(&events[0])) } (render_events(events)) }
+            (Card::new(capitalised(&month(&events[0])).render()).part(render_events(events)))
         }
         (context.pager(page.line_count))
-        @if is_search_partial { (muted_paragraph("page-happened-searched")) }
-    };
-    context
-        .screen(Tab::Today, "page-happened-title")
-        .show(content)
+        @if is_search_partial { (footnote("page-happened-searched")) }
+    })
+}
+
+/// Begins a text with a capital, which French months lack.
+fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
+    let initial = letters.next().into_iter().flat_map(char::to_uppercase);
+    initial.chain(letters).collect()
 }
 
 /// Returns the text of a sentence in lowercase, still escaped.

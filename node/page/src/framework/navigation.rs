@@ -2,40 +2,59 @@
 
 use allod_api::{Url, addressee_id};
 use allod_messages::fields::split_path;
-use maud::{Markup, html};
+use maud::Markup;
 
-use super::parts::*;
+use super::{context::PageContext, frame::PageError, parts::*};
 
-/// The navigation within Companies: each link's path, and the id of its text.
-const COMPANIES_LINKS: &[(&str, &str)] = &[
+/// The tabs within Companies: each one's path, and the id of its text.
+const COMPANIES_TABS: [(&str, &str); 2] = [
     ("/companies", "page-companies-all"),
+    ("/requests", "label-requests"),
+];
+
+/// The further tabs within Companies, which are of no use before one is connected.
+const CONNECTED_TABS: [(&str, &str); 3] = [
     ("/messages", "threads-place"),
-    ("/requests", "page-requests"),
     ("/terms", "terms-page"),
     ("/rules", "page-rules"),
-    ("/connect", "page-companies-connect"),
 ];
 
-/// The navigation within Customers, on a company's page.
-const CUSTOMERS_LINKS: &[(&str, &str)] = &[
+/// The tabs within Customers, on a company's page.
+const CUSTOMERS_TABS: [(&str, &str); 6] = [
     ("/customers", "page-companies-all"),
-    ("/messages", "threads-place"),
     ("/code", "page-place-code"),
-    ("/connect", "page-companies-connect"),
+    ("/data", "page-data-records"),
+    ("/import", "label-import-a-file"),
     ("/ask-all", "page-place-ask-all"),
-    ("/downloads", "page-place-downloads"),
+    ("/downloads", "label-downloads"),
 ];
 
-/// Renders the navigation within Companies, or within Customers on a company's page. Its Requests
-/// have none.
-#[must_use]
-pub fn companies_navigation(current_path: &str) -> Markup {
-    if !locale().for_company {
-        sub_navigation("page-place-companies", current_path, COMPANIES_LINKS)
-    } else if current_path == "/requests" {
-        Markup::default()
-    } else {
-        sub_navigation("page-place-customers", current_path, CUSTOMERS_LINKS)
+impl PageContext {
+    /// Renders the tabs within Companies, or within Customers on a company's page. Its Messages and
+    /// Requests are places of their own, and have none.
+    pub async fn companies_tabs(&self, current_path: &str) -> Result<Markup, PageError> {
+        if self.is_company() {
+            if matches!(current_path, "/messages" | "/requests") {
+                return Ok(Markup::default());
+            }
+            return Ok(tabs("page-place-customers", current_path, CUSTOMERS_TABS));
+        }
+
+        let mut links = COMPANIES_TABS.to_vec();
+        let is_on_further_tab = CONNECTED_TABS.iter().any(|(path, _)| *path == current_path);
+        if is_on_further_tab || self.has_connected_company().await? {
+            links.extend(CONNECTED_TABS);
+        }
+        Ok(tabs("page-place-companies", current_path, links))
+    }
+
+    /// Whether the person is connected with a company, or ever was.
+    pub async fn has_connected_company(&self) -> Result<bool, PageError> {
+        let overview = self.load_overview().await?;
+        Ok(overview
+            .companies
+            .values()
+            .any(|company| !company.is_device))
     }
 }
 
@@ -49,7 +68,7 @@ pub fn company_redirect_target(path: &str) -> Option<&'static str> {
         ["import", "how", _] | ["mail", ..] => "/import",
         [
             "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move"
-            | "rules" | "happened",
+            | "rules" | "happened" | "search",
             ..,
         ]
         | ["documents" | "contracts" | "devices", ..]
@@ -107,15 +126,4 @@ pub fn company_path(peer: &str) -> String {
 #[must_use]
 pub fn payee_company_path(payee: &str) -> String {
     company_path(&addressee_id("", payee))
-}
-
-/// Renders the navigation within one tab. Each link is a path and the id of its text.
-pub fn sub_navigation(label_id: &str, current_path: &str, links: &[(&str, &str)]) -> Markup {
-    html! {
-        nav.local aria-label_id=(say_text(label_id)) {
-            @for (path, id) in links {
-                (nav_link(path, *path == current_path, say(id)))
-            }
-        }
-    }
 }

@@ -10,7 +10,7 @@ use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, JsonRequest, PendingAnswer};
 use allod_finance::days_between;
 use jiff::{Span, civil::Date};
-use maud::{Markup, Render, html};
+use maud::{Markup, PreEscaped, Render, html};
 use serde::de::DeserializeOwned;
 
 use super::{Page, context::PageContext, parts::*};
@@ -19,7 +19,7 @@ use super::{Page, context::PageContext, parts::*};
 pub const NEAR_DEADLINE: Duration = Duration::from_secs(3 * 86_400);
 /// A deadline within this many days comes before everything that has none.
 const SOON_DAYS: i64 = 14;
-/// "Later" hides an item for at most this many days.
+/// "Remind me later" hides an item for at most this many days.
 const POSTPONE_DAYS_MAX: i64 = 7;
 
 /// A source's items, still to be awaited.
@@ -50,26 +50,39 @@ pub enum Rank {
     Renews,
     /// A price went up.
     Dearer,
-    NewCompany,
-    /// A grant ends by itself, or a company still has time to answer.
+    /// Money is overdue. Such items come before all others.
+    Unpaid,
+    /// Nothing is asked of the person, as when a company still has time to answer.
     Ends,
-    /// A figure that is good to know.
-    Figure,
-    /// A line of the summary above the list, such as what is to pay this week.
-    Summary,
 }
 
 impl Rank {
     /// Whether somebody is waiting. Such news is notified within the hour. Of the rest, one item is
     /// notified each week.
     pub fn is_pressing(self) -> bool {
-        self <= Self::Waits
+        self <= Self::Waits || self == Self::Unpaid
+    }
+
+    /// The icon of an item that names none.
+    const fn icon(self) -> Icon {
+        match self {
+            Self::ByRule => Icon::Check,
+            Self::Breach => Icon::Warning,
+            Self::Asks => Icon::Person,
+            Self::Overdue | Self::Due | Self::Ends => Icon::Clock,
+            Self::Mail => Icon::Mail,
+            Self::Waits => Icon::Question,
+            Self::NewBill | Self::Unpaid => Icon::Bill,
+            Self::Renews | Self::Dearer => Icon::Contract,
+        }
     }
 }
 
 /// The parts of the list, from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Urgency {
+    /// The person owes money, and its day has passed.
+    Unpaid,
     /// The person's deadline is close or has passed.
     Soon,
     /// Somebody waits for the person, with no deadline.
@@ -110,21 +123,27 @@ pub fn interleave_by_sender<'t, T>(
     numbered.into_iter().map(|(_, item)| item).collect()
 }
 
-/// One item of Today.
+/// One item of Today: who, one line, perhaps a tag, and one action.
 pub struct NewsItem {
     pub rank: Rank,
-    /// The path of the screen that the title links to.
+    /// The path of the screen that the name links to.
     pub link: String,
     /// The title and line of its notification, if it has one.
     pub notification: Option<(String, String)>,
-    pub(super) title: Markup,
+    /// The peer whose request, gift or words it shows.
+    pub sender: Option<String>,
+    /// Whether its sender has proved no site. The screen finds that out for all items together.
+    pub is_unverified: bool,
+    pub(super) name: Markup,
     pub(super) line: Markup,
-    pub(super) caveat: Option<&'static str>,
-    /// The message on the button that hides it for good, if it has one.
-    pub(super) done_label: Option<&'static str>,
-    trailing_text: Option<Markup>,
-    main_action: Option<Markup>,
-    further_actions: Option<Markup>,
+    pub(super) is_dismissible: bool,
+    pub(super) matter: Option<String>,
+    /// Set if it is no row, but a figure above the list.
+    pub(super) figure: Option<Figure>,
+    icon: Icon,
+    tag: Option<(Tone, Markup)>,
+    action: Option<Markup>,
+    menu_items: Vec<Markup>,
     deadline: Option<Date>,
     cents: u64,
     is_untrusted: bool,
@@ -132,20 +151,24 @@ pub struct NewsItem {
 }
 
 impl NewsItem {
-    /// A title that links to a screen, and a line below it. Unless it gets an action, Today offers
-    /// to view that screen.
-    pub fn new(rank: Rank, title: impl Phrase, link: impl AsRef<str>, line: impl Phrase) -> Self {
+    /// Creates an item. `name` says who it is about and becomes a link, so it must hold none. `line`
+    /// says what, in about eight words. Unless it gets an action, it offers to view that screen.
+    pub fn new(rank: Rank, name: impl Phrase, link: impl AsRef<str>, line: impl Phrase) -> Self {
         Self {
             rank,
             link: link.as_ref().to_owned(),
             notification: None,
-            title: title.markup(),
+            sender: None,
+            is_unverified: false,
+            name: name.markup(),
             line: line.markup(),
-            caveat: None,
-            done_label: Some("page-today-done"),
-            trailing_text: None,
-            main_action: None,
-            further_actions: None,
+            is_dismissible: true,
+            matter: None,
+            figure: None,
+            icon: rank.icon(),
+            tag: None,
+            action: None,
+            menu_items: Vec::new(),
             deadline: None,
             cents: 0,
             is_untrusted: false,
@@ -153,7 +176,44 @@ impl NewsItem {
         }
     }
 
-    /// Sets the day that orders the item and limits "Later". The item's own words have to name it.
+    /// Creates a figure above the list. Figures keep the order of their sources.
+    pub fn figure(figure: Figure) -> Self {
+        Self {
+            figure: Some(figure),
+            ..Self::new(Rank::Ends, Markup::default(), "", Markup::default())
+        }
+    }
+
+    /// Replaces the icon that goes with its rank.
+    pub fn icon(self, icon: Icon) -> Self {
+        Self { icon, ..self }
+    }
+
+    /// Sets its state, such as "14 days late". A hidden item stays hidden when only this changes.
+    pub fn tag(self, tone: Tone, text: impl Phrase) -> Self {
+        Self {
+            tag: Some((tone, text.markup())),
+            ..self
+        }
+    }
+
+    /// Names the peer that it comes from, so that Today can say if that one is not verified.
+    pub fn sent_by(self, peer: &str) -> Self {
+        Self {
+            sender: Some(peer.to_owned()),
+            ..self
+        }
+    }
+
+    /// Names the matter that it belongs to. Items of one matter share the row of the most urgent.
+    pub fn matter(self, key: impl Display) -> Self {
+        Self {
+            matter: Some(key.to_string()),
+            ..self
+        }
+    }
+
+    /// Sets the day that orders the item and limits "Remind me later".
     pub fn deadline(self, day: impl Into<Option<Date>>) -> Self {
         Self {
             deadline: day.into(),
@@ -180,22 +240,35 @@ impl NewsItem {
         }
     }
 
-    /// Sets the one main action, which opens a screen.
+    /// Sets the one action, which opens a screen.
     pub fn action(self, path: impl AsRef<str>, text: impl Phrase) -> Self {
-        self.action_control(button_to(path, text))
+        let link = row_link(path, text, &self.name);
+        self.action_control(link)
     }
 
-    /// Sets the one main action to a finished control, such as [`NewsContext::post_button`].
-    pub fn action_control(self, control: Markup) -> Self {
+    /// Sets the one action to a [`NewsContext::post_button`], or to a finished form with a
+    /// [`row_button`].
+    pub fn action_control(self, control: impl RowControl) -> Self {
         Self {
-            main_action: Some(control),
+            action: Some(control.render_for(&self.name)),
             ..self
         }
     }
 
-    /// Names the state that the item is about, in no language. An item that is done or postponed
-    /// comes back when its cause, rank, link, deadline or money changes. Without this, the title
-    /// stands for the cause.
+    /// Adds a link to its menu.
+    pub fn menu_link(self, path: impl AsRef<str>, text: impl Phrase) -> Self {
+        self.menu_item(menu_link(path, text))
+    }
+
+    /// Adds a finished item to its menu, such as a [`NewsContext::menu_button`].
+    pub fn menu_item(mut self, item: Markup) -> Self {
+        self.menu_items.push(item);
+        self
+    }
+
+    /// Names the state that the item is about, in no language. An item that is dismissed or
+    /// postponed comes back when its cause, rank, link, deadline or money changes. Without this, the
+    /// name and the line stand for the cause.
     pub fn cause(self, cause: impl Display) -> Self {
         Self {
             cause: Some(cause.to_string()),
@@ -203,43 +276,11 @@ impl NewsItem {
         }
     }
 
-    /// Leaves out "Done", because only one of the item's own actions can finish it. It can still be
-    /// postponed.
+    /// Leaves out "Dismiss", because only one of the item's own actions can finish it. It can still
+    /// be postponed.
     pub fn without_done_button(self) -> Self {
         Self {
-            done_label: None,
-            ..self
-        }
-    }
-
-    /// Replaces the text of "Done" by the more exact message `id`.
-    pub fn done_label(self, id: &'static str) -> Self {
-        Self {
-            done_label: Some(id),
-            ..self
-        }
-    }
-
-    /// Adds a sentence that Today says only on the first item that has it.
-    pub fn caveat(self, id: &'static str) -> Self {
-        Self {
-            caveat: Some(id),
-            ..self
-        }
-    }
-
-    /// Sets the text at the end of the title's row, such as a day or an amount.
-    pub fn trailing_text(self, end: impl Phrase) -> Self {
-        Self {
-            trailing_text: Some(end.markup()),
-            ..self
-        }
-    }
-
-    /// Sets the links or plain buttons after the main action, such as the correction of a guess.
-    pub fn further_actions(self, actions: Markup) -> Self {
-        Self {
-            further_actions: Some(actions),
+            is_dismissible: false,
             ..self
         }
     }
@@ -253,9 +294,12 @@ impl NewsItem {
         }
     }
 
-    /// A digest of the cause, under which "Done" and "Later" are stored.
+    /// A digest of the cause, under which a hidden item is stored.
     pub(super) fn id(&self) -> String {
-        let cause = self.cause.as_ref().unwrap_or(&self.title.0);
+        let cause = match &self.cause {
+            Some(cause) => cause.clone(),
+            None => format!("{} {}", self.name.0, self.line.0),
+        };
         let deadline = self.deadline.map(|day| day.to_string()).unwrap_or_default();
         let description = format!(
             "{:?} {} {deadline} {} {cause}",
@@ -281,6 +325,9 @@ impl NewsItem {
             if self.is_untrusted {
                 return Urgency::ToCheck;
             }
+            if self.rank == Rank::Unpaid {
+                return Urgency::Unpaid;
+            }
             if self.deadline.is_none() {
                 return Urgency::Waiting;
             }
@@ -289,7 +336,7 @@ impl NewsItem {
         if self.deadline.is_none() && self.cents == 0 {
             return Urgency::News;
         }
-        if self.is_untrusted || self.rank >= Rank::Ends {
+        if self.is_untrusted || self.rank == Rank::Ends {
             return Urgency::ToWatch;
         }
 
@@ -312,52 +359,89 @@ impl NewsItem {
         Some(today.saturating_add(Span::new().days(days)))
     }
 
-    /// The main action and the further ones, if it has any.
-    pub(super) fn controls(&self) -> Option<Markup> {
-        let controls = html! {
-            @if let Some(main) = &self.main_action { (main) }
-            @if let Some(further) = &self.further_actions { (further) }
+    /// Returns the item's row, which still lacks its menu.
+    pub(super) fn row(&self) -> Row {
+        let badge_tone = match self.tag {
+            Some((Tone::Danger, _)) => Tone::Danger,
+            _ => Tone::Plain,
         };
-        if controls.0.is_empty() {
-            None
-        } else {
-            Some(controls)
+        let action = match &self.action {
+            Some(action) => action.clone(),
+            None => row_link(&self.link, "page-today-view", &self.name),
+        };
+
+        let name = html! { a id={ "item-" (self.id()) } href=(self.link) { (self.name) } };
+        let mut row = Row::new(name)
+            .badge(icon_badge(badge_tone, self.icon))
+            .line(self.line.clone())
+            .action(action);
+        if self.is_unverified {
+            row = row.end(unverified_tag());
+        }
+        if let Some((tone, text)) = &self.tag {
+            row = row.tag(*tone, text.clone());
+        }
+        row
+    }
+
+    /// Renders the line and the tag without links, for the menu of another item's row.
+    pub(super) fn summary(&self) -> Markup {
+        // Texts are escaped, so each of these can only be a tag.
+        let line = PreEscaped(
+            self.line
+                .0
+                .replace("<a ", "<span ")
+                .replace("</a>", "</span>"),
+        );
+        html! {
+            span {
+                @if self.line.0.is_empty() { (self.name) } @else { (line) }
+                @if let Some((tone, state)) = &self.tag { " " (tag(*tone, state.clone())) }
+            }
         }
     }
 
-    /// Renders the item as a list item, with this caveat and these controls in place of its own.
-    /// `title_id` lets the controls refer to the title.
-    pub(super) fn render_with(
-        &self,
-        title_id: Option<&str>,
-        caveat: Option<&'static str>,
-        controls: Option<Markup>,
-    ) -> Markup {
-        let title = html! { h2.name id=[title_id] { a href=(self.link) { (self.title) } } };
-        html! {
-            li {
-                @if let Some(end) = &self.trailing_text {
-                    div.row { (title) p.end.until { (end) } }
-                } @else {
-                    (title)
-                }
-                @if !self.line.0.is_empty() { p { (self.line) } }
-                @if let Some(caveat) = caveat { (footnote(caveat)) }
-                @if let Some(controls) = controls { div.actions { (controls) } }
-            }
-        }
+    /// Returns a menu with the item's further actions.
+    pub(super) fn menu(&self) -> Menu {
+        let menu = Menu::new(self.name.clone());
+        self.menu_items.iter().cloned().fold(menu, Menu::item)
     }
 }
 
 impl Render for NewsItem {
     fn render(&self) -> Markup {
-        self.render_with(None, None, self.controls())
+        self.row().menu(self.menu()).render()
     }
 }
 
-/// Renders items as a list.
+/// Renders items as [`rows`], for a card outside Today.
 pub fn render_list(items: &[NewsItem]) -> Markup {
-    html! { ul.needs { @for item in items { (item) } } }
+    rows(items)
+}
+
+/// What can be the action of a [`NewsItem`].
+pub trait RowControl {
+    /// Renders the control for the row with this name, which a screen reader says with it.
+    fn render_for(self, name: &Markup) -> Markup;
+}
+
+/// Finished markup has named its row already.
+impl RowControl for Markup {
+    fn render_for(self, _: &Markup) -> Markup {
+        self
+    }
+}
+
+/// A form of one button, for [`NewsItem::action_control`].
+pub struct PostButton {
+    action: String,
+    text: Markup,
+}
+
+impl RowControl for PostButton {
+    fn render_for(self, name: &Markup) -> Markup {
+        html! { form method="post" action=(self.action) { (row_button(self.text, name)) } }
+    }
 }
 
 /// Context of a news source. Notifications are made without a browser, so it has less than a
@@ -412,9 +496,17 @@ impl NewsContext {
         super::calls::fetch_pages(&self.client, request.to_call(), usize::MAX).await
     }
 
-    /// Renders a form of one button.
-    pub fn post_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
-        html! { form method="post" action=(self.form_action(action)) { (secondary_button(text)) } }
+    /// Returns a form of one button as an item's action.
+    pub fn post_button(&self, action: impl AsRef<str>, text: impl Phrase) -> PostButton {
+        PostButton {
+            action: self.form_action(action),
+            text: text.markup(),
+        }
+    }
+
+    /// Renders a form of one button for an item's menu.
+    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
+        html! { form method="post" action=(self.form_action(action)) { (main_button(text)) } }
     }
 
     /// Returns a form's action, with the session's token.
@@ -444,23 +536,37 @@ mod tests {
     #[test]
     fn the_deadline_decides_and_then_the_money_unless_a_stranger_chose_them() {
         let mut items = [
+            item(Rank::Unpaid, "unpaid").deadline(day(-1)).money(1),
             item(Rank::Due, "late").deadline(day(-2)).money(5),
             item(Rank::Renews, "large").deadline(day(6)).money("561.80"),
             item(Rank::Due, "small").deadline(day(6)).money(60),
             item(Rank::Asks, "ask"),
-            item(Rank::Waits, "forged")
+            item(Rank::Unpaid, "forged")
                 .deadline(day(-9))
                 .money(99_999)
                 .untrusted(),
             item(Rank::Renews, "far").deadline(day(40)).money(9),
             item(Rank::Dearer, "rise").money(180),
             item(Rank::Ends, "awaited").deadline(day(5)),
-            item(Rank::NewCompany, "news"),
+            item(Rank::Ends, "news"),
         ];
         let expected = items.each_ref().map(|item| item.link.clone());
         items.reverse();
         sort_items(&mut items, day(0));
         assert_eq!(items.map(|item| item.link), expected);
+    }
+
+    #[test]
+    fn an_id_follows_the_line_unless_there_is_a_cause_and_never_the_tag() {
+        let with_line = |line: &str| NewsItem::new(Rank::Due, html! { "Shop" }, "/", line.render());
+        let tagged = with_line("one").tag(Tone::Bad, html! { "Late" });
+
+        assert_eq!(with_line("one").id(), tagged.id());
+        assert_ne!(with_line("one").id(), with_line("two").id());
+        assert_eq!(
+            with_line("one").cause(1).id(),
+            with_line("two").cause(1).id()
+        );
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The active and suspended grants, grouped by company.
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::GrantJson;
 use allod_messages::{
@@ -12,8 +12,14 @@ use allod_protocol::{
     step::command::{GrantState, Mode},
 };
 use itertools::Itertools;
+use maud::Markup;
 
-use super::{context::PageContext, frame::PageError, overview::Overview};
+use super::{
+    context::PageContext,
+    frame::PageError,
+    overview::Overview,
+    parts::{locale, say},
+};
 
 /// The given grants that have not ended.
 pub struct OpenGrants {
@@ -27,8 +33,10 @@ pub struct OpenGrants {
 pub struct Holding {
     pub peer: String,
     pub selectors: Vec<String>,
+    /// When it first loses one of them, or `None` if that has no date.
+    first_end: Option<Timestamp>,
     /// The latest end of its grants, or `None` if one has no end.
-    pub until: Option<Timestamp>,
+    last_end: Option<Timestamp>,
 }
 
 impl OpenGrants {
@@ -147,18 +155,27 @@ impl OpenGrants {
             .collect()
     }
 
+    /// The purposes for which this selector is lent, each with the latest end of its grants.
+    #[must_use]
+    pub fn purposes(&self, selector: &str) -> Vec<(&str, Option<Timestamp>)> {
+        let mut by_purpose = BTreeMap::<&str, Vec<_>>::new();
+        for grant in self.grants.iter().filter(|grant| lends(grant, selector)) {
+            by_purpose.entry(&grant.purpose).or_default().push(grant);
+        }
+
+        by_purpose
+            .into_iter()
+            .map(|(purpose, grants)| (purpose, last_end(grants)))
+            .collect()
+    }
+
     /// The peers that hold this field, each with the latest end of its grants.
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
         let by_peer = self
             .grants
             .iter()
-            .filter(|grant| {
-                grant
-                    .selectors
-                    .iter()
-                    .any(|selector| selector_covers(selector, path))
-            })
+            .filter(|grant| lends(grant, path))
             .filter(|grant| self.may_cover(&grant.peer, path))
             .chunk_by(|grant| grant.peer.as_str());
 
@@ -173,12 +190,38 @@ impl Holding {
     /// Combines the grants of one peer, of which there must be at least one.
     fn from_grants(grants: &[Arc<GrantJson>]) -> Self {
         let selectors = grants.iter().flat_map(|grant| &grant.selectors);
+        let selectors = selectors.unique().cloned().collect_vec();
+        let first_end = selectors
+            .iter()
+            .filter_map(|selector| last_end(grants.iter().filter(|grant| lends(grant, selector))))
+            .min();
+
         Self {
             peer: grants[0].peer.clone(),
-            selectors: selectors.unique().cloned().collect(),
-            until: last_end(grants),
+            selectors,
+            first_end,
+            last_end: last_end(grants),
         }
     }
+
+    /// Says until when the company has these details. It gives one end only if all of them share it.
+    #[must_use]
+    pub fn render_end(&self) -> Markup {
+        let until = locale().until(self.first_end);
+        if until.0 == locale().until(self.last_end).0 {
+            until
+        } else {
+            say(msg!("page-until-some", until))
+        }
+    }
+}
+
+/// Whether one of a grant's selectors covers this path.
+fn lends(grant: &GrantJson, path: &str) -> bool {
+    grant
+        .selectors
+        .iter()
+        .any(|selector| selector_covers(selector, path))
 }
 
 /// The latest end of these grants, or `None` if one has no end.

@@ -28,6 +28,8 @@ pub struct CompanySummary {
     pub is_doubted: bool,
     /// It has named a market that the person has not accepted.
     pub has_other_markets: bool,
+    /// It names a site. The result of the check is not cached, since it changes without a revision.
+    pub claims_site: bool,
     /// It may hold grants that another copy of this home has made.
     pub may_hold_unlisted: bool,
     /// The grants that it was given, in any state.
@@ -43,6 +45,7 @@ impl CompanySummary {
             is_device: peer.device,
             is_doubted: !peer.device && has_notable_doubts(peer),
             has_other_markets: !peer.other_markets.is_empty(),
+            claims_site: peer.domain.is_some(),
             may_hold_unlisted: peer.needs_sweep(),
             grants: Vec::new(),
         }

@@ -8,7 +8,7 @@ function enhance(browser) {
   const token = () => new URL(document.querySelector("form[method=post]").action).searchParams.get("token");
 
   // Changes only what differs, so that the focus stays and a screen reader hears only the news.
-  // A form that was touched and a drawer that is open are left alone.
+  // A form that was touched and a disclosure that is open are left alone.
   const touched = new WeakSet();
   on(document, "input", (event) => event.target.form && touched.add(event.target.form));
   function patch(old, next) {
@@ -29,6 +29,19 @@ function enhance(browser) {
     shown.forEach((gone) => gone.remove());
   }
 
+  // A menu closes with Escape, and when the focus moves on.
+  const openMenu = () => main.querySelector("details.more[open]");
+  on(document, "keydown", ({ key }) => {
+    const menu = openMenu();
+    if (key !== "Escape" || !menu) return;
+    menu.open = false;
+    menu.querySelector("summary").focus();
+  });
+  on(document, "focusin", ({ target }) => {
+    const menu = openMenu();
+    if (menu && target !== main && !menu.contains(target)) menu.open = false;
+  });
+
   function warn(parent, id, text) {
     if (document.getElementById(id)) return;
     const note = Object.assign(document.createElement("p"), { id, className: "note bad", textContent: text });
@@ -46,6 +59,24 @@ function enhance(browser) {
     // A download does not leave the page.
     setTimeout(() => (leaving = false), 10000);
   });
+
+  // Rows must not move under an open menu, so a newer page waits until it closes. Lent values never wait, since they
+  // may have been taken back.
+  let waiting = null;
+  function show(page) {
+    if (openMenu() && !main.querySelector("[data-refresh]")) {
+      waiting = page;
+      return;
+    }
+    waiting = null;
+    if (openMenu()) openMenu().open = false;
+    patch(main, page.querySelector("main"));
+    document.title = page.title;
+    document.body.className = page.body.className;
+  }
+  // This event does not bubble.
+  main.addEventListener("toggle", () => waiting && show(waiting), { capture: true, signal: browser.left });
+
   async function look() {
     again = true;
     if (!source() || looking) return;
@@ -56,12 +87,7 @@ function enhance(browser) {
         const answer = await browser.fetch(source(), { headers: { "x-by-itself": "1" } });
         if (leaving || browser.isBusy?.() || browser.left?.aborted) again = true;
         else if (answer.redirected || [205, 403].includes(answer.status)) return browser.replace(answer.url);
-        else if (answer.status === 200) {
-          const page = browser.parse(await answer.text());
-          patch(main, page.querySelector("main"));
-          document.title = page.title;
-          document.body.className = page.body.className;
-        }
+        else if (answer.status === 200) show(browser.parse(await answer.text()));
         again ||= Boolean(main.querySelector("[data-wait]"));
       } catch {
         // The stream says it when Allod has stopped.
@@ -88,7 +114,7 @@ function enhance(browser) {
     const button = Object.assign(document.createElement("button"), {
       type: "button", className: "second", textContent: camera.dataset.camera
     });
-    camera.append(button);
+    camera.prepend(button);
     button.addEventListener("click", async () => {
       const video = Object.assign(document.createElement("video"), {
         muted: true, playsInline: true, ariaLabel: button.textContent

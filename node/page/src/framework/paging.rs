@@ -33,12 +33,12 @@ impl PageContext {
                 p.actions {
                     @if offset > 0 {
                         @let previous = offset.saturating_sub(page_size);
-                        a rel="prev" href=(self.query_for_offset(previous)) {
+                        a.button.quiet rel="prev" href=(self.query_for_offset(previous)) {
                             (say("page-previous"))
                         }
                     }
                     @if offset + page_size < line_count {
-                        a rel="next" href=(self.query_for_offset(offset + page_size)) {
+                        a.button.quiet rel="next" href=(self.query_for_offset(offset + page_size)) {
                             (say("page-more"))
                         }
                     }

@@ -1,7 +1,23 @@
-//! The small parts that screens are made of, in the [`locale`] of the request. Each screen imports
-//! all of them.
+//! The parts that screens are made of, in the [`locale`] of the request. Each screen imports all of
+//! them, and has no styles of its own.
+//!
+//! A screen is a [`PageHeader`], perhaps [`figures`], and [`Card`]s. A card holds a [`Table`],
+//! [`rows`], [`facts`], a [`fold`] or an [`empty_state`]. A row has one action, and the others are
+//! in its [`Menu`]. A sheet asks one question, and ends with a [`decision`].
+//!
+//! A caveat has one of three levels. A [`tag`] gives a state. A line stands once, at the decision
+//! that it can change. All else goes to the help page. A [`Notice`] is for the rare case that
+//! something is wrong or missing.
 //!
 //! A `msg!` renders itself. A part takes a [`Phrase`] wherever it shows a sentence.
+
+mod card;
+mod header;
+mod icon;
+mod menu;
+mod row;
+mod table;
+mod tag;
 
 pub use allod_messages::locale::locale;
 use allod_messages::{
@@ -9,6 +25,19 @@ use allod_messages::{
     locale::{bdi, marked, warning_span},
 };
 use maud::{Markup, Render, html};
+
+pub use self::{
+    card::{
+        Card, Notice, card, decision, empty_state, even_sides, fact, facts, fold, fold_open_if,
+        help_link, sides, tabs,
+    },
+    header::{Figure, PageHeader, figures, heading, headline},
+    icon::Icon,
+    menu::{Menu, menu_link},
+    row::{Row, row_button, row_link, rows},
+    table::{Table, TableLine},
+    tag::{Tone, icon_badge, letter_badge, marks, tag, unverified_tag},
+};
 
 /// A message, the id of one without arguments, or finished markup.
 ///
@@ -91,59 +120,14 @@ pub fn paragraph(text: impl Phrase) -> Markup {
     html! { p { (text.markup()) } }
 }
 
-/// A paragraph of less importance.
-pub fn muted_paragraph(text: impl Phrase) -> Markup {
-    html! { p.soft { (text.markup()) } }
-}
-
-/// A screen's title.
-pub fn headline(title: impl Phrase) -> Markup {
-    html! { div.top { h1 { (title.markup()) } } }
-}
-
-/// A screen's title, with a leading sentence below it.
-pub fn heading(title: impl Phrase, lead: impl Phrase) -> Markup {
-    html! { div.top { h1 { (title.markup()) } (lead_line(lead)) } }
-}
-
-/// The leading sentence below a screen's title.
-pub fn lead_line(text: impl Phrase) -> Markup {
-    html! { p.lead { (text.markup()) } }
-}
-
-/// The title of a section.
-pub fn subheading(text: impl Phrase) -> Markup {
-    html! { h2 { (text.markup()) } }
-}
-
-/// The line that unfolds a `details`.
-pub fn summary_line(text: impl Phrase) -> Markup {
-    html! { summary { (text.markup()) } }
-}
-
-/// An item of a `ul.terms`, which lists what an action will do.
-pub fn term_item(text: impl Phrase) -> Markup {
-    html! { li { span { (text.markup()) } } }
-}
-
 /// A sentence that says what succeeded.
 pub fn success_text(text: impl Phrase) -> Markup {
-    html! { span.best { (text.markup()) } }
+    html! { span.done { (text.markup()) } }
 }
 
 /// A sentence that says what failed.
 pub fn failure_text(text: impl Phrase) -> Markup {
     warning_span(text.markup())
-}
-
-/// A note with a title, such as a warning above a form's button.
-pub fn note(title: impl Phrase, text: impl Phrase) -> Markup {
-    html! { section.note { (subheading(title)) (paragraph(text)) } }
-}
-
-/// A note of one paragraph, without a title.
-pub fn untitled_note(text: impl Phrase) -> Markup {
-    html! { div.note { (paragraph(text)) } }
 }
 
 pub fn link_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
@@ -177,27 +161,12 @@ pub fn secondary_action_row_to(path: impl AsRef<str>, text: impl Phrase) -> Mark
 
 /// The link back to the previous screen.
 pub fn back_link(path: impl AsRef<str>, name: impl Phrase) -> Markup {
-    html! { a.back href=(path.as_ref()) { (name.markup()) } }
-}
-
-/// A list with one line for each item.
-pub fn ledger<T>(items: impl IntoIterator<Item = T>, mut line: impl FnMut(T) -> Markup) -> Markup {
-    html! { ul.ledger { @for item in items { li { (line(item)) } } } }
-}
-
-/// The first row of a ledger's line, with a title and, at its end, a day or a state.
-pub fn titled_row(title: impl Render, end: impl Render) -> Markup {
-    html! { div.row { h2.name { (title) } p.end.until { (end) } } }
-}
-
-/// A row of plain text, with a day or a state at its end.
-pub fn dated_row(text: impl Render, end: impl Render) -> Markup {
-    html! { div.row { span { (text) } span.end.until { (end) } } }
+    html! { a.back href=(path.as_ref()) { (Icon::Back) (name.markup()) } }
 }
 
 /// A part of a form with radio buttons or checkboxes.
 pub fn choice_group(question: impl Phrase, choices: Markup) -> Markup {
-    html! { fieldset.part { (legend(question)) div.choices { (choices) } } }
+    html! { fieldset { (legend(question)) div.choices { (choices) } } }
 }
 
 /// A value that a company has or would get, or the words for a missing one.
@@ -207,11 +176,6 @@ pub fn marked_value(value: &str) -> Markup {
     } else {
         marked(value)
     }
-}
-
-/// A row of a `dl.record`.
-pub fn definition_row(label: impl Phrase, value: impl Render) -> Markup {
-    html! { div { dt { (label.markup()) } dd { (value) } } }
 }
 
 /// The text of a field's label, with a hint after it.
@@ -228,9 +192,22 @@ pub fn submit(button: impl Phrase) -> Markup {
     html! { div.actions { (main_button(button)) } }
 }
 
-/// A form's button, beside a link that leaves the form.
+/// A [`decision`] between a link that leaves the form and the form's button.
 pub fn submit_or(button: impl Phrase, path: impl AsRef<str>, leave: impl Phrase) -> Markup {
-    html! { div.actions { (main_button(button)) (link_to(path, leave)) } }
+    decision(
+        Markup::default(),
+        secondary_button_to(path, leave),
+        main_button(button),
+    )
+}
+
+/// Keeps Enter in a field, a checkbox or a radio button from sending its form. It must come before
+/// the form's other buttons.
+///
+/// Enter presses this button, and the method `dialog` does nothing outside a dialog. A disabled
+/// button would not do, since Chromium skips it when Enter is pressed on a checkbox.
+pub fn no_default_button() -> Markup {
+    html! { button.unseen formmethod="dialog" formnovalidate tabindex="-1" aria-hidden="true" {} }
 }
 
 pub fn bold(text: impl Phrase) -> Markup {
@@ -244,21 +221,6 @@ pub fn muted_text(text: impl Phrase) -> Markup {
 
 pub fn legend(text: impl Phrase) -> Markup {
     html! { legend { (text.markup()) } }
-}
-
-/// A legend that is also the screen's title.
-pub fn title_legend(text: impl Phrase) -> Markup {
-    html! { legend { h1 { (text.markup()) } } }
-}
-
-/// The head of a table's column.
-pub fn column_head(text: impl Phrase) -> Markup {
-    html! { th scope="col" { (text.markup()) } }
-}
-
-/// Content that is hidden until its summary is clicked.
-pub fn collapsible(summary: impl Phrase, content: impl Render) -> Markup {
-    html! { details { (summary_line(summary)) div.opened { (content) } } }
 }
 
 /// A link whose text is a name that somebody wrote.
@@ -290,7 +252,7 @@ pub fn with_screen_reader_text(text: impl Phrase, subject: impl Render) -> Marku
 
 /// A small paragraph that explains what stands above it.
 pub fn footnote(text: impl Phrase) -> Markup {
-    html! { p.soft.small { (text.markup()) } }
+    html! { p.hint { (text.markup()) } }
 }
 
 /// A link in a navigation, which may lead to the screen that shows it.
@@ -330,24 +292,4 @@ pub fn join_all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Marku
 /// Somebody's own words, in quotation marks.
 pub fn quoted(words: &str) -> Markup {
     html! { q { (bdi(words)) } }
-}
-
-pub fn bold_line(text: impl Phrase) -> Markup {
-    paragraph(bold(text))
-}
-
-/// A paragraph that says what failed or is overdue.
-pub fn warning_line(text: impl Phrase) -> Markup {
-    html! { p.late { (text.markup()) } }
-}
-
-/// Renders the message `id` as a field's label. Its hint is the message `id-suffix`, if there is
-/// one.
-pub fn label_with_hint(id: &str, suffix: &str) -> Markup {
-    let hint_id = format!("{id}-{suffix}");
-    if locale().has(&hint_id) {
-        with_hint(say(id), say(hint_id))
-    } else {
-        say(id)
-    }
 }

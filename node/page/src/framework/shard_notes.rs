@@ -75,8 +75,8 @@ impl PageContext {
         let missing = self.client.missing().all();
         html! {
             @if !missing.is_empty() {
-                p.note #missing role="status" {
-                    (bold("page-shards-missing")) " " (self.operator_hint(&missing))
+                div #missing role="status" {
+                    (Notice::warning(self.operator_hint(&missing)).title("page-shards-missing"))
                 }
             }
         }
@@ -95,7 +95,7 @@ impl PageContext {
     pub fn one_shard_note(&self, id: &str) -> Markup {
         html! {
             @if let Some((own, _)) = self.page.host().shard_numbers_if_several() {
-                (muted_paragraph(msg!(id, shard = self.shard.unwrap_or(own))))
+                (footnote(msg!(id, shard = self.shard.unwrap_or(own))))
             }
         }
     }
@@ -109,17 +109,15 @@ impl PageContext {
 
         let current = self.shard.unwrap_or(own);
         html! {
-            div.tight {
-                (self.one_shard_note(id))
-                nav.local aria-label=(say_text("page-shards-groups")) {
-                    @for shard in all {
-                        @let is_current = (shard == current).then_some("true");
-                        a href=(address_on_shard(Some(shard), path)) aria-current=[is_current] {
-                            (msg!("page-shards-group", shard))
-                        }
+            nav.local aria-label=(say_text("page-shards-groups")) {
+                @for shard in all {
+                    @let is_current = (shard == current).then_some("true");
+                    a href=(address_on_shard(Some(shard), path)) aria-current=[is_current] {
+                        (msg!("page-shards-group", shard))
                     }
                 }
             }
+            (self.one_shard_note(id))
         }
     }
 }

@@ -6,82 +6,118 @@ use std::collections::BTreeSet;
 use allod_api::{GiveBack, GrantJson, INVOICE_KIND, ShowGrant, Url};
 use allod_messages::fields::{kind_label, split_path};
 use allod_protocol::step::command::GrantState;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::framework::{
-    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path,
-    list_peer_details, parts::*, redirect,
+    Choice, FormData, PageContext, PageResult, Routes, company_path, list_peer_details, parts::*,
+    redirect,
 };
 
 pub fn routes() -> Routes {
     Routes::new().get_post("/give-back/{grant}", confirm, give_back)
 }
 
-/// The part of a company's page that lists its gifts and its running loans.
-pub fn held(grants: &[GrantJson]) -> Markup {
-    let shown = Vec::from_iter(
-        grants
-            .iter()
-            .filter(|grant| grant.is_gift() || is_active(grant)),
-    );
-    html! { @if !shown.is_empty() { section.part { (subheading("page-gifts-title")) (ledger(shown, row)) } } }
+/// What the person has from a company under one grant.
+#[derive(Clone, Copy)]
+enum Holding {
+    Loan,
+    RunningGift,
+    EndedGift,
 }
 
-fn row(grant: &GrantJson) -> Markup {
-    let kinds = BTreeSet::from_iter(
-        grant
-            .selectors
-            .iter()
-            .map(|selector| split_path(selector).0),
-    );
-    let (state, action) = words(grant);
-    html! {
-        div.row {
-            span {
-                @if grant.is_gift() && kinds.iter().eq([&INVOICE_KIND]) {
-                    (kind_label(&locale(), INVOICE_KIND))
-                } @else {
-                    (list_peer_details(&grant.selectors))
-                }
-                br; (muted_text(state))
-                @if grant.is_gift() {
-                    @for kind in kinds {
-                        " " (link_to(Url::new("/data").segment(kind), "page-gift-see"))
-                        " · " (link_to(Url::new("/gifts").segment(&grant.peer).segment(kind), "page-gift-counts"))
-                    }
-                }
-            }
-            a.end href=(path(grant).as_str()) { (say(action)) }
+impl Holding {
+    fn of(grant: &GrantJson) -> Self {
+        if !grant.is_gift() {
+            Self::Loan
+        } else if is_active(grant) {
+            Self::RunningGift
+        } else {
+            Self::EndedGift
         }
     }
+
+    const fn state_id(self) -> &'static str {
+        match self {
+            Self::Loan => "page-held-lent",
+            Self::RunningGift => "page-gift-running",
+            Self::EndedGift => "page-gift-ended",
+        }
+    }
+
+    /// The id of what can be done about it.
+    const fn action_id(self) -> &'static str {
+        match self {
+            Self::Loan => "page-give-back",
+            Self::RunningGift => "page-refuse",
+            Self::EndedGift => "page-remove",
+        }
+    }
+}
+
+/// The card of a company's page that lists its gifts and its running loans.
+pub fn held(grants: &[GrantJson]) -> Markup {
+    let shown = grants
+        .iter()
+        .filter(|grant| grant.is_gift() || is_active(grant));
+    Card::new("page-gifts-title")
+        .part(rows(shown.map(grant_row)))
+        .render()
+}
+
+fn grant_row(grant: &GrantJson) -> Row {
+    let holding = Holding::of(grant);
+    let kinds: BTreeSet<&str> = grant
+        .selectors
+        .iter()
+        .map(|selector| split_path(selector).0)
+        .collect();
+    let name = if grant.is_gift() && kinds.iter().eq([&INVOICE_KIND]) {
+        kind_label(&locale(), INVOICE_KIND).render()
+    } else {
+        list_peer_details(&grant.selectors)
+    };
+
+    let mut menu = Menu::new(name.clone());
+    if grant.is_gift() {
+        for kind in kinds {
+            menu = menu
+                .link(Url::new("/data").segment(kind), "page-gift-see")
+                .link(
+                    Url::new("/gifts").segment(&grant.peer).segment(kind),
+                    "page-gift-counts",
+                );
+        }
+    }
+
+    Row::new(name.clone())
+        .line(holding.state_id())
+        .action(row_link(give_back_path(grant), holding.action_id(), name))
+        .menu(menu)
 }
 
 async fn confirm(context: PageContext, id: String) -> PageResult {
     let grant = context.call(ShowGrant::new(&id).brief(true)).await?.grant;
     let context = context.with_wording_for(&grant.peer).await;
     let peer = &grant.peer;
-    let (_, action) = words(&grant);
-    let (title, outcome) = match (grant.is_gift(), is_active(&grant)) {
-        (true, true) => ("page-refuse-title", "page-refuse-what"),
-        (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
-        (false, _) => ("page-give-back-title", "page-give-back-what"),
+    let holding = Holding::of(&grant);
+    let (title, outcome) = match holding {
+        Holding::Loan => ("page-give-back-title", "page-give-back-what"),
+        Holding::RunningGift => ("page-refuse-title", "page-refuse-what"),
+        Holding::EndedGift => ("page-gift-remove-title", "page-gift-remove-what"),
     };
 
-    context.question_screen(Tab::Companies, action).show(html! {
-        (back_to_company(peer))
+    let no = secondary_button_to(company_path(peer), "page-not-now");
+    let form = html! {
+        @match holding {
+            Holding::Loan => {},
+            Holding::RunningGift => (card(Choice::checkbox("remove", "remove", "yes").label("page-refuse-remove"))),
+            Holding::EndedGift => (hidden_field("remove", "yes")),
+        }
+        (decision(outcome, no, main_button(holding.action_id())))
+    };
+    context.sheet(holding.action_id()).show(html! {
         (heading(say_about(title, peer), list_peer_details(&grant.selectors)))
-        (paragraph(outcome))
-        (context.actions_form(path(&grant), html! {
-            @if !grant.is_gift() {
-                (main_button(action))
-            } @else if is_active(&grant) {
-                (main_button("page-refuse-keep"))
-                (value_button("remove", "yes", "page-refuse-remove"))
-            } @else {
-                button name="remove" value="yes" { (say(action)) }
-            }
-            (link_to(company_path(peer), "page-give-back-leave"))
-        }))
+        (context.form(give_back_path(&grant), form))
     })
 }
 
@@ -93,16 +129,7 @@ async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResu
     Ok(redirect(company_path(&grant.peer)))
 }
 
-/// The message ids of a grant's state, and of what can be done about it.
-fn words(grant: &GrantJson) -> (&'static str, &'static str) {
-    match (grant.is_gift(), is_active(grant)) {
-        (true, true) => ("page-gift-running", "page-refuse"),
-        (true, false) => ("page-gift-ended", "page-gift-remove"),
-        (false, _) => ("page-held-lent", "page-give-back"),
-    }
-}
-
-fn path(grant: &GrantJson) -> Url {
+fn give_back_path(grant: &GrantJson) -> Url {
     Url::new("/give-back").segment(&grant.grant)
 }
 

@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Tab, bdi,
+        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, bdi,
         company_path, parts::*,
     },
 };
@@ -26,20 +26,25 @@ pub fn question(
     markets: &[&str],
     why: impl Phrase,
 ) -> PageResult {
-    context
-        .question_screen(Tab::Companies, "page-connect-title")
-        .show(html! {
-            (back_link("/connect", "page-connect-title"))
-            (heading("page-retry-title", why))
-            (paragraph("page-retry-how"))
-            div.note { (paragraph("page-by-code-sticker")) (paragraph("page-retry-shows")) }
-            (context.actions_form("/connect/retries", html! {
-                (hidden_field("text", typed))
-                @for market in markets { (hidden_field("market", market)) }
-                (main_button("page-retry-do"))
-                (secondary_button_to("/connect", "page-retry-no"))
-            }))
-        })
+    let consequences = [
+        Row::new("page-retry-how")
+            .badge(icon_badge(Tone::Plain, Icon::Clock))
+            .line("page-retry-shows"),
+        Row::new("page-retry-unnamed")
+            .badge(icon_badge(Tone::Plain, Icon::Question))
+            .line("page-ask-by-code"),
+    ];
+    let no = secondary_button_to("/connect", "page-not-now");
+
+    context.sheet("page-retry-title").show(html! {
+        (heading("page-retry-title", why))
+        (card(rows(consequences)))
+        (context.form("/connect/retries", html! {
+            (hidden_field("text", typed))
+            @for market in markets { (hidden_field("market", market)) }
+            (decision("page-connect-lead", no, main_button("page-retry-do")))
+        }))
+    })
 }
 
 pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
@@ -71,15 +76,20 @@ pub async fn stop(context: PageContext, id: String) -> PageResult {
 /// Lists the codes that are tried, so that she can stop one that she has put off on Today.
 pub async fn under_way(context: &PageContext) -> Result<Markup, PageError> {
     let listed = context.list_first_page(ListRetries::new()).await?;
-    Ok(html! {
-        @for retry in listed.iter().filter(|retry| retry.state == RetryState::Trying) {
-            section.tight {
-                (subheading("page-retry-trying"))
-                (paragraph(line(retry, at("page-retry-until", &retry.until))))
-                (context.post_button("", "second", stop_path(retry), "page-retry-stop"))
-            }
-        }
-    })
+    let row = |retry: &RetryJson| {
+        let stop = context.post_form(
+            stop_path(retry),
+            row_button("page-retry-stop", code_name(retry)),
+        );
+        Row::new(code_name(retry))
+            .badge(icon_badge(Tone::Ask, Icon::Clock))
+            .line(say_with_time("page-retry-until", &retry.until))
+            .action(stop)
+    };
+    let running = listed
+        .iter()
+        .filter(|retry| retry.state == RetryState::Trying);
+    Ok(card(rows(running.map(row))))
 }
 
 /// Returns a news item for each code that is tried or has ended lately.
@@ -87,12 +97,15 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut news = Vec::new();
     for retry in reader.list_first_page(ListRetries::new()).await? {
         let item = match (retry.state.known(), &retry.peer) {
-            (_, Some(peer)) => reached(reader, &retry, peer).await?,
+            (_, Some(peer)) => reached(reader, peer).await?,
             (Some(RetryState::Trying), _) => Some(trying(reader, &retry)),
             (Some(RetryState::Unanswered), _) => {
                 Some(not_connected(&retry, "page-retry-unanswered"))
             }
-            (Some(RetryState::Withdrawn), _) => Some(not_connected(&retry, "page-retry-withdrawn")),
+            (Some(RetryState::Withdrawn), _) => {
+                let item = not_connected(&retry, "page-retry-withdrawn");
+                Some(item.action("/connect", "page-connect-other-code"))
+            }
             (Some(RetryState::Restored), _) => Some(not_connected(&retry, "page-retry-restored")),
             _ => Some(not_connected(&retry, "page-retry-failed")),
         };
@@ -102,33 +115,23 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
 }
 
 fn trying(reader: &NewsContext, retry: &RetryJson) -> NewsItem {
-    NewsItem::new(
-        Rank::Ends,
-        "page-retry-trying",
-        "/connect",
-        line(retry, at("page-retry-until", &retry.until)),
-    )
-    .action_control(reader.post_button(stop_path(retry), "page-retry-stop"))
-    .without_done_button()
+    let line = say_with_time("page-retry-until", &retry.until);
+    NewsItem::new(Rank::Ends, code_name(retry), "/connect", line)
+        .icon(Icon::Scan)
+        .action_control(reader.post_button(stop_path(retry), "page-retry-stop"))
+        .without_done_button()
 }
 
 fn not_connected(retry: &RetryJson, why: &'static str) -> NewsItem {
-    NewsItem::new(
-        Rank::Waits,
-        "page-retry-ended",
-        "/connect",
-        line(retry, why),
-    )
-    .action("/connect", "page-by-code-again")
-    .notification("page-retry-ended", why)
+    NewsItem::new(Rank::Waits, code_name(retry), "/connect", why)
+        .icon(Icon::Scan)
+        .tag(Tone::Bad, "page-connect-failed")
+        .action("/connect", "page-try-again")
+        .notification("page-connect-failed", why)
 }
 
 /// The connection is no longer news once she has answered a request of that company.
-async fn reached(
-    reader: &NewsContext,
-    retry: &RetryJson,
-    peer: &str,
-) -> Result<Option<NewsItem>, ClientError> {
+async fn reached(reader: &NewsContext, peer: &str) -> Result<Option<NewsItem>, ClientError> {
     let asks = reader
         .list_all(ListAsks::new().direction(AskWay::In))
         .await?;
@@ -139,25 +142,23 @@ async fn reached(
     }
 
     let company = reader.call(ShowPeer::new(peer)).await?;
-    let title = if company.state == PeerState::Pending {
+    let state = if company.state == PeerState::Pending {
         "page-retry-pending"
     } else {
         "page-retry-connected"
     };
-    Ok(Some(NewsItem::new(
-        Rank::NewCompany,
-        msg!(title, peer),
-        company_path(peer),
-        line(retry, identity(&company)),
-    )))
+    let line = html! { (say(state)) " " (identity(&company)) };
+    Ok(Some(
+        NewsItem::new(Rank::Ends, bdi(peer), company_path(peer), line).icon(Icon::Shop),
+    ))
 }
 
 /// A code holds no name, so it is known by the time of its scan.
-fn line(retry: &RetryJson, rest: impl Phrase) -> Markup {
-    html! { (at("page-retry-scanned", &retry.scanned)) " " (rest.markup()) }
+fn code_name(retry: &RetryJson) -> Markup {
+    say_with_time("page-retry-scanned", &retry.scanned)
 }
 
-fn at(id: &str, moment: &Time) -> Markup {
+fn say_with_time(id: &str, moment: &Time) -> Markup {
     say(msg!(
         id,
         day = locale().date(moment.0),

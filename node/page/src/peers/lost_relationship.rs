@@ -1,43 +1,65 @@
-//! The note about a company that may have lost the relationship.
+//! The notice about a company that may have lost the relationship.
 
 use allod_api::PeerJson;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
 use super::undelivered_revocations::moved_path;
-use crate::framework::{company_path, parts::*};
+use crate::framework::{bdi, company_path, parts::*};
 
-/// Renders the sentence for lists, if there is a note and the relationship has not ended.
-pub fn short(view: &PeerJson) -> Option<Markup> {
-    let is_shown = view.unrecognised.is_some() && view.state != PeerState::Closed;
-    is_shown.then(|| bold(say_about("unrecognised-title", &view.peer)))
+/// Whether the company says that it does not know the person, who has not ended the relationship.
+pub fn is_suspected(peer: &PeerJson) -> bool {
+    peer.unrecognised.is_some() && peer.state != PeerState::Closed
 }
 
-/// Renders the note, with what the person can do about her loans and her request. It is empty for
-/// other companies.
-pub fn note(view: &PeerJson) -> Markup {
-    let peer = &view.peer;
-    let Some(notice) = &view.unrecognised else {
+/// Renders the [`notice`] with its explanation. It is empty for other companies.
+pub fn note(peer: &PeerJson) -> Markup {
+    html! { @if let Some(notice) = notice(peer) { (notice) (explanation_fold(peer)) } }
+}
+
+/// Returns the notice, with what the person can do about her loans and her request.
+pub fn notice(peer: &PeerJson) -> Option<Notice> {
+    let name = &peer.peer;
+    let state = peer.unrecognised.as_ref()?;
+
+    let (advice, action) = match &state.successor {
+        _ if peer.state == PeerState::Closed => Default::default(),
+        Some(successor) => {
+            let successor = name_link(company_path(successor), successor);
+            (
+                say(msg!("unrecognised-successor", peer = name, successor)),
+                row_link(company_path(name) + "/end", "page-end-link", bdi(name)),
+            )
+        }
+        None => (
+            say_about("unrecognised-connect", name),
+            row_link("/connect", "unrecognised-again", bdi(name)),
+        ),
+    };
+    let text = html! {
+        @if state.has_loans { (say_about("unrecognised-loans", name)) " " }
+        @if state.has_request { (say_about("unrecognised-request", name)) " " }
+        (advice)
+    };
+    Some(
+        Notice::warning(text)
+            .title(say_about("unrecognised-title", name))
+            .action(action),
+    )
+}
+
+/// Renders the disclosure that explains the [`notice`]. It is empty for other companies.
+pub fn explanation_fold(peer: &PeerJson) -> Markup {
+    let name = &peer.peer;
+    let Some(state) = &peer.unrecognised else {
         return Markup::default();
     };
 
-    html! {
-        div.note {
-            (bold_line(say_about("unrecognised-title", peer)))
-            p { (msg!("unrecognised-why", peer, since = notice.since)) }
-            @if notice.has_loans { p { (say_about("unrecognised-loans", peer)) } }
-            @if notice.has_request { p { (say_about("unrecognised-request", peer)) } }
-            @if view.state != PeerState::Closed {
-                @if let Some(successor) = &notice.successor {
-                    p { (msg!("unrecognised-successor", peer, successor)) }
-                    (link_line(company_path(successor), say_about("unrecognised-open", successor)))
-                    (link_line(company_path(peer) + "/end", "unrecognised-end"))
-                } @else {
-                    p { (say_about("unrecognised-connect", peer)) }
-                    (link_line("/connect", "unrecognised-again"))
-                    (link_line(moved_path(peer), say_about("unrecognised-moved", peer)))
-                }
-            }
+    let explanation = html! {
+        (paragraph(msg!("unrecognised-why", peer = name, since = state.since)))
+        @if is_suspected(peer) && state.successor.is_none() {
+            (link_line(moved_path(name), say_about("unrecognised-moved", name)))
         }
-    }
+    };
+    fold("unrecognised-more", explanation)
 }

@@ -1,4 +1,4 @@
-//! Notes and news items about a peer that has not heard of a revocation.
+//! The notice, the tag and the news item about a peer that has not heard of a revocation.
 
 use std::time::Duration;
 
@@ -10,119 +10,136 @@ use allod_protocol::step::command::DeliveryObstacle;
 use maud::{Markup, html};
 
 use crate::framework::{
-    LINES_PER_PAGE, NewsContext, NewsItem, Rank, company_path, list_held_details, list_own_details,
-    parts::*, timestamp_of,
+    LINES_PER_PAGE, NewsContext, NewsItem, Rank, bdi, company_path, list_held_details,
+    list_own_details, parts::*, timestamp_of,
 };
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
-
-fn access(untold: &UntoldJson) -> CopyAccess {
-    CopyAccess::at(time_text::now(), untold.readable_until)
-}
-
-fn title(peer: &str, untold: &UntoldJson) -> Markup {
-    let selectors = &untold.selectors;
-    let things = if untold.everything {
-        say("revoke-anything")
-    } else if access(untold) == CopyAccess::Over {
-        list_own_details(selectors)
-    } else {
-        list_held_details(selectors)
-    };
-    if Progress::from_undelivered(untold).may_go_to_copy() {
-        return say(msg!("page-untold-title-copy", peer, things));
-    }
-    say(msg!("page-untold-title", peer, things))
-}
-
-fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
-    let peer = view.peer.as_str();
-    // Such a company is not unreachable, and may have no copy left.
-    if view.unrecognised.is_some() {
-        return say_about("unrecognised-taken", peer);
-    }
-
-    let progress = Progress::from_undelivered(untold).with_peer_state(view);
-    let status = if progress.is_unreached() {
-        msg!(
-            "page-untold-away",
-            peer,
-            since = locale().since(untold.since.0)
-        )
-    } else {
-        progress.revocation_message(peer, &view.markets)
-    };
-    let until = locale().until(timestamp_of(&untold.readable_until));
-    say(msg!(
-        "page-untold-line",
-        status = say(status),
-        until,
-        reading = access(untold).as_str().to_owned()
-    ))
-}
 
 /// The screen that looks for a peer at the addresses of a new code.
 pub fn moved_path(peer: &str) -> Url {
     Url::new("/connect").with_param("moved", peer)
 }
 
-/// Renders the sentence for lists, if a revocation has not reached the peer.
-pub fn short(peer: &PeerJson) -> Option<Markup> {
-    Some(bold(title(&peer.peer, peer.untold.as_ref()?)))
+/// Renders the tag for lists, if a revocation has not reached the peer.
+pub fn state_tag(peer: &PeerJson) -> Option<Markup> {
+    peer.untold
+        .as_ref()
+        .map(|_| tag(Tone::Ask, "label-taking-back"))
 }
 
-/// Renders the note for a company's page, if a revocation has not reached it.
-pub fn note(peer: &PeerJson) -> Option<Markup> {
+/// Returns the notice for a company's page, if a revocation has not reached it.
+pub fn notice(peer: &PeerJson) -> Option<Notice> {
     let name = &peer.peer;
     let untold = peer.untold.as_ref()?;
     let progress = Progress::from_undelivered(untold).with_peer_state(peer);
-    let is_wait = progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
-    let advice = if is_wait {
-        say_about("page-untold-do-wait", name)
-    } else if progress.because == Some(DeliveryObstacle::Market) {
-        say_about("page-untold-do-market", name)
+    let title_id = if progress.may_go_to_copy() {
+        "page-untold-title-copy"
     } else {
-        say_about("page-untold-do", name)
+        "page-untold-title"
     };
 
-    Some(html! {
-        div.note #untold {
-            (bold_line(title(name, untold)))
-            p { (line(peer, untold)) }
-            p { (advice) }
-            @if !is_wait { (link_line(moved_path(name), say_about("page-relocated-link", name))) }
+    let text = html! {
+        // Such a company is not unreachable, and may have no copy left.
+        @if peer.unrecognised.is_some() {
+            (say_about("unrecognised-taken", name))
+        } @else {
+            (describe_delivery(peer, untold)) " " (describe_access(untold)) " " (say_about("page-untold-do", name))
         }
-    })
+    };
+    let mut notice = Notice::new(Icon::Clock, text).title(msg!(
+        title_id,
+        peer = name,
+        things = list_revoked_details(untold)
+    ));
+
+    let can_only_wait =
+        progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
+    if !can_only_wait {
+        notice = notice.link(moved_path(name), "page-untold-new-code");
+    }
+    Some(notice)
 }
 
 /// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let all = reader.list_first_page(ListUntold::new()).await?;
     let now = time_text::now();
-    let is_news = |one: &UntoldPeerJson| {
+    let is_recent = |one: &UntoldPeerJson| {
         one.untold
             .readable_until
             .is_none_or(|until| now < until.0.after(SHOWN_AFTER))
     };
+
     let mut items = Vec::new();
-    for UntoldPeerJson { peer, untold } in all.into_iter().filter(is_news).take(LINES_PER_PAGE) {
-        let view = reader.call(ShowPeer::new(&peer)).await?;
-        let rank = if access(&untold) == CopyAccess::Over {
-            Rank::Ends
-        } else {
-            Rank::Overdue
-        };
-        let path = company_path(&peer);
-        let item = NewsItem::new(rank, title(&peer, &untold), &path, line(&view, &untold))
-            .action(path + "#untold", "page-untold-what")
-            .cause(format!("{} {:?}", untold.since, untold.selectors))
-            .done_label("page-today-ignore")
-            .notification(
-                msg!("page-untold-notice", peer = &peer),
-                "page-untold-notice-then",
-            );
-        items.push(item);
+    for UntoldPeerJson { peer, untold } in all.into_iter().filter(is_recent).take(LINES_PER_PAGE) {
+        items.push(untold_item(
+            &reader.call(ShowPeer::new(&peer)).await?,
+            &untold,
+        ));
     }
     Ok(items)
+}
+
+fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
+    let name = &peer.peer;
+    let rank = if copy_access(untold) == CopyAccess::Over {
+        Rank::Ends
+    } else {
+        Rank::Overdue
+    };
+    let line = html! {
+        @if peer.unrecognised.is_some() {
+            (say_about("unrecognised-taken", name))
+        } @else if Progress::from_undelivered(untold).with_peer_state(peer).is_unreached() {
+            (say("told-keep-open")) " " (describe_access(untold))
+        } @else {
+            (describe_delivery(peer, untold)) " " (describe_access(untold))
+        }
+    };
+
+    let path = company_path(name);
+    NewsItem::new(rank, bdi(name), &path, line)
+        .icon(Icon::TakeBack)
+        .tag(Tone::Ask, "label-taking-back")
+        .action(path, "label-review")
+        .cause(format!("{} {:?}", untold.since, untold.selectors))
+        .notification(
+            msg!("page-untold-notice", peer = name),
+            "page-untold-notice-then",
+        )
+}
+
+fn copy_access(untold: &UntoldJson) -> CopyAccess {
+    CopyAccess::at(time_text::now(), untold.readable_until)
+}
+
+/// Lists what was taken back, highlighted while the peer can still read it.
+fn list_revoked_details(untold: &UntoldJson) -> Markup {
+    if untold.everything {
+        say("revoke-anything")
+    } else if copy_access(untold) == CopyAccess::Over {
+        list_own_details(&untold.selectors)
+    } else {
+        list_held_details(&untold.selectors)
+    }
+}
+
+/// Says how far the revocation has come.
+fn describe_delivery(peer: &PeerJson, untold: &UntoldJson) -> Markup {
+    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
+    if progress.is_unreached() {
+        let since = locale().since(untold.since.0);
+        say(msg!("page-untold-away", peer = &peer.peer, since))
+    } else {
+        say(progress.revocation_message(&peer.peer, &peer.markets))
+    }
+}
+
+/// Says how long the peer can read its copy.
+fn describe_access(untold: &UntoldJson) -> Markup {
+    let until = locale().until(timestamp_of(&untold.readable_until));
+    let reading = copy_access(untold).as_str().to_owned();
+    say(msg!("page-untold-line", until, reading))
 }

@@ -10,13 +10,16 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{PageContext, PageError, parts::*, timestamp_of},
+    framework::{PageContext, PageError, bdi, parts::*, timestamp_of},
     market_backup,
 };
 
-/// Says who can change the app, and that it needs markets.
+/// Says who can change the app.
 pub fn trust(context: &PageContext) -> Markup {
-    untitled_note(msg!("phone-trust", host = context.phone().browser().host))
+    let host = Row::new(bdi(&context.phone().browser().host))
+        .badge(icon_badge(Tone::Plain, Icon::Phone))
+        .line("phone-trust");
+    card(rows([host]))
 }
 
 /// Warns if the app comes from the domain of one of these URLs, addresses or names.
@@ -24,7 +27,7 @@ pub fn shared_domain(context: &PageContext, others: &[String]) -> Markup {
     let host = context.phone().browser().host;
     html! {
         @if others.iter().any(|other| is_same_domain(&host, other)) {
-            div.note.bad { (paragraph(msg!("phone-shared-domain", host))) }
+            (Notice::warning(msg!("phone-shared-domain", host)))
         }
     }
 }
@@ -49,6 +52,7 @@ fn is_same_domain(host: &str, other: &str) -> bool {
     other.is_some_and(|other| domain(&other) == domain(host))
 }
 
+/// Warns of a shared domain, and says if the means to take back could be lost.
 pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     let domain = peer.domain.iter().map(|domain| &domain.name);
     let hosts = Vec::from_iter(
@@ -60,9 +64,7 @@ pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Ma
     );
     let is_safe = context.phone().browser().is_lasting
         || context.call(ShowMarketBackup::new()).await?.is_healthy();
-    Ok(
-        html! { (shared_domain(context, &hosts)) @if !is_safe { (untitled_note("phone-not-lasting")) } },
-    )
+    Ok(html! { (shared_domain(context, &hosts)) @if !is_safe { (footnote("phone-not-lasting")) } })
 }
 
 /// Says which loans are not sent yet and by when the app must be opened again, and offers a backup
@@ -76,7 +78,8 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
         };
         timestamp_of(&loan.lease_until).filter(is_cut_short)
     });
-    let has_none = context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
+    let has_no_market_backup =
+        context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
     let is_unsent = |loan: &&GrantJson| {
         Progress::from_grants([*loan]).is_some_and(|it| it.delivery == Delivery::Queued)
     };
@@ -95,12 +98,18 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
             .is_some_and(|company| !company.is_doubted)
     });
 
+    let has_loan_to_lose = loans
+        .iter()
+        .any(|loan| Some(loan.from.0) > context.phone().last_backup_at());
     Ok(html! {
-        @if !unsent.is_empty() { div.note #undelivered { p { (locale().say_about_peers("told-offline", &unsent)) } } }
-        @if has_none && loans.iter().any(|loan| Some(loan.from.0) > context.phone().last_backup_at()) {
-            div.note { (paragraph("phone-no-backup")) (secondary_action_row_to(market_backup::HERE, "phone-back-up")) }
+        @if !unsent.is_empty() {
+            div #undelivered { (Notice::new(Icon::Clock, locale().say_about_peers("told-offline", &unsent))) }
+        } @else if has_no_market_backup && has_loan_to_lose {
+            (Notice::new(Icon::Upload, "phone-no-backup")
+                .title("phone-no-backup-title")
+                .link(market_backup::HERE, "label-back-up"))
         }
-        @if let Some(day) = lapses.min() { p #open-by { (msg!("phone-open-by", day)) } }
+        @if let Some(day) = lapses.min() { p.hint #open-by { (msg!("phone-open-by", day)) } }
     })
 }
 

@@ -7,7 +7,7 @@ use maud::html;
 use zeroize::Zeroizing;
 
 use crate::{
-    framework::{FormData, PageContext, PageError, PageResult, Routes, Tab, parts::*, redirect},
+    framework::{FormData, PageContext, PageError, PageResult, Routes, parts::*, redirect},
     recovery::{self, three_of_24},
 };
 
@@ -36,28 +36,24 @@ async fn show(context: PageContext) -> PageResult {
     let Some(words) = unconfirmed(&context).await? else {
         return Ok(redirect(context.query.return_path()));
     };
-    context
-        .question_screen(Tab::Settings, "page-first-words")
-        .show(html! {
-            (back_link("/", "page-place-today"))
-            (heading("page-first-words", "phone-words-why"))
-            (recovery::words_list(&words))
-            (action_row_to(path("/words/check", &context), "page-first-words-done"))
-        })
+    context.sheet("page-first-words").show(html! {
+        (back_link("/", "page-place-today"))
+        (heading("page-first-words", "phone-words-why"))
+        (recovery::words_list(&words))
+        (action_row_to(path("/words/check", &context), "page-first-words-done"))
+    })
 }
 
 async fn ask(context: PageContext) -> PageResult {
     let [one, two, three] = *ASKED;
-    context
-        .question_screen(Tab::Settings, "page-words-word")
-        .show(html! {
-            (back_link(path("/words", &context), "page-first-words-again"))
-            (context.part_form(path("/words/check", &context), html! {
-                (heading(msg!("page-first-check", one, two, three), "page-first-check-why"))
-                (recovery::word_fields(&context, *ASKED))
-                (submit("page-check"))
-            }))
-        })
+    context.sheet("page-words-word").show(html! {
+        (back_link(path("/words", &context), "page-first-words-again"))
+        (context.form(path("/words/check", &context), html! {
+            (headline(msg!("page-first-check", one, two, three)))
+            (recovery::word_fields(&context, *ASKED))
+            (submit("page-check"))
+        }))
+    })
 }
 
 async fn check(context: PageContext, sent: FormData) -> PageResult {

@@ -67,24 +67,30 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
     let code = given.non_empty("text");
     let other = lang().pick(Lang::French, Lang::English);
     let markets = code.map(markets_of);
-    let name = with_hint("page-first-name", "page-first-name-where");
+    let name = Field {
+        autocomplete: "name",
+        ..Field::text("name", "phone-name", given.value("name"))
+    };
+
     let content = html! {
+        (heading("phone-welcome", "phone-welcome-line"))
         (context.said_first())
-        div.top.request { h1 { (say("phone-welcome")) } (lead_line("page-first-what")) }
-        @if context.phone().browser().is_iphone_tab { (note("phone-home-screen", "phone-home-screen-how")) }
+        @if context.phone().browser().is_iphone_tab {
+            (Notice::new(Icon::Phone, "phone-home-screen-how").title("phone-home-screen"))
+        }
         (context.form("/first", html! {
-            (Field { autocomplete: "name", ..Field::text("name", name, given.value("name")) }.render_invalid_if(context.flash.is_some()))
+            (name.render_invalid_if(context.flash.is_some()))
             (browser_warnings::trust(&context))
             @match (code, &markets) {
                 (Some(code), Some(Ok(markets))) => {
                     (pairing::named_markets(&context, code, &as_strs(markets)).await?)
                     (submit("page-markets-accept-do"))
                 },
-                (_, Some(Err(why))) => { div.note.bad { p { (why) } } (submit("page-go-on")) },
+                (_, Some(Err(why))) => { (Notice::warning(html! { (why) })) (submit("page-go-on")) },
                 _ => (submit("page-go-on")),
             }
         }))
-        p.soft { (say("page-first-before")) " " (link_to("/first/restore", "page-first-use-words")) }
+        (link_line("/first/restore", "phone-restore"))
         form method="post" action=(context.form_action("/first/language")) {
             (hidden_field("text", code.unwrap_or_default()))
             button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {

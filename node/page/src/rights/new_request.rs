@@ -1,14 +1,30 @@
 //! Screens on which the person chooses the company and the right for a new request.
 
-use allod_api::{ADDRESS_PATH, PeerJson, Url};
+use allod_api::{ADDRESS_PATH, PeerJson, RightWord, Url};
 use allod_messages::rights::correct_path;
 use axum::response::Response;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
-    framework::{Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, parts::*},
+    framework::{Choice, Field, FormData, PageContext, PageResult, TextArea, parts::*},
 };
+
+/// The rights that are offered first, each with the id of its hint.
+const USUAL_RIGHTS: [(RightWord, &str); 3] = [
+    (RightWord::Access, "letter-hint-access"),
+    (RightWord::Rectify, "letter-hint-rectify"),
+    (RightWord::Erase, "letter-hint-erase"),
+];
+
+/// The rights that are folded away.
+const RARE_RIGHTS: [(RightWord, &str); 5] = [
+    (RightWord::Object, "letter-hint-object"),
+    (RightWord::Restrict, "letter-hint-restrict"),
+    (RightWord::Port, "letter-hint-port"),
+    (RightWord::Review, "letter-hint-review"),
+    (RightWord::Undo, "letter-hint-undo"),
+];
 
 /// The screen that begins a request for this right.
 pub fn request_path(who: &str, right: &str) -> Url {
@@ -19,79 +35,107 @@ pub fn request_path(who: &str, right: &str) -> Url {
 
 pub async fn choose_company(context: &PageContext) -> PageResult {
     let companies = context.page.features().addressees(context).await?;
-    context
-        .question_screen(Tab::Companies, "page-request-new")
-        .show(html! {
-            (back_link("/requests", "page-requests"))
-            (headline("page-request-who"))
-            form.part action="/requests/new" {
-                (Field::text("who", with_hint("letter-company", "letter-company-hint"), ""))
-                (submit("page-go-on"))
-            }
-            ul.ledger {
-                @for (handle, name) in context.current_page(&companies) {
-                    li { (name_link(Url::new("/requests/new").with_param("who", handle), name)) }
-                }
-            }
-            (context.pager(companies.len()))
-        })
+    let known = context
+        .current_page(&companies)
+        .iter()
+        .map(|(handle, name)| {
+            let link = Url::new("/requests/new").with_param("who", handle);
+            Row::new(name_link(link, name)).badge(letter_badge(name))
+        });
+
+    context.sheet("page-request-new").show(html! {
+        (back_link("/requests", "label-requests"))
+        (headline("page-request-who"))
+        form.inline action="/requests/new" {
+            (Field::text("who", "letter-company", ""))
+            (main_button("page-go-on"))
+        }
+        (card(rows(known)))
+        (context.pager(companies.len()))
+    })
 }
 
-/// The request goes to `peer`. Without one, `otherwise` has the fields of another way to send it.
+/// Asks which right a request uses. It goes to `peer`. Without one, `letter_fields` asks what a
+/// letter needs.
 pub fn choose_right(
     context: &PageContext,
     chosen: &FormData,
     [addressee, who]: [&str; 2],
     peer: Option<&PeerJson>,
-    otherwise: &Markup,
+    letter_fields: &Markup,
 ) -> Response {
-    let choices = |rights: &[&str]| {
-        html! {
-            div.choices {
-                @for right in rights {
-                    (Choice::radio("right", right, right)
-                        .checked(*right == chosen.value_or("right", "access"))
-                        .label_with_title(say(format!("right-{right}")), say(format!("letter-hint-{right}"))))
-                }
-            }
-        }
-    };
     let is_move = chosen.value("right") == "rectify" && chosen.value("path") == ADDRESS_PATH;
+    let (title, way_back) = if is_move {
+        ("letter-move-tell", "/move")
+    } else {
+        ("page-request-what", "/requests")
+    };
+    let header =
+        PageHeader::new(say_about(title, who)).line(peer.map(identity).unwrap_or_default());
+    let own_words = TextArea::new("text", "letter-own-words", chosen.value("text"));
 
-    context.question_screen(Tab::Companies, "page-request-new").response(html! {
-        @if is_move { (back_link("/move", "moving-title")) } @else { (back_link("/requests", "page-requests")) }
+    let (line, send) = match peer {
+        Some(_) => (say_about("letter-direct", who), "label-send"),
+        None => (Markup::default(), "letter-show"),
+    };
+    let no = secondary_button_to(way_back, "page-not-now");
+
+    context.sheet("page-request-new").response(html! {
+        (header)
         form.stack method="post" action=(context.form_action("/requests")) data-still {
+            (no_default_button())
             (hidden_field("who", addressee))
             (hidden(chosen, &["draft", "path", "on"]))
-            @if is_move {
-                (headline(say_about("letter-move-tell", who)))
-                (hidden(chosen, &["right"]))
-            } @else {
-                fieldset.part {
-                    (title_legend(say_about("page-request-what", who)))
-                    @if chosen.value("right") != "undo" { (paragraph("page-request-law")) }
-                    (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
-                }
-                fieldset.part {
-                    (legend("letter-or-contract"))
-                    (link_line(request_path(addressee, "cancel"), "right-cancel"))
-                    (choices(&["undo"]))
-                }
-            }
-            (TextArea::new("text", with_hint("letter-own-words", "letter-own-words-hint"), chosen.value("text"))
-                .max_length(1000))
-            (otherwise)
-            @if let Some(peer) = peer {
-                p { (identity(peer)) }
-                p { (say_about("letter-direct", who)) }
-                (link_line(correct_path(&peer.peer, "contact/me"), say_about("letter-send-details", who)))
-            }
-            @let send = if peer.is_some() { "page-request-send" } else { "letter-show" };
-            @if is_move { (submit(send)) } @else { (submit_or(send, "/requests/new", "page-request-other")) }
+            @if is_move { (hidden(chosen, &["right"])) } @else { (render_rights(context, chosen, addressee, peer)) }
+            (own_words.rows(2).max_length(1000))
+            (letter_fields)
+            @if is_move { (peer.map(render_correction_link).unwrap_or_default()) }
+            (decision(line, no, main_button(send)))
         }
     })
 }
 
+/// Renders a choice for each right. Only the chosen one shows its hint.
+fn render_rights(
+    context: &PageContext,
+    chosen: &FormData,
+    addressee: &str,
+    peer: Option<&PeerJson>,
+) -> Markup {
+    let chosen_right = chosen.value_or("right", "access");
+    let is_rare = RARE_RIGHTS
+        .iter()
+        .any(|(right, _)| right.word() == chosen_right);
+    let choice = |(right, hint): (RightWord, &'static str)| {
+        Choice::radio("right", right.word(), right.word())
+            .checked(right.word() == chosen_right)
+            .label(html! { (bold(right.subject_id())) " " span.hint.if-ticked { (say(hint)) } })
+    };
+
+    html! {
+        fieldset.card aria-label=(say_text("rights-column-request")) {
+            @for right in USUAL_RIGHTS { (choice(right)) }
+            details.fold open[is_rare] {
+                summary { (say("label-something-else")) }
+                div.part {
+                    div { @for right in RARE_RIGHTS { (choice(right)) } }
+                    // A cancellation has its own questions, which only a computer asks.
+                    @if !context.is_phone() { (link_line(request_path(addressee, "cancel"), "right-cancel")) }
+                    @if let Some(peer) = peer { (render_correction_link(peer)) }
+                }
+            }
+        }
+    }
+}
+
+fn render_correction_link(peer: &PeerJson) -> Markup {
+    link_line(
+        correct_path(&peer.peer, "contact/me"),
+        "letter-send-details",
+    )
+}
+
+/// Renders a hidden field for each of these values of a form.
 pub fn hidden(chosen: &FormData, names: &[&str]) -> Markup {
     html! { @for name in names { (hidden_field(name, chosen.value(name))) } }
 }

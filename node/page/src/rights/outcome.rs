@@ -28,16 +28,23 @@ use super::new_request::request_path;
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path,
-        marked, parts::*, record_path, redirect,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Select, bdi, company_path,
+        labelled_control, marked, parts::*, record_path, redirect,
     },
 };
 
-/// The purposes offered when an answer's records are lent to another company.
-const PURPOSES: [&str; 3] = [
-    "VendorSelectionAssessment",
-    "RequestedServiceProvision",
-    "ServicePersonalisation",
+/// The purposes offered when an answer's records are lent to another company, each with the id of
+/// its name. The first is preselected.
+const PURPOSES: [(&str, &str); 3] = [
+    (
+        "VendorSelectionAssessment",
+        "purpose-VendorSelectionAssessment",
+    ),
+    (
+        "RequestedServiceProvision",
+        "purpose-RequestedServiceProvision",
+    ),
+    ("ServicePersonalisation", "purpose-ServicePersonalisation"),
 ];
 /// Values of one column that are shown before it is lent.
 const SAMPLES: usize = 8;
@@ -50,120 +57,127 @@ pub fn routes() -> Routes {
         .get_post("/requests/{id}/lend", choose_loan, lend)
 }
 
-/// A list of what was given, erased, corrected or kept.
-pub fn tallies(heading: &str, tallies: &[RightTallyJson]) -> Markup {
-    html! {
-        section.part {
-            h2 { (say(heading)) }
-            (if tallies.is_empty() { paragraph("rights-list-nothing") } else { ledger(tallies, tally_row) })
-        }
-    }
+/// A card with what was given, erased, corrected or kept.
+pub fn tally_card(title: &'static str, tallies: &[RightTallyJson]) -> Card {
+    let table = Table::new(title, "column-what")
+        .number_column("page-answer-count")
+        .lines(tallies.iter().map(tally_line));
+    Card::new(title)
+        .part(table)
+        .padded(html! { @if tallies.is_empty() { (footnote("rights-list-nothing")) } })
 }
 
-fn tally_row(
-    RightTallyJson {
-        kind,
-        fields,
-        lent,
-        records,
-        ..
-    }: &RightTallyJson,
-) -> Markup {
-    let fields = fields.iter().filter(|field| !field.ends_with(CONCLUDED));
+fn tally_line(tally: &RightTallyJson) -> TableLine {
+    let kind = &tally.kind;
+    let name = html! {
+        (bdi(&kind_label(&locale(), kind)))
+        @if tally.lent { " " (tag(Tone::Plain, "label-lent")) }
+    };
+    let line = TableLine::new(name).number(tally.records);
+    if is_annex(kind) {
+        return line;
+    }
+
+    let fields = tally
+        .fields
+        .iter()
+        .filter(|field| !field.ends_with(CONCLUDED));
     let labels = fields
         .map(|field| field_label(&locale(), kind, field))
         .join(", ");
-    html! {
-        div.row {
-            b { (bdi(&kind_label(&locale(), kind))) @if *lent { " " (say("page-answer-lent")) } }
-            span.end { (msg!("page-answer-records", count = *records)) }
-        }
-        @if !is_annex(kind) { (muted_paragraph(bdi(&labels))) }
-    }
+    line.line(bdi(&labels))
 }
 
-/// What each of a company's systems gave for an answer, and which ones have not.
-pub fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
-    html! {
-        @if !systems.is_empty() || !waiting_for.is_empty() {
-            section.part {
-                (subheading("rights-systems"))
-                ul.ledger {
-                    @for part in systems {
-                        @let system = &part.system;
-                        @let facts = |kind, count: u32| facts!(system, kind = bdi(&kind_label(&locale(), kind)), count);
-                        li {
-                            @if part.is_empty() { p { (msg!("rights-system-nothing", system)) } }
-                            @for (id, one) in part.given_and_erased() {
-                                p { (msg!(id, ..facts(&one.kind, one.records))) }
-                            }
-                            @for one in &part.kept {
-                                @let until = locale().day(&one.until);
-                                @let ground = &one.ground;
-                                p { (msg!(one.message_id(), until, ground, ..facts(&one.kind, one.records))) }
-                            }
-                        }
-                    }
-                    @for name in waiting_for {
-                        li { p.late { (msg!("rights-system-waits", system = name)) } }
-                    }
-                }
-            }
+/// A card with what each of a company's systems gave for an answer, and which ones have not.
+pub fn systems_card(systems: &[SystemPartJson], waiting_for: &[String]) -> Card {
+    let mut sentences = Vec::new();
+    for part in systems {
+        let system = &part.system;
+        let counted =
+            |kind, count: u32| facts!(system, kind = bdi(&kind_label(&locale(), kind)), count);
+
+        if part.is_empty() {
+            sentences.push(msg!("rights-system-nothing", system));
+        }
+        for (id, tally) in part.given_and_erased() {
+            sentences.push(msg!(id, ..counted(&tally.kind, tally.records)));
+        }
+        for kept in &part.kept {
+            let until = locale().day(&kept.until);
+            let ground = &kept.ground;
+            sentences.push(msg!(
+                kept.message_id(),
+                until,
+                ground,
+                ..counted(&kept.kind, kept.records)
+            ));
         }
     }
+
+    let awaited = waiting_for.iter().map(|system| {
+        Row::plain(msg!("rights-system-waits", system)).badge(icon_badge(Tone::Ask, Icon::Clock))
+    });
+    Card::new("rights-systems").part(rows(sentences.into_iter().map(Row::plain).chain(awaited)))
 }
 
-/// What the answer to a request did, and on the person's side what it brought.
-pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, PageError> {
+/// Renders what the answer to a request did, and on the person's side what it brought.
+pub async fn render_outcome(
+    context: &PageContext,
+    request: &RequestJson,
+) -> Result<Markup, PageError> {
     let outcome = &request.outcome;
-    let is_ours = request.is_ours();
-    let peer = &request.who;
-    let values = if is_ours && outcome.given.is_some() {
-        values(context, &request.request).await?
+    let values = if request.is_ours() && outcome.given.is_some() {
+        load_values(context, &request.request).await?
     } else {
         Vec::new()
     };
-    let mut lists = outcome.lists();
 
     // The values themselves say more than their count.
-    lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
+    let mut lists = outcome.lists();
+    lists.retain(|(title, _)| values.is_empty() || *title != "rights-list-given");
+
+    let peer = &request.who;
+    let unfinished = request
+        .transfer_message_id()
+        .or_else(|| request.copies_message_id());
     Ok(html! {
-        @if let Some(id) = request.transfer_message_id() { p { (msg!(id, peer)) } }
-        @if let Some(id) = request.copies_message_id() { section.note { p { (msg!(id, peer)) } } }
-        @if !values.is_empty() { (received(context, request, &values)) }
-        @for (heading, list) in lists { (tallies(heading, list)) }
-        @if let Some(at) = &outcome.kept_until { (bold_line(msg!("rights-kept-until", until = locale().day(at)))) }
-        @if outcome.keeps_without_end() { (bold_line(msg!("rights-kept-no-end", peer))) }
-        @if outcome.erased.is_some() { (paragraph("rights-connection-stays")) }
-        (systems(&outcome.systems, &[]))
+        @if let Some(id) = unfinished { (Notice::new(Icon::Clock, msg!(id, peer))) }
         @if !values.is_empty() {
-            section.part {
-                (subheading("page-answer-now"))
-                div.actions {
-                    @if !retain_lendable(values).is_empty() {
-                        (button_to(format!("/requests/{}/lend", request.request), "page-answer-lend"))
-                    }
-                    (secondary_button_to(request_path(peer, "erase"), "page-answer-erase"))
-                    (link_to("/requests", "page-answer-enough"))
-                }
-            }
+            (conclusions_card(peer, &values))
+            (received_card(context, request, &values))
+            (context.pager(displayed_records(&values).len()))
         }
-        @if let Some(at) = &outcome.proof_until {
-            p.soft {
-                @if is_ours && outcome.kept.is_some() { (msg!("page-answer-its-word", peer)) " " }
-                (msg!("rights-proof-until", until = locale().day(at)))
-            }
-        }
+        @for (title, list) in lists { (tally_card(title, list)) }
+        (systems_card(&outcome.systems, &[]))
+        (render_limits(request))
     })
 }
 
-async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, PageError> {
+/// Says for how long the company keeps something, and that the person has only its word.
+fn render_limits(request: &RequestJson) -> Markup {
+    let outcome = &request.outcome;
+    let peer = &request.who;
+    let is_its_word = request.is_ours() && outcome.proof_until.is_some() && outcome.kept.is_some();
+    html! {
+        @if let Some(at) = &outcome.kept_until { (paragraph(msg!("rights-kept-until", until = locale().day(at)))) }
+        @if outcome.keeps_without_end() { (paragraph(msg!("rights-kept-no-end", peer))) }
+        @if outcome.erased.is_some() { (footnote("rights-connection-stays")) }
+        @if is_its_word { (footnote(msg!("page-answer-its-word", peer))) }
+    }
+}
+
+/// Renders the [`fact`] of how long an answered request is kept as proof.
+pub fn render_proof_fact(request: &RequestJson) -> Markup {
+    html! { @if let Some(at) = &request.outcome.proof_until { (fact("page-answer-proof", locale().day(at))) } }
+}
+
+async fn load_values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, PageError> {
     let values = context.list_first_page(ReadRightValues::new(id)).await?;
     fields::use_company_labels(&values);
     Ok(values)
 }
 
-fn written(field: &FieldJson) -> String {
+fn value_text(field: &FieldJson) -> String {
     fields::shortened(&fields::format_field(&locale(), field))
 }
 
@@ -176,71 +190,99 @@ fn kind_of(fields: &[FieldJson]) -> &str {
     split_path(&fields[0].path).0
 }
 
-/// Renders the values that came with an answer.
-fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -> Markup {
-    let peer = &request.who;
-    let by_path = BTreeMap::from_iter(values.iter().map(|one| (one.path.as_str(), one)));
-    let concluded = values
-        .iter()
-        .filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why)))
-        .collect_vec();
-    let (annexes, mut records): (Vec<_>, Vec<_>) = values
-        .chunk_by(|one, next| record_of(one) == record_of(next))
-        .partition(|fields| is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY);
-    records.sort_by_cached_key(|fields| kind_of(fields) == LENT_COPY);
+/// Whether a record only accompanies the others, such as the history of the connection.
+fn is_only_linked(fields: &[FieldJson]) -> bool {
+    is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY
+}
 
-    html! {
-        @if !concluded.is_empty() {
-            section.part {
-                h2 { (msg!("page-answer-concluded", peer)) }
-                dl.record {
-                    @for (one, why) in concluded {
-                        @let (kind, _, field) = split_path(&one.path);
-                        div {
-                            dt { (bdi(&field_label(&locale(), kind, field))) }
-                            dd.value { (marked(bdi(&written(one)))) }
-                            dd { (say("page-answer-criteria")) " " (quoted(&fields::format_field(&locale(), why))) }
-                        }
-                    }
-                }
+fn split_into_records(values: &[FieldJson]) -> impl Iterator<Item = &[FieldJson]> {
+    values.chunk_by(|field, next| record_of(field) == record_of(next))
+}
+
+/// The records whose values are shown. Copies of what the person lent come last.
+fn displayed_records(values: &[FieldJson]) -> Vec<&[FieldJson]> {
+    split_into_records(values)
+        .filter(|fields| !is_only_linked(fields))
+        .sorted_by_cached_key(|fields| kind_of(fields) == LENT_COPY)
+        .collect()
+}
+
+/// A card with what the company concluded about the person, and by which criteria.
+fn conclusions_card(peer: &str, values: &[FieldJson]) -> Card {
+    let by_path = BTreeMap::from_iter(values.iter().map(|field| (field.path.as_str(), field)));
+    let conclusions = values.iter().filter_map(|criteria| {
+        let conclusion = by_path.get(criteria.path.strip_suffix(CONCLUDED)?)?;
+        let (kind, _, name) = split_path(&conclusion.path);
+        let criteria = quoted(&fields::format_field(&locale(), criteria));
+
+        let row = Row::labelled(
+            bdi(&field_label(&locale(), kind, name)),
+            marked(bdi(&value_text(conclusion))),
+        );
+        Some(row.line(html! { (say("page-answer-criteria")) " " (criteria) }))
+    });
+    Card::new(msg!("page-answer-concluded", peer)).part(rows(conclusions))
+}
+
+/// A card with the values that came with an answer, and what the person can do with them.
+fn received_card(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -> Card {
+    let peer = &request.who;
+    let records = displayed_records(values);
+    let shown = context.current_page(&records).iter();
+    let linked = split_into_records(values)
+        .filter(|fields| is_only_linked(fields))
+        .map(kind_of)
+        .dedup()
+        .map(|kind| {
+            Row::plain(name_link(
+                format!("/data/{kind}"),
+                &kind_label(&locale(), kind),
+            ))
+        });
+
+    let can_lend = !retain_lendable(values.to_vec()).is_empty();
+    Card::new(msg!("page-answer-has", peer))
+        .link("/data", "page-answer-yours")
+        .part(rows(shown.map(|fields| record_row(peer, fields)).chain(linked)))
+        .footer(html! {
+            div.actions {
+                @if can_lend { (secondary_button_to(path(&request.request) + "/lend", "page-answer-lend")) }
+                (secondary_button_to(request_path(peer, "erase"), "page-answer-erase"))
             }
-        }
-        section.part {
-            h2 { (msg!("page-answer-has", peer)) }
-            p { (msg!("page-answer-yours", peer)) }
-            ul.ledger {
-                @for fields in context.current_page(&records) {
-                    @let kind = kind_of(fields);
-                    @let record = record_of(&fields[0]);
-                    @let original = by_path
-                        .get(format!("{record}/copy_of").as_str())
-                        .map_or(kind, |of| split_path(of.value.as_text()).0);
-                    @let shown = fields.iter().filter(|one| {
-                        !one.path.ends_with(CONCLUDED)
-                            && !["their_id", THEIR_LABELS, "copy_of", "lent_for"].contains(&split_path(&one.path).2)
-                    });
-                    li {
-                        div.row {
-                            h3.name { (name_link(record_path(record), &kind_label(&locale(), kind))) }
-                            @if kind != LENT_COPY {
-                                a.end href=(correct_path(peer, record)) { (say("page-answer-wrong")) }
-                            }
-                        }
-                        @for one in shown.sorted_by_cached_key(|one| fields::schema_position(&one.path)) {
-                            p {
-                                (bdi(&field_label(&locale(), original, split_path(&one.path).2))) " "
-                                mark.yours { (bdi(&written(one))) }
-                            }
-                        }
-                    }
-                }
-                @for kind in annexes.into_iter().map(kind_of).dedup() {
-                    li { a href={ "/data/" (kind) } { (kind_label(&locale(), kind)) } }
-                }
-            }
-            (context.pager(records.len()))
-        }
+        })
+}
+
+fn record_row(peer: &str, fields: &[FieldJson]) -> Row {
+    const UNSHOWN: [&str; 4] = ["their_id", THEIR_LABELS, "copy_of", "lent_for"];
+    let kind = kind_of(fields);
+    let record = record_of(&fields[0]);
+    let title = kind_label(&locale(), kind);
+
+    // A copy's values have the labels of its original.
+    let original = fields
+        .iter()
+        .find(|field| split_path(&field.path).2 == "copy_of");
+    let labelled_kind = original.map_or(kind, |original| split_path(original.value.as_text()).0);
+    let shown = fields
+        .iter()
+        .filter(|field| {
+            !field.path.ends_with(CONCLUDED) && !UNSHOWN.contains(&split_path(&field.path).2)
+        })
+        .sorted_by_cached_key(|field| fields::schema_position(&field.path));
+
+    let mut row = Row::new(name_link(record_path(record), &title));
+    for field in shown {
+        let label = field_label(&locale(), labelled_kind, split_path(&field.path).2);
+        row = row.line(html! { (bdi(&label)) " " (marked(bdi(&value_text(field)))) });
     }
+    if kind == LENT_COPY {
+        return row;
+    }
+    row.action(row_link(
+        correct_path(peer, record),
+        "page-answer-wrong",
+        bdi(&title),
+    ))
 }
 
 fn column_of(field: &FieldJson) -> String {
@@ -249,34 +291,34 @@ fn column_of(field: &FieldJson) -> String {
 }
 
 /// Renders the checkbox for one thing that can be sent.
-fn tick(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
+fn render_detail(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
     let id = value.replace(' ', "+");
     Choice::checkbox("what", &id, value)
         .checked(is_ticked)
-        .lendable_item(bdi(label), marked(bdi(shown)), "page-ask-stays")
+        .detail(bdi(label), marked(bdi(shown)))
 }
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
-fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
+fn render_column(column: &str, fields: &[FieldJson]) -> Markup {
     let (kind, _, name) = split_path(column);
-    let more = (fields.len() > SAMPLES)
-        .then(|| say_text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
-    let shown = fields
+    let mut samples = fields.iter().take(SAMPLES).map(value_text).collect_vec();
+    if fields.len() > SAMPLES {
+        samples.push(say_text(msg!(
+            "page-answer-more",
+            count = fields.len() - SAMPLES
+        )));
+    }
+
+    let is_sensitive = fields
         .iter()
-        .take(SAMPLES)
-        .map(written)
-        .chain(more)
-        .join(" · ");
-    let is_delicate = fields
-        .iter()
-        .flat_map(|one| one.path.parse::<Selector>())
-        .any(|one| one.is_sensitive());
+        .flat_map(|field| field.path.parse::<Selector>())
+        .any(|selector| selector.is_sensitive());
     let label = format!(
         "{} ({})",
         field_label(&locale(), kind, name),
         kind_label(&locale(), kind)
     );
-    tick(column, &label, &shown, !is_delicate)
+    render_detail(column, &label, &samples.join(" · "), !is_sensitive)
 }
 
 async fn choose_loan(context: PageContext, id: String) -> PageResult {
@@ -289,60 +331,50 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
             && peer.peer != request.who
     });
     let columns = BTreeMap::from_iter(
-        retain_lendable(values(&context, &id).await?)
+        retain_lendable(load_values(&context, &id).await?)
             .into_iter()
             .into_group_map_by(column_of),
     );
 
-    context.question_screen(Tab::Companies, "page-answer-lend").show(html! {
-        (back_link(&here, "page-answer-back"))
+    let day_input = html! {
+        input #day type="date" name="day" required min=(locale().day_ahead(0)) value=(locale().day_ahead(LENT_DAYS));
+    };
+    let purposes = Select::new("purpose", "column-purpose").options(PURPOSES);
+    let no = secondary_button_to(&here, "page-not-now");
+
+    context.sheet("page-answer-lend").show(html! {
         (headline(say_about("page-answer-lend-title", &request.who)))
         @if others.is_empty() {
-            (link_line("/connect", "page-answer-lend-nobody"))
+            (card(empty_state(Icon::Shop, "page-answer-lend-nobody", Markup::default())))
+            (decision(Markup::default(), no, button_to("/connect", "page-connect-title")))
         } @else {
             (context.form(here.clone().literal_segment("lend"), html! {
-                (choice_group("page-answer-lend-to", html! {
+                (no_default_button())
+                fieldset.fields aria-label=(say_text("label-company")) {
                     @for peer in &others {
                         (Choice::radio("peer", &peer.id, &peer.peer)
                             .required(true)
                             .label_with_title(bdi(&peer.peer), identity(peer)))
                     }
-                }))
-                fieldset.part {
-                    (legend("page-answer-lend-what"))
-                    (paragraph("page-answer-lend-stays"))
-                    div.asked { @for (column, fields) in &columns { (tick_column(column, fields)) } }
                 }
-                (choice_group("page-answer-lend-for", html! {
-                    @for purpose in PURPOSES {
-                        (Choice::radio("purpose", purpose, purpose)
-                            .checked(purpose == PURPOSES[0])
-                            .label(bold(say(format!("purpose-{purpose}")))))
-                    }
-                }))
-                div.field {
-                    label for="day" { (say("page-ask-until")) }
-                    input #day type="date" name="day" required min=(locale().day_ahead(0))
-                        value=(locale().day_ahead(LENT_DAYS));
+                fieldset.fields.asked aria-label=(say_text("column-fields")) {
+                    @for (column, fields) in &columns { (render_column(column, fields)) }
                 }
-                section.note {
-                    (subheading("page-ask-cannot-undo"))
-                    p { (say("page-ask-once")) " " (say("page-may-remember")) }
-                }
-                (submit_or("page-ask-lend", &here, "page-not-now"))
+                div.fields { (purposes) (labelled_control("day", &say("column-until"), day_input)) }
+                (decision("page-answer-lend-line", no, main_button("page-ask-lend")))
             }))
         }
     })
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let all = retain_lendable(values(&context, &id).await?);
+    let all = retain_lendable(load_values(&context, &id).await?);
     let ticked = sent.values("what");
     let peer = sent.value("peer");
     let paths = all
         .iter()
-        .filter(|one| ticked.contains(&column_of(one).as_str()))
-        .map(|one| &one.path)
+        .filter(|field| ticked.contains(&column_of(field).as_str()))
+        .map(|field| &field.path)
         .collect_vec();
     if paths.is_empty() {
         context.flash = Some(say("page-answer-tick-one"));
@@ -381,31 +413,31 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
             .iter()
             .any(|end| field.path.ends_with(end))
     });
-    let all = groups_of_fields(&locale(), &fields);
+    let details = groups_of_fields(&locale(), &fields);
 
-    context.question_screen(Tab::Companies, "right-rectify").show(html! {
-        (back_link("/requests", "page-requests"))
+    let message_input = html! { input #text type="text" name="text" maxlength="500"; };
+    let line = html! {
+        (msg!("page-correct-keeps", peer = who))
+        @if allod_api::is_check(record) { " " (say("checked-needs-new")) }
+    };
+    let no = secondary_button_to("/requests", "page-not-now");
+
+    context.sheet("request-topic-rectify").show(html! {
+        (heading(say_about("page-correct-title", who), identity(&peer)))
         (context.form("/requests/correct", html! {
+            (no_default_button())
             (hidden_field("who", who))
             (hidden_field("record", record))
-            fieldset.part {
-                (title_legend(say_about("page-correct-title", who)))
-                (muted_paragraph(identity(&peer)))
-                p {
-                    (say_about("page-correct-how", who)) " "
-                    (link_to(record_path(record), "page-correct-first"))
-                }
-                div.asked {
-                    @for thing in &all { (tick(&thing.selectors.join(" "), &thing.label, &thing.value, false)) }
+            @if !details.is_empty() {
+                fieldset.fields.asked aria-label=(say_text("column-fields")) {
+                    @for detail in &details {
+                        (render_detail(&detail.selectors.join(" "), &detail.label, &detail.value, false))
+                    }
                 }
             }
-            div.field {
-                label for="text" { (say("page-request-text")) }
-                input #text type="text" name="text" maxlength="500";
-            }
-            @if allod_api::is_check(record) { (untitled_note("checked-needs-new")) }
-            (note("page-ask-cannot-undo", msg!("page-correct-keeps", peer = who)))
-            (submit_or("page-request-send", "/requests", "page-not-now"))
+            (footnote(link_to(record_path(record), "page-correct-first")))
+            (labelled_control("text", &say("page-request-text"), message_input))
+            (decision(line, no, main_button("label-send")))
         }))
     })
 }

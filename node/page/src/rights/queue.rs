@@ -4,19 +4,20 @@ use std::collections::BTreeSet;
 
 use allod_api::{
     AnswerRight, ListRights, OutcomeWord, PreviewRight, RequestDirection, RequestJson,
-    RequestState, RightPreviewJson, RightWord, ShowRight, is_annex,
+    RequestState, RightCorrectionJson, RightPreviewJson, RightWord, ShowRight, is_annex,
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::{
     fields::{self, kind_label},
-    rights::{last_day, path},
+    rights::{path, state_text},
 };
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use super::{
-    outcome::{outcome, systems, tallies},
+    outcome::{render_outcome, render_proof_fact, systems_card, tally_card},
+    summary::{StateLabel, deadline, deadline_text, matter, topic},
     unlinked_records,
 };
 use crate::framework::{
@@ -32,128 +33,140 @@ const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get(QUEUE, queue)
-        .get(EARLIER, earlier)
+        .get(QUEUE, show_open)
+        .get(EARLIER, show_earlier)
         .post("/requests/{id}/reply", reply)
 }
 
-fn title(requests: &[RequestJson]) -> Markup {
-    say(msg!(
-        "page-queue-title",
-        count = requests.iter().filter(|one| one.next.is_some()).count()
-    ))
-}
-
-/// Returns news items for the most urgent incoming request, and for the answers received in the
-/// last days.
+/// Returns news items for the requests that wait, and for the answers received in the last days.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let listed = reader
         .list_all(ListRights::new().waiting(locale().for_company))
         .await?;
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(RequestJson::is_ours);
-    let urgent = theirs
-        .iter()
-        .filter(|one| one.next.is_some())
-        .min_by_key(|one| one.due)
-        .map(|one| {
-            let rank = if one.state == RequestState::Overdue {
-                Rank::Overdue
-            } else {
-                Rank::Due
-            };
-            NewsItem::new(rank, title(&theirs), QUEUE, standing(one))
-                .deadline(locale().local_date(one.due.0))
-                .without_done_button()
-        });
 
-    let is_new = |one: &&RequestJson| {
-        let at = one.answer.as_ref().and_then(|answer| answer.at.known());
-        // Only an answer over Allod has a date for its proof. One by post was filed by the person.
-        one.outcome.proof_until.is_some()
-            && one.state != RequestState::Withdrawn
-            && at.is_some_and(|at| time_text::now().since(at) < NEAR_DEADLINE)
-    };
-    let answers = ours.iter().filter(is_new).map(|one| {
-        let title = msg!(format!("page-request-is-{}", one.state), peer = &one.who);
-        let right = one.right.message("right");
-        NewsItem::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
-            .cause(&one.state)
-            .notification(title, say_text(right))
-    });
-    Ok(urgent.into_iter().chain(answers).collect())
+    let answers = ours.iter().filter(|request| is_newly_answered(request));
+    Ok(waiting_news(&theirs)
+        .into_iter()
+        .chain(answers.map(answer_news))
+        .collect())
 }
 
-/// The state of a customer's request in one line.
-pub fn standing(request: &RequestJson) -> Markup {
-    let state = if request.state == RequestState::Extended {
-        "waiting"
+/// One item for all requests that wait, with the deadline of the most urgent.
+fn waiting_news(requests: &[RequestJson]) -> Option<NewsItem> {
+    let open = Vec::from_iter(requests.iter().filter(|request| request.next.is_some()));
+    let urgent = open.iter().min_by_key(|request| request.due)?;
+    let line = msg!("page-queue-title", count = open.len());
+
+    let item = if urgent.state == RequestState::Overdue {
+        let label = StateLabel::of(urgent);
+        NewsItem::new(Rank::Overdue, "label-requests", QUEUE, line).tag(label.tone, label.text)
     } else {
-        request.state.as_str()
+        let due = msg!("request-due", day = deadline_text(urgent));
+        NewsItem::new(Rank::Due, "label-requests", QUEUE, line).tag(Tone::Plain, due)
     };
-    say(msg!(
-        format!("page-queue-is-{state}"),
-        peer = &request.who,
-        day = last_day(&locale(), request)
-    ))
+    Some(
+        item.icon(Icon::Clock)
+            .cause(open.len())
+            .deadline(deadline(urgent))
+            .without_done_button(),
+    )
+}
+
+fn is_newly_answered(request: &RequestJson) -> bool {
+    let answered_at = request.answer.as_ref().and_then(|answer| answer.at.known());
+    // Only an answer over Allod has a date for its proof. One by post was filed by the person.
+    request.outcome.proof_until.is_some()
+        && request.state != RequestState::Withdrawn
+        && answered_at.is_some_and(|at| time_text::now().since(at) < NEAR_DEADLINE)
+}
+
+fn answer_news(request: &RequestJson) -> NewsItem {
+    let label = StateLabel::of(request);
+    NewsItem::new(
+        Rank::Waits,
+        bdi(&request.who),
+        path(&request.request),
+        topic(request),
+    )
+    .sent_by(&request.who)
+    .icon(Icon::Mail)
+    .tag(label.tone, label.text)
+    .matter(matter(request))
+    .cause(&request.state)
+    .notification(state_text(&locale(), request), request.right.subject_id())
 }
 
 /// Lists the requests that wait for the company's answer, the most urgent first.
-pub async fn queue(context: PageContext) -> PageResult {
-    let requests = context
-        .list_at_least(LISTED_MAX, ListRights::new().waiting(true))
-        .await?;
-    context.screen(Tab::Requests, "page-queue").show(html! {
-        (heading(context.count_title(requests.len(), title(&requests)), "page-queue-lead"))
-        @if !context.is_owner() { (untitled_note("page-queue-owners")) }
-        (listed(&context, &requests))
-        (link_line(EARLIER, "page-queue-earlier"))
+pub async fn show_open(context: PageContext) -> PageResult {
+    let listing = ListRights::new().waiting(true);
+    let requests = context.list_at_least(LISTED_MAX, listing).await?;
+    show_list(&context, QUEUE, &requests)
+}
+
+async fn show_earlier(context: PageContext) -> PageResult {
+    let listing = ListRights::new().direction(RequestDirection::In);
+    let mut requests = context.list_at_least(LISTED_MAX, listing).await?;
+    requests.retain(|request| request.next.is_none());
+    requests.reverse();
+    show_list(&context, EARLIER, &requests)
+}
+
+fn show_list(context: &PageContext, tab_path: &str, requests: &[RequestJson]) -> PageResult {
+    let is_queue = tab_path == QUEUE;
+    let (date_head, empty_text) = if is_queue {
+        ("rights-column-due", "page-queue-none")
+    } else {
+        ("page-queue-closed-on", "page-queue-no-earlier")
+    };
+
+    let lines = context.current_page(requests).iter();
+    let table = Table::new("label-requests", "page-queue-customer")
+        .column("rights-column-request")
+        .column(date_head)
+        .state_column("page-status")
+        .lines(lines.map(|request| table_line(context, request)));
+    let links = [(QUEUE, "page-queue-open"), (EARLIER, "page-queue-earlier")];
+    let mut list = Card::untitled()
+        .part(tabs("label-requests", tab_path, links))
+        .part(table);
+    if requests.is_empty() {
+        let text = context.count_title(0, empty_text);
+        list = list.part(empty_state(Icon::Clock, text, Markup::default()));
+    }
+
+    let mut header = PageHeader::new("label-requests");
+    if is_queue && !context.is_owner() {
+        header = header.line("page-queue-owners");
+    }
+    context.screen(Tab::Requests, "label-requests").show(html! {
+        (header)
+        (list)
+        (context.pager(requests.len()))
     })
 }
 
-async fn earlier(context: PageContext) -> PageResult {
-    let mut requests = context
-        .list_at_least(
-            LISTED_MAX,
-            ListRights::new().direction(RequestDirection::In),
-        )
-        .await?;
-    requests.retain(|request| request.next.is_none());
-    requests.reverse();
-    let title = if requests.is_empty() {
-        "page-queue-no-earlier"
-    } else {
-        "page-queue-earlier"
+fn table_line(context: &PageContext, request: &RequestJson) -> TableLine {
+    let screen = address_on_shard(request.shard, &path(&request.request));
+    let day = match &request.answer {
+        Some(answer) => locale().day(&answer.at),
+        None => deadline_text(request),
     };
 
-    context
-        .screen(Tab::Requests, "page-queue-earlier")
-        .show(html! {
-            (back_link(QUEUE, "page-queue"))
-            (headline(context.count_title(requests.len(), title)))
-            (listed(&context, &requests))
-        })
-}
-
-fn listed(context: &PageContext, requests: &[RequestJson]) -> Markup {
-    html! {
-        ul.ledger {
-            @for request in context.current_page(requests) {
-                @let screen = address_on_shard(request.shard, &path(&request.request));
-                li {
-                    div.row {
-                        h2.name { (link_to(screen, say(request.right.message("right")))) }
-                        @if let Some(answer) = &request.answer { p.end.soft { (locale().day(&answer.at)) } }
-                    }
-                    p.late[request.state == RequestState::Overdue] { (standing(request)) }
-                }
-            }
-        }
-        (context.pager(requests.len()))
+    let line = TableLine::new(name_link(&screen, &request.who))
+        .badge(letter_badge(&request.who))
+        .cell(say(topic(request)))
+        .cell(day)
+        .cell(StateLabel::of(request));
+    if request.next.is_some() && context.is_owner() {
+        line.action(row_link(&screen, "label-reply", bdi(&request.who)))
+    } else {
+        line
     }
 }
 
 /// What the answer would do, with the unlinked records that the form searched for or ticked.
-async fn preview(
+async fn load_preview(
     context: &PageContext,
     id: &str,
     typed: Option<&FormData>,
@@ -171,155 +184,215 @@ async fn preview(
 }
 
 /// Shows one incoming request. `typed` is a rejected answer, which refills the form.
-pub async fn one(
+pub async fn show_request(
     context: &PageContext,
     request: &RequestJson,
     typed: Option<&FormData>,
 ) -> PageResult {
     let is_open = request.next.is_some();
-    let preview = preview(context, &request.request, typed).await?;
-    let value = |value: &Value| {
-        bdi(&fields::shortened(&fields::format_untyped(
-            &locale(),
-            value,
-        )))
+    let preview = load_preview(context, &request.request, typed).await?;
+    let outcome = render_outcome(context, request).await?;
+
+    let about = facts_card(request, &preview).render();
+    let effects = html! { (outcome) (render_effects(request, &preview)) };
+    let content = if is_open {
+        let form = render_form(
+            context,
+            request,
+            &preview,
+            typed.unwrap_or(&FormData::default()),
+        );
+        even_sides(html! { (about) (effects) }, form)
+    } else {
+        even_sides(about, effects)
     };
-    context.screen(Tab::Requests, say_text(request.right.message("right"))).show(html! {
-        (back_link(QUEUE, "page-queue"))
-        div.top {
-            h1 { (standing(request)) }
-            p.lead { q { (say(request.right.message("right"))) } }
-            @if !request.paths.is_empty() && preview.corrections.is_empty() {
-                p { (msg!("rights-only", paths = request.paths.join(", "))) }
-            }
-            @if !request.text.is_empty() { p { (quoted(&request.text)) } }
-            p {
-                @if let Some(number) = &preview.customer { (msg!("page-queue-number", number)) " " }
-                @if preview.unidentified { (bold("page-queue-unidentified")) " " }
-                @if let Some(id) = &request.person {
-                    (link_to(customer_path(id), "page-queue-customer"))
-                }
-            }
-        }
-        @if is_open && request.in_doubt { section.note { p { (say_about("rights-in-doubt", &request.who)) } } }
-        @for said in request.extension.iter().chain(&request.answer) {
-            @for (label, words) in [
-                ("rights-column-ground", &said.ground),
-                ("rights-column-text", &said.text),
-                ("rights-column-passed", &said.passed_to.join(", ")),
-            ] {
-                @if !words.is_empty() { p { (bold(label)) br; (bdi(words)) } }
-            }
-        }
-        (outcome(context, request).await?)
-        @if !preview.corrections.is_empty() {
-            table {
-                caption { (say("rights-would-rectify")) }
-                thead {
-                    tr {
-                        (column_head("column-what"))
-                        (column_head("rights-column-old"))
-                        (column_head("rights-column-new"))
-                    }
-                }
-                tbody {
-                    @for one in &preview.corrections {
-                        tr {
-                            th scope="row" { (bdi(&fields::selector_label(&locale(), &one.path))) }
-                            td { (one.old.as_ref().map_or_else(|| say("rights-not-found"), value)) }
-                            td { (value(&one.new)) }
-                        }
-                    }
-                }
-            }
-        } @else if let Some(touches) = &preview.touches {
-            (tallies(&request.right.message("rights-would"), touches))
-            @if request.right == RightWord::Erase && touches.iter().any(|one| one.kind == "invoice") {
-                (bold_line("rights-mind-invoices"))
-            }
-        }
-        @if request.corrects_check() { (untitled_note("checked-needs-new")) }
-        @for one in &preview.recipients {
-            @let name = &one.name;
-            @let site = &one.site;
-            @let things = list_peer_details(&one.passed);
-            (bold_line(msg!("recipients-to-tell", name, site, things, day = one.passed_at)))
-        }
-        (systems(&preview.systems, &preview.waiting_for))
-        @if preview.is_partial() { (bold_line("rights-system-makes-partial")) }
-        @if is_open {
-            (context.one_shard_note("page-shards-request"))
-            (form(context, request, &preview, typed.unwrap_or(&FormData::default())))
-        }
+
+    context.screen(Tab::Requests, topic(request)).show(html! {
+        (back_link(QUEUE, "label-requests"))
+        (heading(topic(request), html! { (bdi(&request.who)) " " (StateLabel::of(request)) }))
+        @if is_open && request.in_doubt { (Notice::warning(say_about("rights-in-doubt", &request.who))) }
+        (content)
     })
 }
 
-fn form(
+fn facts_card(request: &RequestJson, preview: &RightPreviewJson) -> Card {
+    let customer = html! {
+        @if let Some(id) = &request.person { (name_link(customer_path(id), &request.who)) }
+        @else { (bdi(&request.who)) }
+        @if preview.unidentified { " " span.hint { (say("page-queue-unidentified")) } }
+    };
+    let list = facts(html! {
+        (fact("page-queue-customer", customer))
+        @if let Some(number) = &preview.customer { (fact("page-queue-number", bdi(number))) }
+        (fact("rights-column-request", html! { q { (say(request.right.subject_id())) } }))
+        @if !request.paths.is_empty() && preview.corrections.is_empty() {
+            (fact("rights-column-paths", bdi(&request.paths.join(", "))))
+        }
+        @if !request.text.is_empty() { (fact("rights-column-text", quoted(&request.text))) }
+        (fact("rights-column-asked", locale().day(&request.asked)))
+        @if request.next.is_some() { (fact("rights-column-due", deadline_text(request))) }
+        @for said in request.extension.iter().chain(&request.answer) {
+            @for (label, words) in [
+                ("rights-column-ground", &said.ground),
+                ("page-queue-answer", &said.text),
+                ("rights-column-passed", &said.passed_to.join(", ")),
+            ] {
+                @if !words.is_empty() { (fact(label, bdi(words))) }
+            }
+        }
+        (render_proof_fact(request))
+    });
+
+    Card::untitled()
+        .part(list)
+        .padded(html! { @if request.corrects_check() { (footnote("checked-needs-new")) } })
+}
+
+/// Renders what a full reply would do, and who else must hear of the request.
+fn render_effects(request: &RequestJson, preview: &RightPreviewJson) -> Markup {
+    let title = match request.right {
+        RightWord::Erase => "rights-would-erase",
+        RightWord::Rectify => "rights-would-rectify",
+        _ => "rights-would-access",
+    };
+    let recipients = preview.recipients.iter().map(|recipient| {
+        Row::plain(msg!(
+            "recipients-to-tell",
+            name = &recipient.name,
+            site = &recipient.site,
+            things = list_peer_details(&recipient.passed),
+            day = recipient.passed_at
+        ))
+    });
+    let partial_note =
+        html! { @if preview.is_partial() { (footnote("rights-system-makes-partial")) } };
+
+    html! {
+        @if !preview.corrections.is_empty() {
+            (Card::new(title).part(corrections_table(&preview.corrections)))
+        } @else if let Some(touches) = &preview.touches {
+            @let deletes_invoices = request.right == RightWord::Erase
+                && touches.iter().any(|tally| tally.kind == "invoice");
+            (tally_card(title, touches).padded(html! { @if deletes_invoices { (paragraph("rights-mind-invoices")) } }))
+        }
+        (card(rows(recipients)))
+        (systems_card(&preview.systems, &preview.waiting_for).padded(partial_note))
+    }
+}
+
+fn corrections_table(corrections: &[RightCorrectionJson]) -> Table {
+    let render_value = |value: &Value| {
+        let text = fields::format_untyped(&locale(), value);
+        bdi(&fields::shortened(&text))
+    };
+    let lines = corrections.iter().map(|correction| {
+        let old = correction.old.as_ref();
+        TableLine::new(bdi(&fields::selector_label(&locale(), &correction.path)))
+            .cell(old.map_or_else(|| say("rights-not-found"), render_value))
+            .cell(render_value(&correction.new))
+    });
+
+    Table::new("rights-would-rectify", "column-what")
+        .column("rights-column-old")
+        .column("rights-column-new")
+        .lines(lines)
+}
+
+fn render_form(
     context: &PageContext,
     request: &RequestJson,
     preview: &RightPreviewJson,
     sent: &FormData,
 ) -> Markup {
-    let field = |name, kind| Field {
-        input_type: kind,
-        ..Field::text(name, say(format!("page-queue-{name}")), sent.value(name))
-    };
-    let choice = |kind: &str, name: &str, value: &str, label: Markup| {
-        let id = format!("{name}-{value}");
-        let is_checked = sent.values(name).contains(&value);
-        Choice::new(kind, name, &id, value)
-            .required(kind == "radio")
-            .checked(is_checked)
-            .label(label)
-    };
-
-    let can_extend = request.state == RequestState::Waiting
-        && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
-    let mut outcomes = vec!["done", "partly", "refuse"];
-    if can_extend {
-        outcomes.push("extend");
+    let mut outcomes = vec![
+        ("done", "page-queue-done"),
+        ("partly", "page-queue-partly"),
+        ("refuse", "label-no"),
+    ];
+    if request.state == RequestState::Waiting && !request.right.is_about_contract() {
+        outcomes.push(("extend", "page-queue-extend"));
     }
+    let scope = if preview.touches.is_some() {
+        "page-queue-elsewhere"
+    } else {
+        "page-queue-only-words"
+    };
 
-    let kinds = preview
+    let answer = Card::new("page-queue-answer")
+        .padded(html! {
+            fieldset aria-label=(say_text("page-queue-answer")) {
+                @for (word, label) in outcomes {
+                    (Choice::radio("outcome", &format!("outcome-{word}"), word)
+                        .required(true)
+                        .checked(sent.value("outcome") == word)
+                        .label(label))
+                }
+            }
+            (Field::text("ground", "page-queue-ground", sent.value("ground")))
+            (footnote(scope))
+        })
+        .part(render_exceptions(request.right, preview, sent))
+        .part(render_further_fields(preview, sent));
+
+    let no = secondary_button_to(QUEUE, "page-not-now");
+    let content = html! {
+        (no_default_button())
+        @if let Some(guesses) = &preview.unlinked { (unlinked_records::card_of_guesses(request.right, guesses, sent)) }
+        (answer)
+        (context.one_shard_note("page-shards-request"))
+        (decision("page-queue-final", no, main_button("page-queue-send")))
+    };
+    context.form(path(&request.request) + "/reply", content)
+}
+
+/// Renders the folded choice of the kinds that a partial reply leaves out.
+fn render_exceptions(right: RightWord, preview: &RightPreviewJson, sent: &FormData) -> Markup {
+    let touched = preview
         .touches
         .iter()
         .flatten()
         .map(|tally| tally.kind.as_str());
-    let kinds: BTreeSet<&str> = kinds.filter(|kind| !is_annex(kind)).collect();
-    context.form(
-        format!("/requests/{}/reply", request.request),
-        html! {
-            @if let Some(guesses) = &preview.unlinked {
-                (unlinked_records::fieldset(request.right, guesses, sent))
-            }
-            fieldset.part {
-                (legend("page-queue-answer"))
-                (paragraph(if preview.touches.is_some() { "page-queue-elsewhere" } else { "page-queue-only-words" }))
-                div.choices {
-                    @for word in outcomes {
-                        (choice("radio", "outcome", word, bold(say(format!("page-queue-{word}")))))
+    let kinds: BTreeSet<&str> = touched.filter(|kind| !is_annex(kind)).collect();
+    let kept = sent.values("keep");
+
+    html! {
+        @if !kinds.is_empty() {
+            details.fold open[!kept.is_empty() || sent.value("outcome") == "partly"] {
+                summary { (say("page-queue-keep")) }
+                div.part {
+                    div {
+                        @for kind in kinds {
+                            (Choice::checkbox("keep", &format!("keep-{kind}"), kind)
+                                .checked(kept.contains(&kind))
+                                .label(bdi(&kind_label(&locale(), kind))))
+                        }
                     }
+                    @if right == RightWord::Erase { (Field::date("until", "page-queue-until", sent.value("until"))) }
                 }
             }
-            @if !kinds.is_empty() {
-                fieldset.part {
-                    (legend("page-queue-keep"))
-                    div.choices {
-                        @for kind in kinds { (choice("checkbox", "keep", kind, bdi(&kind_label(&locale(), kind)))) }
-                    }
-                    @if request.right == RightWord::Erase { (field("until", "date")) }
-                }
-            }
+        }
+    }
+}
+
+/// Renders the folded fields that most replies do not need.
+fn render_further_fields(preview: &RightPreviewJson, sent: &FormData) -> Markup {
+    let is_filled = ["text", "told", "by_hand"]
+        .iter()
+        .any(|name| sent.has(name));
+    html! {
+        details.fold open[is_filled || !preview.recipients.is_empty()] {
+            summary { (say("page-queue-further")) }
             div.part {
-                (field("ground", "text")) (field("told", "text")) (field("text", "text"))
+                (Field::text("text", "page-request-text", sent.value("text")))
+                (Field::text("told", "page-queue-told", sent.value("told")))
                 @if preview.touches.is_some() {
-                    (choice("checkbox", "by_hand", "yes", say("page-queue-by-hand")))
+                    (Choice::checkbox("by_hand", "by_hand-yes", "yes")
+                        .checked(sent.has("by_hand"))
+                        .label("page-queue-by-hand"))
                 }
             }
-            (note("page-ask-cannot-undo", "page-queue-final"))
-            (submit_or("page-queue-send", QUEUE, "page-not-now"))
-        },
-    )
+        }
+    }
 }
 
 async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -335,7 +408,7 @@ async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResu
         }
     }
     let request = context.call(ShowRight::new(&id)).await?;
-    one(&context, &request, Some(&sent)).await
+    show_request(&context, &request, Some(&sent)).await
 }
 
 /// Sends the answer. Returns how many probable records it left out, or why it was not sent.
@@ -351,7 +424,7 @@ async fn sign(
     let is_yes = matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly);
     let by_hand = sent.value("by_hand") == "yes";
     if is_yes {
-        let guesses = preview(context, id, Some(sent))
+        let guesses = load_preview(context, id, Some(sent))
             .await?
             .unlinked
             .unwrap_or_default();
@@ -359,7 +432,7 @@ async fn sign(
         if guesses
             .probable
             .iter()
-            .any(|one| !seen.contains(&one.record.as_str()))
+            .any(|guess| !seen.contains(&guess.record.as_str()))
         {
             return Ok(Err(say("page-probable-new")));
         }

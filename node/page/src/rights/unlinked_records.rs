@@ -4,62 +4,74 @@ use allod_api::{GuessesJson, RightWord, UnlinkedJson};
 use allod_messages::record_text::{distinguishing_values, record_title};
 use maud::{Markup, html};
 
-use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
+use crate::framework::{Choice, FormData, bdi, labelled_control, parts::*, record_path};
 
-/// Nothing is ticked, unless the company ticked it in the form that it `sent`.
-pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Markup {
+/// Renders the card of records that may be about the customer. Nothing is ticked, unless the
+/// company ticked it in the form that it `sent`.
+pub fn card_of_guesses(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Card {
+    let probable = &guesses.probable;
     let ticked = sent.values("include");
-    let words = sent.value("q");
-    let GuessesJson {
-        probable,
-        more,
-        found,
-    } = guesses;
-    let list = |name: &str, records: &[UnlinkedJson]| {
-        html! {
-            ul.ledger id=(name) {
-                @for (place, one) in records.iter().enumerate() {
-                    li { (record(&format!("{name}{place}"), one, ticked.contains(&one.record.as_str()))) }
-                }
-            }
-        }
+    let effect = if right == RightWord::Erase {
+        "page-probable-goes"
+    } else {
+        "page-probable-given"
     };
+    let rests_on_own_word = probable
+        .iter()
+        .flat_map(|guess| &guess.evidence)
+        .any(|evidence| evidence.own_word);
 
+    let lines = html! {
+        @for guess in probable { (hidden_field("seen", &guess.record)) }
+        @if !probable.is_empty() || !guesses.found.is_empty() { (footnote(effect)) }
+        @if rests_on_own_word { p.small.late { (say("page-probable-own-word")) } }
+        @if guesses.more > 0 { (footnote(msg!("rights-probable-more", count = guesses.more))) }
+    };
+    Card::new("page-probable-title")
+        .padded(lines)
+        .part(render_choices("probable", probable, &ticked))
+        .padded(render_search(sent.value("q"), &guesses.found))
+        .part(render_choices("found", &guesses.found, &ticked))
+}
+
+fn render_search(words: &str, found: &[UnlinkedJson]) -> Markup {
+    let input =
+        html! { input #q type="search" name="q" value=(words) autofocus[!words.is_empty()]; };
     html! {
-        fieldset.part {
-            legend { (msg!("page-probable-title", count = probable.len() as u64 + more)) }
-            @if !probable.is_empty() { (paragraph("page-probable-guess")) }
-            (paragraph(if right == RightWord::Erase { "page-probable-goes" } else { "page-probable-given" }))
-            @if probable.iter().flat_map(|one| &one.evidence).any(|one| one.own_word) {
-                (untitled_note("rights-own-word-warning"))
-            }
-            @for one in probable { (hidden_field("seen", &one.record)) }
-            (list("probable", probable))
-            @if *more > 0 { p { (msg!("rights-probable-more", count = *more)) } }
-            div.field {
-                label for="q" { (with_hint("page-probable-search", "page-probable-search-why")) }
-                div.search {
-                    input #q type="search" name="q" value=(words) autofocus[!words.is_empty()];
-                    button.second name="search" value="yes" formnovalidate { (say("page-search")) }
+        div.inline {
+            (labelled_control("q", &say("page-probable-search"), input))
+            button.second name="search" value="yes" formnovalidate { (say("page-search")) }
+        }
+        @if !words.is_empty() && found.is_empty() { p role="status" { (say("page-probable-no-other")) } }
+    }
+}
+
+fn render_choices(list_id: &str, records: &[UnlinkedJson], ticked: &[&str]) -> Markup {
+    html! {
+        @if !records.is_empty() {
+            ul.rows id=(list_id) {
+                @for (index, record) in records.iter().enumerate() {
+                    (choice_row(&format!("{list_id}{index}"), record, ticked.contains(&record.record.as_str())))
                 }
             }
-            @if !words.is_empty() && found.is_empty() { p role="status" { (say("page-probable-no-other")) } }
-            (list("found", found))
         }
     }
 }
 
-fn record(id: &str, one: &UnlinkedJson, is_ticked: bool) -> Markup {
-    let title = record_title(&locale(), &one.record, &one.fields);
+fn choice_row(id: &str, guess: &UnlinkedJson, is_ticked: bool) -> Row {
+    let title = record_title(&locale(), &guess.record, &guess.fields);
     let label = html! {
-        b { (bdi(&title)) } " " span.hint.yours { (bdi(&distinguishing_values(&locale(), &one.fields))) }
-        @for evidence in &one.evidence {
-            @let [same, by] = evidence.message_ids();
-            " " span.hint { (say(same)) " " span.late[evidence.own_word] { (say(by)) } }
+        b { (bdi(&title)) } " " span.hint { (bdi(&distinguishing_values(&locale(), &guess.fields))) }
+        @for evidence in &guess.evidence {
+            @let [same, source] = evidence.message_ids();
+            " " span.hint { (say(same)) " " span.late[evidence.own_word] { (say(source)) } }
         }
     };
-    html! {
-        (Choice::checkbox("include", id, &one.record).checked(is_ticked).label(label))
-        a.small href=(record_path(&one.record)) { (with_screen_reader_text("page-probable-see", bdi(&title))) }
-    }
+
+    let choice = Choice::checkbox("include", id, &guess.record).checked(is_ticked);
+    Row::plain(choice.label(label)).action(row_link(
+        record_path(&guess.record),
+        "page-open",
+        bdi(&title),
+    ))
 }

@@ -1,13 +1,13 @@
-//! The "My data" screens: the list of kinds, and each record with its holders and sources.
+//! The "My data" screens: the list of kinds, the records of one kind, and each record with who has
+//! its values.
 
 use allod_api::{
-    FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url,
-    YEARLY_KWH,
+    CompanyJson, DOCUMENT_KIND, FieldJson, KindJson, ListKinds, ListOfKind, ReadFields,
+    ReadHistory, SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
 };
 use allod_messages::{
     fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
     insights::figures::day_title,
-    letter_format::long_date,
     record_text::text_in,
 };
 use allod_protocol::{model::value::Type, record::labels::THEIR_LABELS};
@@ -17,59 +17,32 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Field, FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult,
-        ReplaceableScreen, Routes, Section, Select, Tab, bdi, call_with_index, company_page_link,
-        load_own_details, marked, parts::*, record_path, record_summary, redirect, revoke_path,
-        selector_covers, tally_marks, timestamp_of,
+        Field, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, ReplaceableScreen,
+        Routes, Section, Tab, bdi, call_with_index, labelled_control, load_own_details, marked,
+        parts::*, record_path, record_summary, redirect, revoke_path, selector_covers,
     },
     screens::holders::{Holders, holders_among},
 };
 
-/// Companies that are named under one value.
+/// How many companies a value's row can take it back from.
 const HOLDERS_SHOWN: usize = 5;
-/// The kinds that a person can add by hand, each with the fields of its form. Others can be added
-/// to the record later.
-pub const ADDED: [(&str, &[&str]); 5] = [
-    (
-        "address",
-        &["label", "street", "postcode", "city", "country"],
-    ),
-    (
-        "contact",
-        &[
-            "name", "phone", "email", "street", "postcode", "city", "birthday",
-        ],
-    ),
-    (
-        "identity",
-        &[
-            "document_type",
-            "document_number",
-            "given_names",
-            "family_name",
-            "issued",
-            "expires",
-        ],
-    ),
-    ("preference", &["name", "value", "note"]),
-    (
-        "document",
-        &["title", "category", "date", "expires", "amount", "currency"],
-    ),
-];
+/// How many of the user's own details the list of kinds shows.
+const OWN_DETAILS_SHOWN: usize = 4;
+/// How many versions of a value are read.
+const VERSIONS_MAX: usize = 50;
 /// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
 const OWN_SCREENS: [(&str, &str, &str); 4] = [
     ("company", "/companies", "page-place-companies"),
-    ("request", "/requests", "page-requests"),
+    ("request", "/requests", "label-requests"),
     ("terms", "/terms", "terms-page"),
     ("rule", "/rules", "page-rules"),
 ];
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/data", all)
-        .get("/data/{kind}", of_kind)
-        .get("/data/{kind}/{id}", record)
+        .get("/data", show_kinds)
+        .get("/data/{kind}", show_kind)
+        .get("/data/{kind}/{id}", show_record)
 }
 
 /// Returns the path and title of the screen that replaces the raw records of this kind or path.
@@ -80,137 +53,149 @@ pub fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
         .map(|(_, screen, name)| (screen, name))
 }
 
-async fn all(context: PageContext, asked: FormData) -> PageResult {
-    if let Some(words) = asked.non_empty("q") {
+/// Whether the records of this kind or path are listed under Bills, which only a person's computer
+/// has.
+fn is_under_bills(context: &PageContext, path: &str) -> bool {
+    let has_bills = !context.is_phone() && !context.is_company();
+    has_bills && matches!(split_path(path).0, DOCUMENT_KIND | WAITING_DOCUMENT_KIND)
+}
+
+async fn show_kinds(context: PageContext) -> PageResult {
+    if let Some(words) = context.query.non_empty("q") {
         context
             .allow_replacement(ReplaceableScreen::SearchResults(words))
             .await?;
     }
 
-    let kinds = call_with_index(&context, ListKinds::new()).await?;
-    let mine = load_own_details(&context).await?;
-    let lent = OpenGrants::load_all(&context).await?;
-    let others = context.page.features().other_holders(&context).await?;
-    let holders = others
-        .chunks(1)
-        .filter(|one| mine.iter().any(|field| holders_among(one, field).sure > 0))
-        .count();
-    let is_marked = |path: &String| {
-        let mut fields = mine.iter().filter(|field| field.path == *path);
-        !lent.holders(path).is_empty() || fields.any(|field| holders_among(&others, field).sure > 0)
-    };
-    let addable = ADDED
-        .into_iter()
-        .filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
-    let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
+    let kinds = call_with_index(&context, ListKinds::new()).await?.items;
+    let details = load_own_details(&context).await?;
+    let grants = OpenGrants::load_all(&context).await?;
+    let register = context.page.features().other_holders(&context).await?;
+    let others = kinds
+        .iter()
+        .filter(|kind| own_screen(&kind.kind).is_none() && !is_under_bills(&context, &kind.kind))
+        .filter_map(|kind| render_kind(kind, !details.is_empty(), &grants));
+    let list = rows(
+        [render_own_details(&details, &grants, &register)]
+            .into_iter()
+            .chain(others),
+    );
 
     context.screen(Tab::Data, "page-place-data").show(html! {
-        div.top { h1 { (say("page-place-data")) } (context.section(Section::DataNavigation).await?) }
+        (PageHeader::new("page-place-data").action(secondary_button_to("/add", "page-add")))
+        (context.section(Section::DataNavigation).await?)
         (context.shard_navigation("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
-        ul.ledger {
-            li {
-                div.row {
-                    h2.name { (link_to(record_path(ME), "page-about-me")) }
-                    (who_has_some(lent.holdings_matching(fields::is_own_detail).len() + holders))
-                }
-                p.yours {
-                    @if mine.is_empty() { (muted_text("page-value-none")) }
-                    @for (place, thing) in groups_of_fields(&locale(), &mine).iter().take(4).enumerate() {
-                        @if place > 0 { ", " }
-                        @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
-                    }
-                }
-            }
-            @for kind in &kinds.items {
-                @let name = &kind.kind;
-                @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
-                @if let Some((screen, title)) = own_screen(name) {
-                    @if !context.is_company() { li { h2.name { (link_to(screen, title)) } } }
-                } @else if others > 0 {
-                    li {
-                        div.row {
-                            h2.name { a href={ "/data/" (name) } { (kind_label(&locale(), name)) } }
-                            (who_has_some(
-                                lent.holdings_matching(|path| {
-                                    split_path(path).0 == name && !fields::is_own_detail(path)
-                                })
-                                .len()
-                            ))
-                        }
-                        @let counted = format!("page-records-{name}");
-                        @let id = if locale().has(&counted) { &counted } else { "page-records" };
-                        p.yours { (msg!(id, count = others)) }
-                    }
-                }
-            }
-        }
-        details {
-            summary.button.second { (say("page-add")) }
-            form.opened action="/add" {
-                (Select::new("kind", "page-add-what").options(addable))
-                (submit("page-go-on"))
-            }
-        }
+        (card(list))
     })
 }
 
-/// Renders "4 companies have some of it", or that it is not lent.
-fn who_has_some(count: usize) -> Markup {
-    if locale().for_company {
-        return Markup::default();
-    }
-    html! { p.end.until { (tally_marks(count)) (msg!("page-have-some", count)) } }
+fn render_own_details(details: &[FieldJson], grants: &OpenGrants, register: &[CompanyJson]) -> Row {
+    let is_held_by =
+        |companies: &[CompanyJson], field: &FieldJson| holders_among(companies, field).sure > 0;
+    let is_marked = |path: &String| {
+        !grants.holders(path).is_empty()
+            || details
+                .iter()
+                .any(|field| field.path == *path && is_held_by(register, field))
+    };
+    let unconnected_count = register
+        .chunks(1)
+        .filter(|company| details.iter().any(|field| is_held_by(company, field)))
+        .count();
+
+    let values = html! {
+        @if details.is_empty() { (say("page-value-none")) }
+        @for (place, group) in groups_of_fields(&locale(), details).iter().take(OWN_DETAILS_SHOWN).enumerate() {
+            @if place > 0 { ", " }
+            @if group.selectors.iter().any(is_marked) { (marked(&group.value)) } @else { (group.value) }
+        }
+    };
+    Row::new(link_to(record_path(ME), "page-about-me"))
+        .badge(icon_badge(Tone::Plain, Icon::Person))
+        .line(values)
+        .end(render_holder_count(
+            grants.holdings_matching(fields::is_own_detail).len() + unconnected_count,
+        ))
 }
 
-async fn of_kind(context: PageContext, kind: String) -> PageResult {
+/// Renders the row of a kind, unless its only record is that of the user's own details.
+fn render_kind(kind: &KindJson, has_own_details: bool, grants: &OpenGrants) -> Option<Row> {
+    let name = kind.kind.as_str();
+    let count = kind
+        .records
+        .saturating_sub(u64::from(name == "contact" && has_own_details));
+    if count == 0 {
+        return None;
+    }
+
+    let (icon, count_id) = match name {
+        "transaction" => (Icon::Chart, "page-records-transaction"),
+        "contact" => (Icon::Phone, "page-records-contact"),
+        "consumption" => (Icon::Home, "page-records-consumption"),
+        _ => (Icon::Folder, "page-records"),
+    };
+    let holdings =
+        grants.holdings_matching(|path| split_path(path).0 == name && !fields::is_own_detail(path));
+    let row = Row::new(name_link(kind_path(name), &kind_label(&locale(), name)))
+        .badge(icon_badge(Tone::Plain, icon))
+        .line(msg!(count_id, count))
+        .end(render_holder_count(holdings.len()));
+    Some(row)
+}
+
+/// Renders a tag with the number of companies that have some of a person's records.
+fn render_holder_count(count: usize) -> Markup {
+    html! { @if count > 0 && !locale().for_company { (tag(Tone::Plain, msg!("page-have-some", count))) } }
+}
+
+/// The path of the list of a kind's records.
+pub fn kind_path(kind: &str) -> String {
+    Url::new("/data").segment(kind).as_str().to_owned()
+}
+
+async fn show_kind(context: PageContext, kind: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&kind) {
         return Ok(redirect(screen));
     }
-
-    let records = call_with_index(
-        &context,
-        ListOfKind::new(&kind)
-            .skip(context.page_offset())
-            .limit(LINES_PER_PAGE + 1),
-    )
-    .await?
-    .items;
-
-    if records.is_empty() {
-        context
-            .flash
-            .iter()
-            .for_each(|said| context.set_flash(said.clone()));
-        return Ok(redirect("/data"));
+    if is_under_bills(&context, &kind) {
+        return Ok(context.redirect_keeping_message("/documents"));
     }
 
+    let request = ListOfKind::new(&kind)
+        .skip(context.page_offset())
+        .limit(LINES_PER_PAGE + 1);
+    let records = call_with_index(&context, request).await?.items;
+    if records.is_empty() {
+        return Ok(context.redirect_keeping_message("/data"));
+    }
     context
         .allow_replacement(ReplaceableScreen::Kind(&kind, &records))
         .await?;
-    let lent = OpenGrants::load_all(&context).await?;
-    context.screen(Tab::Data, kind_label(&locale(), &kind)).show(html! {
+
+    let grants = OpenGrants::load_all(&context).await?;
+    let shown = records
+        .iter()
+        .take(LINES_PER_PAGE)
+        .filter(|record| record.record != ME);
+    let list = rows(shown.map(|record| {
+        let (name, summary) = name_and_summary(record);
+        let name = grants.exclusive_company(&record.record).unwrap_or(&name);
+        Row::new(name_link(record_path(&record.record), name)).end(muted_text(summary.render()))
+    }));
+
+    let title = kind_label(&locale(), &kind);
+    context.screen(Tab::Data, &title).show(html! {
         (back_link("/data", "page-place-data"))
-        div.top { h1 { (kind_label(&locale(), &kind)) } (context.one_shard_note("page-shards-records")) }
+        (headline(title.render()))
+        (context.one_shard_note("page-shards-records"))
         (context.section(Section::AboveRecords).await?)
-        ul.ledger {
-            @for record in records.iter().take(LINES_PER_PAGE).filter(|record| record.record != ME) {
-                @let (name, more) = row_of(record);
-                @let name = lent.exclusive_company(&record.record).unwrap_or(&name);
-                li {
-                    div.row {
-                        h2.name { (name_link(record_path(&record.record), name)) }
-                        p.end.soft { (more) }
-                    }
-                }
-            }
-        }
-        (context.pager(context.page_offset() + records.len()))
+        (Card::untitled().part(list).footer(context.pager(context.page_offset() + records.len())))
     })
 }
 
 /// A record's name in the list of its kind, and what stands beside it.
-fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
+fn name_and_summary(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
     let value = |name: &str| {
         let (of_type, value) = fields::type_and_value(fields, name);
         fields::format_value(&locale(), &format!("{record}/{name}"), of_type, value)
@@ -291,115 +276,225 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
     fields::shortened(&name.unwrap_or_else(|| kind_label(&locale(), kind)))
 }
 
-async fn record(context: PageContext, path: String) -> PageResult {
+async fn show_record(context: PageContext, path: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&path) {
         return Ok(redirect(screen));
     }
+    context
+        .allow_replacement(ReplaceableScreen::Record(&path))
+        .await?;
 
-    let kind = split_path(&path).0;
     let fields = if path == ME {
         load_own_details(&context).await?
     } else {
         fields::in_schema_order(&context.list_first_page(ReadFields::new([&path])).await?)
     };
     fields::use_company_labels(&fields);
-    let lacks_birthday = path == ME
-        && !context.is_company()
-        && fields
-            .iter()
-            .all(|one| split_path(&one.path).2 != "birthday");
-    let lent = OpenGrants::load_all(&context).await?;
-    let following = lent.following_changes();
-    let others = if path == ME {
-        context.page.features().other_holders(&context).await?
-    } else {
-        Vec::new()
-    };
 
-    let histories = try_join_all(
-        context
-            .current_page(&fields)
-            .iter()
-            .map(|field| history(&context, field)),
-    )
-    .await?;
-    let title = lent
+    let grants = OpenGrants::load_all(&context).await?;
+    let title = grants
         .exclusive_company(&path)
         .map_or_else(|| title_of(&path, &fields), str::to_owned);
-    let (up, up_name) = if path == ME || fields.is_empty() {
-        ("/data".to_owned(), say_text("page-place-data"))
-    } else {
-        (format!("/data/{kind}"), kind_label(&locale(), kind))
+    let values = render_values(&context, &path, &fields, &grants).await?;
+    let above_fields = Section::AboveFields {
+        path: &path,
+        title: &title,
+        is_empty: fields.is_empty(),
     };
-    let mut shown = Vec::new();
-    let mut technical = Vec::new();
-    let mut is_marked = false;
 
-    for (place, (field, versions)) in context
-        .current_page(&fields)
-        .iter()
-        .zip(&histories)
-        .enumerate()
-    {
-        let holders = holders_among(&others, &as_changed(field, versions));
-        let is_lent = !lent.holders(&field.path).is_empty();
-        is_marked |= is_lent || holders.sure > 0;
-        let is_folded = is_technical(&field.path) && !is_lent;
-        let rows = if is_folded {
-            &mut technical
-        } else {
-            &mut shown
-        };
-
-        rows.push(one_field(
-            &context,
-            [&lent, &following],
-            holders,
-            place,
-            field,
-            versions,
-        ));
+    let mut menu = Menu::new(bdi(&title));
+    if path != ME && !fields.is_empty() {
+        menu = menu.link(removal_path(&path), "page-remove");
     }
-
     context.screen(Tab::Data, &title).show(html! {
-        (back_link(up, up_name.render()))
-        div.top { h1 { (bdi(&title)) } @if is_marked || context.is_company() { (paragraph("page-record-marked")) } }
-        (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
-        dl.record { @for row in &shown { (row) } }
-        @if !technical.is_empty() {
-            (collapsible("page-technical", html! { dl.record { @for row in &technical { (row) } } }))
-        }
-        (context.pager(fields.len()))
+        (render_back_link(&context, &path, &fields))
+        (PageHeader::new(bdi(&title)).menu(menu))
+        (context.section(above_fields).await?)
+        (with_forms_to_add(values, &context, &path, &fields))
         (context.section(Section::BelowFields(&path)).await?)
-        details open[fields.is_empty()] {
-            summary.button.second { (say("page-add-line")) }
-            (context.unfolded_form("/set", html! {
-                (hidden_field("record", &path))
-                div.field {
-                    label for="what" { (say("page-add-what")) }
-                    input #what name="what" list="known" required;
-                    datalist #known {
-                        @for field in fields::find_schema(kind).iter().flat_map(|schema| &schema.fields) {
-                            option value=(field_label(&locale(), kind, field.name.as_str())) {}
-                        }
-                    }
-                }
-                (Field::text("is", "page-write-down", ""))
-                (submit("page-save"))
-            }))
-        }
-        @if lacks_birthday {
-            (context.drawer_form("page-add-birthday", "/set", "page-save", html! {
-                (hidden_field("path", format!("{ME}/birthday")))
-                (Field::birthday("value"))
-            }))
-        }
-        @if path != ME && !fields.is_empty() {
-            (link_line(Url::new("/remove").with_param("path", &path), "page-remove-record"))
-        }
     })
 }
 
+fn render_back_link(context: &PageContext, record: &str, fields: &[FieldJson]) -> Markup {
+    let kind = split_path(record).0;
+    if record == ME || fields.is_empty() {
+        back_link("/data", "page-place-data")
+    } else if is_under_bills(context, record) {
+        back_link("/documents", "documents-place")
+    } else {
+        back_link(kind_path(kind), kind_label(&locale(), kind).render())
+    }
+}
+
+/// Renders a card with one page of a record's values.
+async fn render_values(
+    context: &PageContext,
+    record: &str,
+    fields: &[FieldJson],
+    grants: &OpenGrants,
+) -> Result<Card, PageError> {
+    let register = if record == ME {
+        context.page.features().other_holders(context).await?
+    } else {
+        Vec::new()
+    };
+    let page = context.current_page(fields);
+    let holders = try_join_all(
+        page.iter()
+            .map(|field| load_holders(context, &register, field)),
+    )
+    .await?;
+
+    let mut ordinary = Vec::new();
+    let mut technical = Vec::new();
+    for (field, holders) in page.iter().zip(holders) {
+        let row = render_value(context, field, grants, holders);
+        if is_technical(&field.path) && grants.holders(&field.path).is_empty() {
+            technical.push(row);
+        } else {
+            ordinary.push(row);
+        }
+    }
+
+    let mut card = Card::untitled().part(rows(ordinary));
+    if !technical.is_empty() {
+        card = card.part(fold("page-technical", rows(technical)));
+    }
+    Ok(card.footer(context.pager(fields.len())))
+}
+
+/// Counts the companies of the register that have this value, or an earlier one.
+async fn load_holders(
+    context: &PageContext,
+    register: &[CompanyJson],
+    field: &FieldJson,
+) -> Result<Holders, PageError> {
+    if register.is_empty() {
+        return Ok(Holders::default());
+    }
+
+    // Versions count a whole record's changes, so a first value may have a high one.
+    let field = FieldJson {
+        version: load_versions(context, field).await?.len() as u64,
+        ..field.clone()
+    };
+    Ok(holders_among(register, &field))
+}
+
+/// Loads a field's values, or only the current one if its history can't be read.
+pub async fn load_versions(
+    context: &PageContext,
+    field: &FieldJson,
+) -> Result<Vec<FieldJson>, PageError> {
+    if field.version < 2 {
+        return Ok(vec![field.clone()]);
+    }
+
+    let request = ReadHistory::new(&field.path).limit(VERSIONS_MAX);
+    let versions = context.call_optional(request).await?;
+    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
+}
+
+fn render_value(
+    context: &PageContext,
+    field: &FieldJson,
+    grants: &OpenGrants,
+    unconnected: Holders,
+) -> Row {
+    let path = &field.path;
+    let (kind, _, name) = split_path(path);
+    let label = field_label(&locale(), kind, name);
+    let value = fields::format_field(&locale(), field);
+    let peers = grants.holders(path);
+    let value = if peers.len() + unconnected.sure > 0 {
+        marked(&value)
+    } else {
+        bdi(&value)
+    };
+
+    let action = if field.r#type == Type::Bytes {
+        "page-open"
+    } else {
+        "page-change"
+    };
+    let row = Row::labelled(label.render(), value).action(row_link(
+        Url::new("/set").with_param("path", path),
+        action,
+        &label,
+    ));
+    if context.is_company() {
+        return row;
+    }
+
+    let recipients = grants.recipients(|selector| selector_covers(selector, path));
+    let holders = html! {
+        (render_holders_link(path, peers.len(), unconnected))
+        @for (peer, _) in peers.iter().take(HOLDERS_SHOWN) {
+            " · " (link_to(revoke_path(peer, std::slice::from_ref(path)), say_about("page-take-back-from", peer)))
+        }
+    };
+    row.line(holders).line(html! {
+        @if !recipients.is_empty() { (msg!("recipients-may-have", names = join_all_names(recipients))) }
+    })
+}
+
+/// Renders how many companies have a value, as a link to them. Without any, it renders as nothing.
+fn render_holders_link(path: &str, peer_count: usize, unconnected: Holders) -> Markup {
+    let counts = [
+        ("page-have", peer_count + unconnected.sure),
+        ("page-having-may", unconnected.maybe),
+        ("page-having-earlier", unconnected.earlier),
+    ];
+    html! {
+        @if let Some((id, count)) = counts.into_iter().find(|(_, count)| *count > 0) {
+            (link_to(Url::new("/companies").with_param("has", path), msg!(id, count)))
+        }
+    }
+}
+
+/// The path of the screen that asks before a record or a value is removed.
+pub fn removal_path(path: &str) -> Url {
+    Url::new("/remove").with_param("path", path)
+}
+
+/// Adds the forms for a further value to a record's card.
+fn with_forms_to_add(
+    mut card: Card,
+    context: &PageContext,
+    record: &str,
+    fields: &[FieldJson],
+) -> Card {
+    let has_birthday = fields
+        .iter()
+        .any(|field| split_path(&field.path).2 == "birthday");
+    if record == ME && !context.is_company() && !has_birthday {
+        card = card.part(context.folded_form(
+            "page-add-birthday",
+            "/set",
+            "page-save",
+            html! {
+                (hidden_field("path", format!("{ME}/birthday")))
+                (Field::birthday("value"))
+            },
+        ));
+    }
+
+    let kind = split_path(record).0;
+    let form = context.part_form("/set", html! {
+        (hidden_field("record", record))
+        (labelled_control("what", &say("page-add-what"), html! { input #what name="what" list="known" required; }))
+        datalist #known {
+            @for field in fields::find_schema(kind).iter().flat_map(|schema| &schema.fields) {
+                option value=(field_label(&locale(), kind, field.name.as_str())) {}
+            }
+        }
+        (Field::text("is", "column-value", ""))
+        (secondary_submit("page-save"))
+    });
+    card.part(html! { details.fold open[fields.is_empty()] { summary { (say("page-add-line")) } (form) } })
+}
+
+/// What a person would call the record with these fields.
 pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
     if record == ME {
         return say_text("page-about-me");
@@ -411,7 +506,7 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
             .rfind(|field| split_path(&field.path).2 == name)
     };
     day_title(&locale(), split_path(record).0, |name| {
-        field(name).map(stored).unwrap_or_default()
+        field(name).map(stored_text).unwrap_or_default()
     })
     .unwrap_or_else(|| {
         name_of(record, |name| {
@@ -439,184 +534,12 @@ fn is_technical(path: &str) -> bool {
     )
 }
 
-/// A value as the reader would type it.
-fn editable(field: &FieldJson) -> String {
-    let locale = locale();
-    let is_word =
-        |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
-    let is_of_words = fields::type_at(&field.path) == Some(Type::List)
-        && field
-            .value
-            .as_array()
-            .is_some_and(|items| items.iter().all(is_word));
-    if is_of_words
-        || [Type::Date, Type::Decimal, Type::Boolean]
-            .into_iter()
-            .any(|of| field.r#type == of)
-    {
-        return fields::format_field(&locale, field);
-    }
-
-    if field.r#type == Type::Instant
-        && let Some(at) = timestamp_of(&field.value)
-        && let Some(day) = locale.local_date(at)
-    {
-        return format!("{}, {}", long_date(day, lang()), locale.time_of_day(at));
-    }
-    stored(field)
-}
-
 /// A value as it is stored, and not as the reader would write it.
-fn stored(field: &FieldJson) -> String {
+pub fn stored_text(field: &FieldJson) -> String {
     field
         .value
         .as_str()
         .map_or_else(|| field.value.to_string(), str::to_owned)
-}
-
-async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, PageError> {
-    if field.version < 2 {
-        return Ok(vec![field.clone()]);
-    }
-    // If the history can't be read, the record is still shown.
-    let versions = context
-        .call_optional(ReadHistory::new(&field.path).limit(50))
-        .await?;
-    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
-}
-
-/// The field with the number of its own values as its version. Versions count a whole record's
-/// changes, so a first value may have a high one.
-fn as_changed(field: &FieldJson, versions: &[FieldJson]) -> FieldJson {
-    FieldJson {
-        version: versions.len() as u64,
-        ..field.clone()
-    }
-}
-
-fn one_field(
-    context: &PageContext,
-    [lent, following]: [&OpenGrants; 2],
-    Holders {
-        sure,
-        maybe,
-        earlier,
-    }: Holders,
-    place: usize,
-    field: &FieldJson,
-    versions: &[FieldJson],
-) -> Markup {
-    let path = &field.path;
-    let (kind, _, name) = split_path(path);
-    let label = field_label(&locale(), kind, name);
-    let value = fields::format_field(&locale(), field);
-    let holders = lent.holders(path);
-    let told = Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer));
-    let group = format!("field{place}");
-    let input = format!("value{place}");
-    let is_long = value.len() > 80 || field.value.as_text().contains('\n');
-    let written = editable(field);
-    let count = holders.len() + sure;
-    let recipients = lent.recipients(|selector| selector_covers(selector, path));
-    let all_holders = Url::new("/companies").with_param("has", path);
-
-    let having = html! {
-        details name=(group) {
-            summary {
-                @if count == 0 && maybe + recipients.len() > 0 {
-                    (msg!("page-having-may", count = maybe + recipients.len()))
-                } @else if count == 0 && earlier > 0 {
-                    (msg!("page-having-earlier", count = earlier))
-                } @else {
-                    (msg!("page-have", count))
-                }
-            }
-            div.opened {
-                @if sure + maybe + earlier > 0 {
-                    (link_line(&all_holders, "page-having-see"))
-                } @else if holders.is_empty() && recipients.is_empty() {
-                    (paragraph("page-have-nobody"))
-                }
-                @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = join_all_names(recipients))) } }
-                ul.tight {
-                    @if holders.len() > HOLDERS_SHOWN {
-                        li { (link_to(&all_holders, msg!("page-all-companies", count = holders.len()))) }
-                    }
-                    @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
-                        li.row {
-                            (company_page_link(peer))
-                            span.end.until {
-                                (locale().until(*until)) " "
-                                a href=(revoke_path(peer, &[path.to_owned()])) {
-                                    (with_screen_reader_text("page-take-back", say_about("page-from", peer)))
-                                }
-                            }
-                        }
-                    }
-                }
-            }
-        }
-    };
-
-    html! {
-        div {
-            dt { (label) }
-            dd.value { @if count == 0 { (value) } @else { (marked(&value)) } }
-            dd.drawers {
-                @if field.r#type != Type::Bytes {
-                    details name=(group) {
-                        summary { (with_screen_reader_text("page-change", &label)) }
-                        (context.unfolded_form("/set", html! {
-                            (hidden_field("path", path))
-                            div.field {
-                                label for=(input) {
-                                    (label)
-                                    @if !told.is_empty() {
-                                        " " span.hint { (locale().say_about_peers("page-change-goes", &told)) }
-                                    }
-                                }
-                                @if is_long {
-                                    textarea id=(input) name="value" { (written) }
-                                } @else {
-                                    input type="text" id=(input) name="value" value=(written);
-                                }
-                            }
-                            (submit_or("page-save", Url::new("/remove").with_param("path", path), "page-remove"))
-                        }))
-                    }
-                }
-                @if !context.is_company() { (having) }
-                details name=(group) {
-                    summary { span { (source(field)) } }
-                    div.opened {
-                        ul.happened {
-                            @for version in versions {
-                                li {
-                                    time { (locale().when(&version.at)) }
-                                    p {
-                                        span.yours { (fields::format_field(&locale(), version)) }
-                                        br;
-                                        span.small.soft { (source(version)) }
-                                    }
-                                }
-                            }
-                        }
-                    }
-                }
-            }
-        }
-    }
-}
-
-/// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
-fn source(field: &FieldJson) -> Markup {
-    match field.source.as_str() {
-        "typed" => say("page-source-typed"),
-        source => say(msg!(
-            "page-source-file",
-            file = source.split_once(':').map_or(source, |(_, name)| name)
-        )),
-    }
 }
 
 #[cfg(test)]
@@ -627,7 +550,7 @@ mod tests {
     fn what_allod_keeps_itself_leads_to_its_own_screen() {
         assert_eq!(
             own_screen("request/r-1/steps.0.letter.to"),
-            Some(("/requests", "page-requests"))
+            Some(("/requests", "label-requests"))
         );
         assert_eq!(own_screen("rule"), Some(("/rules", "page-rules")));
         assert_eq!(own_screen("company_log/1"), None);

@@ -1,34 +1,96 @@
 //! Screens that add, change and remove the user's own values.
 
-use allod_api::{ReadFields, RemovePath, WrittenJson};
+use allod_api::{FieldJson, ReadFields, RemovePath, Text, WrittenJson};
 use allod_messages::delivery::{GROUPED, Progress};
 use allod_messages::fields::{self, ME, field_label, split_path};
+use allod_messages::letter_format::long_date;
 use allod_protocol::model::value::Type;
 use maud::{Markup, Render, html};
 
-use super::data::{ADDED, title_of};
+use super::data::{kind_path, load_versions, removal_path, stored_text, title_of};
 use crate::framework::{
-    Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, Tab,
+    Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, TextArea,
+    bdi,
     field_writing::{ambiguous_date_notes, write_fields, write_labelled_fields},
     parts::*,
-    record_path, redirect, say_about_peers, selector_covers,
+    record_path, redirect, say_about_peers, selector_covers, timestamp_of,
 };
 
 /// How many companies get a sentence of their own about why a change is withheld.
 const WITHHELD_SHOWN: usize = 10;
 
+/// A longer value is edited in a field of several lines.
+const ONE_LINE_MAX: usize = 80;
+
+/// A kind of record that can be added by hand.
+struct AddableKind {
+    kind: &'static str,
+    title: &'static str,
+    icon: Icon,
+    /// The fields of its form. Others can be added to the record later.
+    fields: &'static [&'static str],
+    is_for_company: bool,
+}
+
+const ADDABLE_KINDS: [AddableKind; 5] = [
+    AddableKind {
+        kind: "address",
+        title: "page-add-address",
+        icon: Icon::Home,
+        fields: &["label", "street", "postcode", "city", "country"],
+        is_for_company: true,
+    },
+    AddableKind {
+        kind: "contact",
+        title: "page-add-contact",
+        icon: Icon::Phone,
+        fields: &[
+            "name", "phone", "email", "street", "postcode", "city", "birthday",
+        ],
+        is_for_company: true,
+    },
+    AddableKind {
+        kind: "identity",
+        title: "page-add-identity",
+        icon: Icon::Person,
+        fields: &[
+            "document_type",
+            "document_number",
+            "given_names",
+            "family_name",
+            "issued",
+            "expires",
+        ],
+        is_for_company: false,
+    },
+    AddableKind {
+        kind: "preference",
+        title: "page-add-preference",
+        icon: Icon::Settings,
+        fields: &["name", "value", "note"],
+        is_for_company: false,
+    },
+    AddableKind {
+        kind: "document",
+        title: "page-add-document",
+        icon: Icon::Bill,
+        fields: &["title", "category", "date", "expires", "amount", "currency"],
+        is_for_company: true,
+    },
+];
+
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/add", add, added)
-        .post("/set", set)
-        .post("/set/again", set_again)
-        .get_post("/remove", remove_first, remove)
-        .post("/me", me)
+        .get_post("/add", ask_new_record, add_record)
+        .get_post("/set", show_value, set_value)
+        .post("/set/again", set_corrected_values)
+        .get_post("/remove", ask_to_remove, remove)
+        .post("/me", set_own_details)
 }
 
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
-fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
+fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let sentence = |id, shown| {
         let told = answer
             .told
@@ -57,11 +119,110 @@ async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> P
     }
     Ok(context.redirect_with_message(
         then,
-        saved(&write_fields(context, fields, then).await?, fields),
+        render_saved(&write_fields(context, fields, then).await?, fields),
     ))
 }
 
-async fn set(context: PageContext, sent: FormData) -> PageResult {
+/// Shows the sheet on which one value is changed, with its earlier versions.
+async fn show_value(context: PageContext) -> PageResult {
+    let Some(path) = context.query.non_empty("path") else {
+        return Ok(redirect("/data"));
+    };
+    let found = context.list_first_page(ReadFields::new([path])).await?;
+    let Some(field) = found.iter().find(|field| field.path == path) else {
+        return Ok(redirect(record_path(path)));
+    };
+
+    let (kind, _, name) = split_path(path);
+    let label = field_label(&locale(), kind, name);
+    let versions = load_versions(&context, field).await?;
+    let history = rows(versions.iter().map(|version| {
+        Row::plain(bdi(&fields::format_field(&locale(), version)))
+            .line(render_source(version))
+            .end(muted_text(locale().when(&version.at).render()))
+    }));
+
+    let remove_link = link_to(removal_path(path), "page-remove");
+
+    context.sheet(&label).show(html! {
+        (headline(label.render()))
+        @if field.r#type == Type::Bytes {
+            (secondary_action_row_to(record_path(path), "page-first-back"))
+        } @else {
+            (render_value_form(&context, field).await?)
+        }
+        (Card::new("label-history").id("history").part(history).footer(remove_link))
+    })
+}
+
+/// Renders the form that changes a value, and says who gets the change.
+async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<Markup, PageError> {
+    let following = OpenGrants::load_all(context).await?.following_changes();
+    let peers = Vec::from_iter(following.holders(&field.path).iter().map(|(peer, _)| *peer));
+    let line = html! {
+        @if !peers.is_empty() {
+            (locale().say_about_peers("page-change-goes", &peers))
+        } @else if context.is_company() {
+            (say("page-change-goes-customers"))
+        }
+    };
+
+    let text = editable_text(field);
+    let is_long = text.len() > ONE_LINE_MAX || field.value.as_text().contains('\n');
+    let leave = secondary_button_to(record_path(&field.path), "page-first-back");
+    Ok(context.form(
+        "/set",
+        html! {
+            (hidden_field("path", &field.path))
+            @if is_long {
+                (TextArea::new("value", "column-value", &text))
+            } @else {
+                (Field::text("value", "column-value", &text))
+            }
+            (decision(line, leave, main_button("page-save")))
+        },
+    ))
+}
+
+/// A value as the reader would type it.
+fn editable_text(field: &FieldJson) -> String {
+    let locale = locale();
+    let is_word =
+        |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
+    let is_of_words = fields::type_at(&field.path) == Some(Type::List)
+        && field
+            .value
+            .as_array()
+            .is_some_and(|items| items.iter().all(is_word));
+    if is_of_words
+        || [Type::Date, Type::Decimal, Type::Boolean]
+            .into_iter()
+            .any(|of| field.r#type == of)
+    {
+        return fields::format_field(&locale, field);
+    }
+
+    if field.r#type == Type::Instant
+        && let Some(at) = timestamp_of(&field.value)
+        && let Some(day) = locale.local_date(at)
+    {
+        return format!("{}, {}", long_date(day, lang()), locale.time_of_day(at));
+    }
+    stored_text(field)
+}
+
+/// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
+fn render_source(field: &FieldJson) -> Markup {
+    match field.source.as_str() {
+        "typed" => say("page-source-typed"),
+        source => say(msg!(
+            "page-source-file",
+            file = source.split_once(':').map_or(source, |(_, name)| name)
+        )),
+    }
+}
+
+async fn set_value(context: PageContext, sent: FormData) -> PageResult {
     let record = sent.value("record");
     let (path, value) = match sent.non_empty("path") {
         Some(path) => (path.to_owned(), sent.value("value")),
@@ -76,17 +237,12 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
     let then = record_path(&path);
     let fields = [(path, value)];
     let answer = write_labelled_fields(&context, &fields, sent.non_empty("what"), &then).await?;
-    Ok(context.redirect_with_message(&then, saved(&answer, &fields)))
+    Ok(context.redirect_with_message(&then, render_saved(&answer, &fields)))
 }
 
-async fn set_again(context: PageContext, sent: FormData) -> PageResult {
+async fn set_corrected_values(context: PageContext, sent: FormData) -> PageResult {
     let fields = sent.filled_fields("");
-    let then = context.query.return_path();
-    if fields.is_empty() {
-        Ok(redirect(then))
-    } else {
-        save(&context, &fields, &then).await
-    }
+    save(&context, &fields, &context.query.return_path()).await
 }
 
 /// Returns the schema's field with this label, or else a field name made from the words.
@@ -109,28 +265,24 @@ fn field_named(kind: &str, words: &str) -> String {
     known.map_or(plain, |field| field.name.as_str().to_owned())
 }
 
-async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Some((kind, asked)) = ADDED
-        .into_iter()
-        .find(|(kind, _)| *kind == sent.value("kind"))
-    else {
-        return Ok(redirect("/data"));
+async fn ask_new_record(context: PageContext) -> PageResult {
+    let kind = context.query.value("kind");
+    let Some(addable) = ADDABLE_KINDS.iter().find(|addable| addable.kind == kind) else {
+        return ask_kind(&context);
     };
 
     let schema = fields::find_schema(kind);
-    let fields = asked.iter().filter_map(|name| {
+    let fields = addable.fields.iter().filter_map(|name| {
         schema?
             .fields
             .iter()
             .find(|field| field.name.as_str() == *name)
     });
-    let title = say_text(format!("page-add-{kind}"));
-    context.question_screen(Tab::Data, &title).show(html! {
-        (back_link("/data", "page-place-data"))
+    context.sheet(addable.title).show(html! {
+        (headline(addable.title))
         (context.form("/add", html! {
             (hidden_field("kind", kind))
-            div.part {
-                (heading(title.render(), "page-add-lead"))
+            div.fields {
                 @for field in fields {
                     @let name = field.name.as_str();
                     @let label = field_label(&locale(), kind, name).render();
@@ -143,7 +295,25 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     })
 }
 
-async fn added(context: PageContext, sent: FormData) -> PageResult {
+fn ask_kind(context: &PageContext) -> PageResult {
+    let kinds = ADDABLE_KINDS
+        .iter()
+        .filter(|addable| addable.is_for_company || !context.is_company())
+        .map(|addable| {
+            Row::new(link_to(
+                format!("/add?kind={}", addable.kind),
+                addable.title,
+            ))
+            .badge(icon_badge(Tone::Plain, addable.icon))
+        });
+    context.sheet("page-add").show(html! {
+        (back_link("/data", "page-place-data"))
+        (headline("page-add-what"))
+        (card(rows(kinds)))
+    })
+}
+
+async fn add_record(context: PageContext, sent: FormData) -> PageResult {
     let kind = sent.value("kind");
     let mut typed = sent.filled_fields("");
     typed.retain(|(name, _)| name != "kind");
@@ -182,7 +352,7 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
     Ok(format!("{base}-{}", &crate::framework::random_token()[..8]))
 }
 
-async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
+async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
     let Some(path) = sent.non_empty("path") else {
         return Ok(redirect("/data"));
     };
@@ -204,19 +374,23 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     let holders = holders.iter().map(|holding| holding.peer.as_str());
     let holders = Vec::from_iter(holders.filter(|peer| lent.may_cover(peer, path)));
 
-    context.question_screen(Tab::Data, &what).show(html! {
-        (back_link(record_path(path), "page-place-data"))
+    let effects = html! {
+        @if !holders.is_empty() { (paragraph(say_about_peers("page-remove-told", &holders))) }
+        @if context.is_company() { (paragraph("page-remove-customers")) }
+        (crate::devices::keeping(&context, path).await?)
+        (context.section(Section::Removal).await?)
+        (crate::market_backup::holding(&context).await)
+    };
+    let leave = secondary_button_to(record_path(path), "page-remove-not");
+
+    context.sheet(&what).show(html! {
         (headline(msg!("page-remove-title", thing = &what)))
-        ul.terms {
-            (term_item("page-remove-gone"))
-            (context.section(Section::Removal).await?)
-            (crate::market_backup::holding(&context).await)
-            (crate::devices::keeping(&context, path).await?)
-            @if context.is_company() { (term_item("page-remove-customers")) }
-            @if !holders.is_empty() { (term_item(say_about_peers("page-remove-told", &holders))) }
-        }
+        (Card::untitled().padded(effects))
         (crate::devices::also_lent(&context, &[path]).await?)
-        (context.confirmation_form("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
+        (context.form("/remove", html! {
+            (hidden_field("path", path))
+            (decision("page-remove-gone", leave, main_button("page-remove")))
+        }))
     })
 }
 
@@ -230,14 +404,14 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
         .await
         .is_err();
     Ok(redirect(if name.is_empty() || is_gone {
-        format!("/data/{kind}")
+        kind_path(kind)
     } else {
         record_path(path)
     }))
 }
 
 /// Saves the person's own details from any form that asks for them.
-async fn me(context: PageContext, sent: FormData) -> PageResult {
+async fn set_own_details(context: PageContext, sent: FormData) -> PageResult {
     let fields = sent.filled_fields(&format!("{ME}/"));
     let then = context.query.return_path();
     if fields.is_empty() {
@@ -250,6 +424,6 @@ async fn me(context: PageContext, sent: FormData) -> PageResult {
             &then,
             html! { (success_text("page-details-kept")) (ambiguous_date_notes(&fields)) },
         ),
-        _ => context.redirect_with_message(&then, saved(&answer, &fields)),
+        _ => context.redirect_with_message(&then, render_saved(&answer, &fields)),
     })
 }

@@ -1,6 +1,6 @@
 //! Counts the companies that hold one of the person's details without a loan.
 
-use allod_api::{CompanyJson, FieldJson, KnownBy, Text, data_categories::matches_query};
+use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, Text, data_categories::matches_query};
 use allod_formats::time_text::parse_rfc3339;
 
 use crate::framework::timestamp_of;
@@ -13,35 +13,28 @@ pub struct Holders {
     pub earlier: usize,
 }
 
-/// Counts the companies in `list` that hold one of the person's fields.
-pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
-    let mut count = Holders::default();
-    let changed = if field.version > 1 {
-        timestamp_of(&field.at)
-    } else {
-        None
-    };
-    for one in list {
-        let Some(hold) = one
-            .holds
-            .iter()
-            .find(|hold| matches_query(&hold.what, &field.path))
-        else {
-            continue;
-        };
-
-        let is_earlier = if hold.by == KnownBy::Mail && hold.what == "email" {
-            one.mail.iter().all(|mail| {
-                !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text())
-            })
-        } else {
-            changed > hold.since.as_deref().and_then(parse_rfc3339)
-        };
-        *match hold.sure {
-            _ if is_earlier => &mut count.earlier,
-            true => &mut count.sure,
-            false => &mut count.maybe,
-        } += 1;
+/// Counts the companies that hold one of the person's fields.
+pub fn holders_among(companies: &[CompanyJson], field: &FieldJson) -> Holders {
+    let mut holders = Holders::default();
+    for company in companies {
+        let mut holds = company.holds.iter();
+        match holds.find(|hold| matches_query(&hold.what, &field.path)) {
+            Some(hold) if has_earlier_value(company, hold, field) => holders.earlier += 1,
+            Some(hold) if hold.sure => holders.sure += 1,
+            Some(_) => holders.maybe += 1,
+            None => {}
+        }
     }
-    count
+    holders
+}
+
+/// Whether the company is only known to have a value that the field had before.
+fn has_earlier_value(company: &CompanyJson, hold: &HoldJson, field: &FieldJson) -> bool {
+    if hold.by == KnownBy::Mail && hold.what == "email" {
+        let is_other = |address: &str| {
+            !address.is_empty() && !address.eq_ignore_ascii_case(field.value.as_text())
+        };
+        return company.mail.iter().all(|sender| is_other(&sender.to));
+    }
+    field.version > 1 && timestamp_of(&field.at) > hold.since.as_deref().and_then(parse_rfc3339)
 }

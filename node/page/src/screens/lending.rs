@@ -1,34 +1,38 @@
-//! Screens on which a person lends to a company that did not ask, and sees their requests to it.
+//! Screens on which a person lends to a company that did not ask.
 //!
 //! The purpose is chosen first, because the terms depend on it and the user must see them before
 //! lending.
 
-use allod_api::{Lend, PeerJson, RequestJson, ShowDealings, ShowLoanTerms, TermsState, Url};
-use allod_messages::delivery::Progress;
+use allod_api::{Lend, PeerJson, ShowLoanTerms, TermsState, Url};
 use allod_messages::{
-    fields::{FieldGroup, ME, groups_of_fields, purpose, selectors_of, shortened},
-    rights,
+    delivery::Progress,
+    fields::{FieldGroup, ME, groups_of_fields, selectors_of, shortened},
+    purpose_id,
 };
 use allod_protocol::step::command::{GrantState, Mode};
 use maud::{Markup, html};
 
 use crate::{
-    asks::follow_choice,
-    domain::{checked, identity},
-    framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab,
-        ask_form::PURPOSES, back_to_company, bdi, company_path, list_own_details, load_own_details,
-        marked, parts::*, record_path, warning_span,
+    asks::{
+        chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
+        render_asker,
     },
-    rights::new_request::request_path,
+    domain::checked,
+    framework::{
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, ask_form::PURPOSES,
+        bdi, company_path, list_held_details, list_own_details, load_own_details, marked, parts::*,
+        record_path, warning_span,
+    },
     terms,
 };
 
+/// The value of the list of ends for a loan that lasts until it is taken back.
+const NO_END: &str = "never";
 /// The lengths of a loan that are offered, in days. The first is chosen beforehand.
 const DAYS: [i64; 2] = [90, 365];
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/companies/{peer}/lend", choose, lend)
+    Routes::new().get_post("/companies/{peer}/lend", choose_purpose, lend)
 }
 
 /// The screen that lends to the company with this id.
@@ -40,58 +44,30 @@ pub fn path(id: &str) -> String {
         .to_owned()
 }
 
-/// The part of a company's screen with the person's requests to it, and links to the usual new
-/// ones.
-pub async fn requests(
-    context: &PageContext,
-    peer: &PeerJson,
-    mut all: Vec<RequestJson>,
-) -> Result<Markup, PageError> {
-    // A phone has no register, and knows only the requests to this peer.
-    if all.is_empty() {
-        all = context.call(ShowDealings::new(&peer.id)).await?.requests;
-        all.retain(RequestJson::is_ours);
-    }
-    Ok(html! {
-        section.part #requests {
-            (crate::rights::sent(&all))
-            h2 { (say_about("page-lend-requests", &peer.peer)) }
-            div.actions {
-                (secondary_button_to(request_path(&peer.id, "access"), "page-lend-see"))
-                (secondary_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
-                (secondary_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
-            }
-            (link_line(Url::new("/requests/new").with_param("who", &peer.id), "page-register-other"))
-        }
-    })
-}
-
-async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResult {
+async fn choose_purpose(context: PageContext, id: String, query: FormData) -> PageResult {
     let peer = checked(&context, &id).await?;
-    if PURPOSES.contains(&wanted.value("purpose")) {
-        return form(&context, &peer, &wanted, &[]).await;
+    if PURPOSES.contains(&query.value("purpose")) {
+        return show_form(&context, &peer, &query, &[]).await;
     }
 
-    context.question_screen(Tab::Companies, "page-lend-link").show(html! {
-        (back_to_company(&peer.peer))
+    let title = msg!("page-lend-for", peer = &peer.peer);
+    let no = secondary_button_to(company_path(&peer.peer), "page-not-now");
+    context.sheet(&title).show(html! {
+        (heading(title, render_asker(&peer)))
         form.stack action=(path(&peer.id)) {
-            fieldset.part {
-                (title_legend(say_about("page-lend-for", &peer.peer)))
-                p { (say_about("page-lend-for-only", &peer.peer)) }
-                (muted_paragraph(identity(&peer)))
-                div.choices {
-                    @for one in PURPOSES {
-                        (Choice::radio("purpose", one, one).required(true).label(say(format!("purpose-{one}"))))
-                    }
+            fieldset.card {
+                legend.unseen { (say("page-ask-for")) }
+                @for purpose in PURPOSES {
+                    (Choice::radio("purpose", purpose, purpose).required(true).label(say(purpose_id(purpose))))
                 }
             }
-            (submit("page-go-on"))
+            (decision("page-lend-for-only", no, main_button("page-go-on")))
         }
     })
 }
 
 /// The person's own details that the company does not have for this purpose, and those that it has.
-async fn offered(
+async fn load_lendable_and_lent(
     context: &PageContext,
     peer: &PeerJson,
     purpose: &str,
@@ -100,52 +76,45 @@ async fn offered(
     loans.retain(|loan| {
         loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
     });
+
     let details = load_own_details(context).await?;
-    let (lent, new): (Vec<_>, Vec<_>) = details.iter().partition(|field| {
+    let (lent, lendable): (Vec<_>, Vec<_>) = details.iter().partition(|field| {
         loans
             .iter()
             .any(|loan| loan.selectors.contains(&field.path))
     });
     Ok((
-        groups_of_fields(&locale(), new),
+        groups_of_fields(&locale(), lendable),
         groups_of_fields(&locale(), lent),
     ))
 }
 
 /// `ticked` comes only from the person's own form, so that no link can tick anything.
-async fn form(
+async fn show_form(
     context: &PageContext,
     peer: &PeerJson,
     sent: &FormData,
     ticked: &[&str],
 ) -> PageResult {
     let name = &peer.peer;
-    let wanted = sent.value("purpose");
-    let (things, lent) = offered(context, peer, wanted).await?;
-    let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
-    context.question_screen(Tab::Companies, "page-lend-link").show(html! {
+    let purpose = sent.value("purpose");
+    let (lendable, lent) = load_lendable_and_lent(context, peer, purpose).await?;
+    let under = context.call(ShowLoanTerms::new(&peer.id, purpose)).await?;
+    let no = secondary_button_to(company_path(name), "page-not-now");
+    let yes = html! { button #lend { (say("page-ask-lend")) } };
+
+    let title = msg!("page-lend-title", peer = name);
+    context.sheet(&title).show(html! {
         (back_link(path(&peer.id), "page-lend-other-purpose"))
-        div.top {
-            h1 { (say_about("page-lend-title", name)) }
-            (lead_line(msg!("page-lend-purpose", purpose = purpose(&locale(), wanted))))
-            (muted_paragraph(identity(peer)))
-            @if !lent.is_empty() {
-                p { (msg!("page-lend-has", things = list_own_details(&selectors_of(&lent)))) }
-            }
-        }
-        @if things.is_empty() {
-            (link_line(record_path(ME), "page-lend-nothing"))
+        (heading(title, render_asker(peer)))
+        @if lendable.is_empty() {
+            (card(empty_state(Icon::Person, "page-lend-nothing", button_to(record_path(ME), "page-add-line"))))
         } @else {
             (context.form(path(&peer.id), html! {
-                (hidden_field("purpose", wanted))
-                fieldset.part {
-                    legend { (say_about("page-ask-exactly", name)) }
-                    (paragraph("page-lend-tick"))
-                    div.asked {
-                        @for (place, thing) in things.iter().enumerate() { (item(place, thing, ticked)) }
-                    }
-                }
-                (until(name, sent))
+                (no_default_button())
+                (hidden_field("purpose", purpose))
+                (render_details(&lendable, ticked))
+                (render_conditions(sent, &lent))
                 (terms::going_with(&under, name, &[]))
                 @if under.state == TermsState::Countered {
                     @if let Some(proposal) = &under.proposal {
@@ -153,72 +122,55 @@ async fn form(
                     }
                 }
                 (context.section(Section::BeforeLending(peer)).await?)
-                (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
-                div.actions {
-                    button.counts { (say("page-ask-lend")) }
-                    (link_to(company_path(name), "page-not-now"))
-                }
+                (decision("page-lend-line", no, yes))
             }))
         }
     })
 }
 
-fn item(place: usize, thing: &FieldGroup, ticked: &[&str]) -> Markup {
-    let id = format!("thing{place}");
-    let value = thing.selectors.join(" ");
-    let unticked = html! { (say("page-ask-stays")) @if thing.is_sensitive() { " " (say("page-ask-delicate")) } };
-    let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
-    choice.lendable_item(
-        bdi(&thing.label),
-        marked(bdi(&shortened(&thing.value))),
-        unticked,
-    )
-}
-
-fn until(name: &str, sent: &FormData) -> Markup {
-    let days = DAYS.map(|days| locale().day_ahead(days));
-    let first = days[0].to_string();
-    let chosen = sent.value_or("until", &first);
+fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Markup {
     html! {
-        fieldset.part {
-            (legend("page-ask-until"))
-            div.choices {
-                @for (place, day) in days.into_iter().enumerate() {
-                    @let value = day.to_string();
-                    (Choice::radio("until", &format!("u{place}"), &value)
-                        .checked(chosen == value)
-                        .label(html! { b { (allod_messages::letter_format::long_date(day, lang())) } }))
-                }
-                (Choice::radio("until", "never", "never")
-                    .checked(chosen == "never")
-                    .label(bold("page-ask-until-taken")))
-                div.choice {
-                    input #other type="radio" name="until" value="day" checked[chosen == "day"];
-                    div.field {
-                        label for="other" { (bold("page-ask-until-other")) }
-                        input type="date" name="day" min=(locale().day_ahead(0)) value=(sent.value("day"))
-                            aria-label=(say_text("page-ask-until-which"));
-                    }
-                }
+        fieldset.card.asked {
+            legend.unseen { (say("page-ask-details")) }
+            @for (index, group) in groups.iter().enumerate() {
+                @let selectors = group.selectors.join(" ");
+                (Choice::checkbox("lend", &format!("thing{index}"), &selectors)
+                    .checked(ticked.contains(&selectors.as_str()))
+                    .detail(detail_name(group), marked(bdi(&shortened(&group.value)))))
             }
-            (follow_choice(name, !sent.has("until") || sent.has("follow")))
         }
     }
+}
+
+/// Renders the purpose, what the company already has for it, and the choice of an end.
+fn render_conditions(sent: &FormData, lent: &[FieldGroup]) -> Markup {
+    let mut ends = Vec::new();
+    for days in DAYS {
+        let day = locale().day_ahead(days);
+        ends.push((day.to_string(), locale().date_text(day)));
+    }
+    ends.push((NO_END.to_owned(), say_text("page-ask-ends-taken")));
+
+    card(html! {
+        (facts(html! {
+            (purpose_fact(sent.value("purpose")))
+            @if !lent.is_empty() { (fact("page-lend-has", list_held_details(&selectors_of(lent)))) }
+            (end_fact(ends, sent.value("until")))
+        }))
+        (other_day_field(sent.value("day")))
+        (follow_choice(!sent.has("until") || sent.has("follow")))
+    })
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = context.load_peer(&id).await?;
     let selectors = sent.split_values("lend");
-    // A day that was typed counts, also if its radio button was forgotten.
-    let day = sent.value_or("day", sent.value("until"));
-    let until = if day == "never" {
-        None
-    } else {
-        locale().end_of_day(day)
-    };
-    let why = if selectors.is_empty() {
-        failure_text("page-lend-nothing-ticked")
-    } else if until.is_none() && day != "never" {
+    let end = chosen_end(&sent);
+    let until = locale().end_of_day(end);
+
+    let mistake = if selectors.is_empty() {
+        failure_text("page-ask-nothing-ticked")
+    } else if until.is_none() && end != NO_END {
         failure_text("page-ask-no-day")
     } else {
         let mode = if sent.has("follow") {
@@ -232,18 +184,25 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         match context.try_call(loan.terms(sent.non_empty("terms"))).await {
             Err(error) => warning_span(context.refusal_text(&error)?),
             Ok(lent) => {
-                let things = list_own_details(&lent.selectors);
-                let said = html! {
-                    (success_text(msg!("page-lend-done", peer = &peer.peer, things)))
+                let things = marked(list_own_details(&lent.selectors));
+                let done = msg!(
+                    "page-lent-done",
+                    peer = &peer.peer,
+                    things,
+                    until = locale().until(until)
+                );
+                let message = html! {
+                    (success_text(done))
                     // A person's next screen shows the status as it is then.
                     @if let Some(told) = lent.told.first() {
                         @if context.is_company() { " " (Progress::from_reply(told).change_message(&peer.peer)) }
                     }
                 };
-                return Ok(context.redirect_with_message(company_path(&peer.peer), said));
+                return Ok(context.redirect_with_message(company_path(&peer.peer), message));
             }
         }
     };
-    context.flash = Some(why);
-    form(&context, &peer, &sent, &sent.values("lend")).await
+
+    context.flash = Some(mistake);
+    show_form(&context, &peer, &sent, &sent.values("lend")).await
 }

@@ -1,8 +1,11 @@
 //! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
 
+use std::time::Duration;
+
 use allod_api::{
     ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, Lock,
-    NodeReach, RunDoctor, Secret, ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
+    MarketBackupJson, NodeReach, RunDoctor, Secret, ShowMarketBackup, ShowStatus, StatusJson,
+    Unlock, Url, VaultState,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -10,7 +13,7 @@ use allod_formats::{
     time_text,
 };
 use allod_messages::{Facts, Lang};
-use allod_protocol::model::refusal::Code;
+use allod_protocol::model::{refusal::Code, time::Timestamp};
 use axum::{
     body::Body,
     http::{StatusCode, header::CONTENT_LENGTH},
@@ -22,227 +25,266 @@ use serde_json::json;
 
 use crate::{
     framework::{
-        Field, FormData, PageContext, PageResult, ReplaceableScreen, Routes, Section, Tab,
-        context::MaybeLockedContext, document::bare_screen, parse_choice, parts::*, redirect,
-        timestamp_of, warning_span,
+        Field, FormData, PageContext, PageError, PageResult, ReplaceableScreen, Routes, Section,
+        Tab, Topic, context::MaybeLockedContext, document::bare_screen, labelled_control,
+        parse_choice, parts::*, redirect, timestamp_of, warning_span,
     },
     market_backup,
     recovery::words_field,
 };
 
+/// The exports that every device offers: each one's query, and the id of its name.
+const EXPORTS: [(&str, &str); 2] = [
+    ("json", "page-files-export"),
+    ("vcard", "page-export-contacts"),
+];
+/// The further exports of a person's computer.
+const HOUSEHOLD_EXPORTS: [(&str, &str); 3] = [
+    ("ics", "page-export-events"),
+    ("csv&kind=transaction", "page-export-payments"),
+    ("csv&kind=consumption", "page-export-energy"),
+];
+
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/settings", settings)
-        .get("/settings/check", check)
-        .post("/settings/copy", copy)
-        .get("/settings/everything", everything)
-        .post("/settings/passphrase", passphrase)
-        .post("/settings/words", words)
-        .post("/settings/language", language)
+        .get("/settings", show_settings)
+        .get("/settings/check", run_checks)
+        .post("/settings/copy", download_backup)
+        .get("/settings/everything", download_export)
+        .post("/settings/passphrase", change_passphrase)
+        .post("/settings/words", check_words)
+        .post("/settings/language", set_language)
         .post("/lock", lock)
-        .route("/open", routing::get(ask_first).post(open))
+        .route("/open", routing::get(ask_to_unlock).post(unlock))
 }
 
-async fn settings(context: PageContext) -> PageResult {
+async fn show_settings(context: PageContext) -> PageResult {
     let status = context
         .call(ShowStatus::new().brief(context.is_company()))
         .await?;
-    let (copied, automatic_backups) = context.page.features().backups(&context).await?;
-    let kept = context.call(ShowMarketBackup::new()).await?;
-    let copied = copied.max(timestamp_of(&kept.last));
-    let days =
-        copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
-    let is_old =
-        !kept.is_healthy() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
-    let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
-    let is_out_of_reach = context.is_company() && status.reach == NodeReach::None;
-    let (online, paired) = status
-        .peers
-        .map_or((0, 0), |peers| (peers.online, peers.paired));
+    let (last_local_backup, daily_backups) = context.page.features().backups(&context).await?;
+    let at_market = context.call(ShowMarketBackup::new()).await?;
+    let last_backup = last_local_backup.max(timestamp_of(&at_market.last));
+
+    let left = html! {
+        (render_backups(&context, last_backup, &at_market, daily_backups).await?)
+        (render_unlocking(&context).await?)
+    };
+    let right = html! {
+        (render_this_device(&context, &status).await?)
+        (context.section(Section::Settings).await?)
+        @if !context.is_company() { (crate::devices::setting()) }
+        (crate::markets::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
+    };
+
+    context
+        .screen(Tab::Settings, "page-place-settings")
+        .show(html! {
+            (headline("page-place-settings"))
+            @if let Some(notice) = find_notice(&context, &status) { (notice) }
+            (even_sides(left, right))
+        })
+}
+
+/// Returns the notice about what is most wrong with the node, if anything is.
+fn find_notice(context: &PageContext, status: &StatusJson) -> Option<Notice> {
+    // A problem with a peer is shown under Companies instead.
     let problem = status
         .last_problem
-        // A problem with a peer is shown under Companies instead.
-        .filter(|problem| problem.peer.is_none())
-        .and_then(|problem| locale().terminal_line(&problem.id));
+        .as_ref()
+        .filter(|problem| problem.peer.is_none());
+    if let Some(text) = problem.and_then(|problem| locale().terminal_line(&problem.id)) {
+        return Some(Notice::warning(text.render()).link("/settings/check", "page-check"));
+    }
+    if context.is_company() && status.reach == NodeReach::None {
+        return Some(Notice::warning("page-markets-needed-shop"));
+    }
+    None
+}
 
-    let reach = match status.outside.and_then(|outside| outside.reached) {
-        _ if !context.is_company() => say(msg!("page-settings-online", online, count = paired)),
-        _ if is_out_of_reach => say("page-no"),
+async fn render_backups(
+    context: &PageContext,
+    last_backup: Option<Timestamp>,
+    at_market: &MarketBackupJson,
+    daily_backups: Markup,
+) -> Result<Card, PageError> {
+    let recent = Duration::from_secs(86_400) * allod_api::BACKUP_RECENT_DAYS;
+    let is_overdue = !at_market.is_healthy()
+        && last_backup.is_none_or(|at| time_text::now().since(at) >= recent);
+    let download = html! {
+        form method="post" action=(context.form_action("/settings/copy")) data-download {
+            button.quiet { (say("page-copy-do")) }
+        }
+    };
+
+    let when =
+        last_backup.map_or_else(|| say("page-copy-never"), |at| locale().moment(at).render());
+    let mut last = Row::new("page-settings-copied").line(when);
+    if is_overdue {
+        last = last.tag(Tone::Bad, "page-copy-needed");
+    }
+    let mut list = vec![last.action(download).render(), daily_backups];
+    if !context.is_company() {
+        let title = || say("page-settings-at-market");
+        let row = Row::new(title())
+            .line(market_backup::state(at_market))
+            .action(row_link(market_backup::HERE, "page-open", title()));
+        list.push(row.render());
+    }
+
+    Ok(Card::new("page-copy-title")
+        .id("copies")
+        .link(Topic::Backups.path(), "page-help")
+        .padded(context.one_shard_note("page-shards-copy"))
+        .part(rows(list))
+        .part(render_exports(context).await?))
+}
+
+async fn render_exports(context: &PageContext) -> Result<Markup, PageError> {
+    let mut exports = EXPORTS.to_vec();
+    if !context.is_company() && !context.is_phone() {
+        exports.extend(HOUSEHOLD_EXPORTS);
+    }
+
+    let mut list = vec![context.section(Section::Exports).await?];
+    list.extend(
+        exports
+            .into_iter()
+            .map(|(query, name)| export_row(query, name).render()),
+    );
+    Ok(fold(
+        "page-leaving",
+        html! { (footnote("page-leaving-what")) (rows(list)) },
+    ))
+}
+
+/// A row that downloads an export. `query` begins with its format.
+pub fn export_row(query: &str, name: &'static str) -> Row {
+    Row::plain(link_to(
+        format!("/settings/everything?format={query}"),
+        name,
+    ))
+}
+
+async fn render_unlocking(context: &PageContext) -> Result<Card, PageError> {
+    let host = context.page.host();
+    let mut card = Card::new("page-settings-in");
+    if context.is_phone() && host.has_passphrase() {
+        card = card.part(render_passphrase_removal(context));
+    } else if !context.is_phone() && !host.is_shard() {
+        card = card.part(render_passphrase_form(context));
+    }
+
+    card = card.part(render_words_form(context).await);
+    if host.has_passphrase() {
+        card = card.part(context.section(Section::Unlocking).await?);
+    }
+    Ok(card)
+}
+
+fn render_passphrase_form(context: &PageContext) -> Markup {
+    let has_passphrase = context.page.host().has_passphrase();
+    let fields = html! {
+        @if has_passphrase { (Field::passphrase("old", "page-passphrase-now")) }
+        (Field::new_passphrase("page-passphrase-new", false))
+    };
+    let summary = if has_passphrase {
+        "page-passphrase-change"
+    } else {
+        "page-passphrase-set"
+    };
+    context.folded_form(summary, "/settings/passphrase", "page-save", fields)
+}
+
+/// A phone can't set a passphrase, but may have one from an earlier version.
+fn render_passphrase_removal(context: &PageContext) -> Markup {
+    let fields = html! {
+        (footnote("phone-passphrase-what"))
+        (Field::passphrase("old", "page-passphrase-now"))
+    };
+    context.folded_form(
+        "phone-passphrase-remove",
+        "/settings/passphrase",
+        "page-remove",
+        fields,
+    )
+}
+
+/// Renders the form that checks the 24 words, or leads to them if they were never written down.
+async fn render_words_form(context: &PageContext) -> Markup {
+    let screen = ReplaceableScreen::NeedsRecoveryPhrase("/settings");
+    if context.allow_replacement(screen).await.is_ok() {
+        return context.folded_form(
+            "page-words-check",
+            "/settings/words",
+            "page-check",
+            words_field("", false),
+        );
+    }
+
+    let path = Url::new("/words").with_param("then", "/settings");
+    let action = row_link(path, "phone-words-show", say("page-words-word"));
+    rows([Row::new("page-words-word").action(action)])
+}
+
+async fn render_this_device(context: &PageContext, status: &StatusJson) -> Result<Card, PageError> {
+    let started_at = time_text::now().before(Duration::from_secs(status.uptime_s));
+    let running = Row::new("page-settings-runs")
+        .line(locale().since(started_at).render())
+        .action(row_link("/settings/check", "page-check", "Allod"));
+    let reach = if context.is_company() {
+        render_company_reach(status)
+    } else {
+        render_peers_online(context, status).await?
+    };
+
+    let list = rows([render_language(context), running, reach]);
+    Ok(Card::new("page-settings-doing").part(list))
+}
+
+fn render_company_reach(status: &StatusJson) -> Row {
+    let state = match status.outside.as_ref().and_then(|outside| outside.reached) {
+        _ if status.reach == NodeReach::None => say("page-no"),
         Some(at) => say(msg!("page-settings-reached", at)),
         None => say("page-settings-not-reached"),
     };
-    let has_devices = !context.is_company()
-        && !context
-            .list_first_page(ListDevices::new())
-            .await?
-            .is_empty();
-    let reached = if has_devices {
+    let title = || say("page-settings-companies");
+    Row::new(title())
+        .line(state)
+        .action(row_link("/settings/reach", "page-change", title()))
+}
+
+async fn render_peers_online(context: &PageContext, status: &StatusJson) -> Result<Row, PageError> {
+    let has_devices = !context
+        .list_first_page(ListDevices::new())
+        .await?
+        .is_empty();
+    let title = if has_devices {
         "devices-page-reached"
     } else {
         "page-settings-companies"
     };
-    let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
 
-    context.screen(Tab::Settings, "page-place-settings").show(html! {
-        div.top {
-            h1 {
-                @if problem.is_some() {
-                    (msg!("page-checked-title", count = 1_u64))
-                } @else if is_out_of_reach {
-                    (say("page-settings-out-of-reach"))
-                } @else {
-                    (say(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
-                }
-            }
-            @if is_out_of_reach { (lead_line("page-markets-needed-shop")) }
-            @if is_old {
-                @match days {
-                    Some(count) => (lead_line(msg!("page-copy-days", count))),
-                    None => (lead_line("page-copy-never")),
-                }
-                @if context.is_phone() {
-                    (action_row_to(market_backup::HERE, "page-copy-do"))
-                } @else {
-                    form.actions method="post" action=(context.form_action("/settings/copy")) data-download {
-                        (main_button("page-copy-do"))
-                    }
-                }
-            }
-        }
-        section.part {
-            (subheading("page-settings-doing"))
-            ul.ledger {
-                (status_row("page-settings-runs", success_text(locale().since(began).render()), false))
-                (status_row(reached, reach, is_out_of_reach))
-                (status_row("page-settings-copied", copied, is_old))
-                @if let Some(problem) = problem { li { p.late { (problem) } } }
-            }
-            @if context.is_company() { (link_line("/settings/reach", "page-settings-reach")) }
-            (link_line("/settings/check", if context.is_phone() { "phone-check" } else { "page-settings-check" }))
-        }
-        (context.section(Section::Settings).await?)
-        @if !context.is_company() { (crate::devices::setting()) }
-        (crate::markets::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
-        section.part {
-            (subheading("page-settings-in"))
-            ul.ledger {
-                @if context.is_phone() {
-                    @if context.page.host().has_passphrase() {
-                        (setting("page-passphrase", "phone-passphrase-what", removal_form(&context)))
-                    }
-                } @else if !context.page.host().is_shard() {
-                    (setting("page-passphrase", "page-passphrase-what", passphrase_form(&context)))
-                }
-                @let words_what = if context.is_phone() { "phone-words-why" } else { "page-words-what" };
-                (setting("page-words-word", words_what, words_form(&context).await))
-                @if context.page.host().has_passphrase() { (context.section(Section::Unlocking).await?) }
-                @if context.can_lock() {
-                    @let button = context.post_button("", "second", "/lock", "page-lock-now");
-                    @let what = if context.is_phone() { "phone-lock-what" } else { "page-lock-what" };
-                    (setting("page-lock", what, button))
-                }
-            }
-        }
-        (context.part_form("/settings/language", html! {
-            fieldset {
-                (legend("page-first-language-word"))
-                div.choices {
-                    @for (lang, name) in [(Lang::English, "English"), (Lang::French, "Français")] {
-                        div.choice {
-                            input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str())
-                                checked[lang == locale().lang()];
-                            label for=(lang.as_str()) lang=(lang.as_str()) { (name) }
-                        }
-                    }
-                }
-            }
-            (secondary_submit("page-language-use"))
-        }))
-        section.part #copies {
-            (subheading("page-copy-title"))
-            (paragraph("page-copy-what"))
-            (context.one_shard_note("page-shards-copy"))
-            form method="post" action=(context.form_action("/settings/copy")) data-download {
-                button.plain { (say(if context.is_phone() { "market-backup-file" } else { "page-copy-do" })) }
-            }
-            (automatic_backups)
-            @if !context.is_company() {
-                (market_backup::state(&kept))
-                (link_line(market_backup::HERE, "market-backup-title"))
-            }
-        }
-        section.part {
-            (subheading("page-leaving"))
-            (paragraph("page-leaving-what"))
-            (context.one_shard_note("page-shards-copy"))
-            (context.section(Section::Exports).await?)
-            @for (wanted, id) in [
-                ("json", "page-files-export"),
-                ("vcard", "page-export-contacts"),
-                ("ics", "page-export-events"),
-                ("csv&kind=transaction", "page-export-payments"),
-                ("csv&kind=consumption", "page-export-energy"),
-            ].into_iter().take(if context.is_company() || context.is_phone() { 2 } else { usize::MAX }) {
-                p { a href={ "/settings/everything?format=" (wanted) } { (say(id)) } }
-            }
-        }
-    })
+    let online = status.peers.as_ref().map_or(0, |peers| peers.online);
+    let count = status.peers.as_ref().map_or(0, |peers| peers.paired);
+    Ok(Row::new(title).end(say(msg!("page-settings-online", online, count))))
 }
 
-fn status_row(label: impl Phrase, value: Markup, is_late: bool) -> Markup {
-    html! { li { div.row { span { (label.markup()) } span.end.late[is_late] { (value) } } } }
-}
-
-/// An entry of a list in Settings.
-pub fn setting(title: impl Phrase, explanation: impl Phrase, control: Markup) -> Markup {
-    html! { li { h3 { (title.markup()) } (paragraph(explanation)) (control) } }
-}
-
-fn passphrase_form(context: &PageContext) -> Markup {
-    let is_protected = context.page.host().has_passphrase();
-    let fields = html! {
-        @if is_protected { (Field::passphrase("old", "page-passphrase-now")) }
-        (Field::new_passphrase("page-passphrase-new", false))
+/// Renders the language, with a button that changes to the other one.
+fn render_language(context: &PageContext) -> Row {
+    let (current_name, other, other_name) = match lang() {
+        Lang::English => ("English", Lang::French, "Français"),
+        Lang::French => ("Français", Lang::English, "English"),
     };
-    let action = if is_protected {
-        "page-change-it"
-    } else {
-        "page-passphrase-set"
-    };
-    context.folded_form(action, "/settings/passphrase", action, fields)
+    let code = other.as_str();
+    let button = html! { button.quiet name="lang" value=(code) lang=(code) { (other_name) } };
+
+    Row::new("page-first-language-word")
+        .line(current_name.render())
+        .action(context.post_form("/settings/language", button))
 }
 
-/// A phone can't set a passphrase, but may have one from an earlier version.
-fn removal_form(context: &PageContext) -> Markup {
-    let field = html! { (Field::passphrase("old", "page-passphrase-now")) };
-    context.folded_form(
-        "phone-passphrase-remove",
-        "/settings/passphrase",
-        "phone-passphrase-remove",
-        field,
-    )
-}
-
-async fn words_form(context: &PageContext) -> Markup {
-    if context
-        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase("/settings"))
-        .await
-        .is_err()
-    {
-        return link_line(
-            Url::new("/words").with_param("then", "/settings"),
-            "phone-words-show",
-        );
-    }
-    context.folded_form(
-        "page-words-check",
-        "/settings/words",
-        "page-check",
-        words_field("", false),
-    )
-}
-
-async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
+async fn change_passphrase(context: PageContext, sent: FormData) -> PageResult {
     let mut request = ChangePassphrase::new().old(sent.secret("old"));
     let mut done = "phone-passphrase-removed";
     if !context.is_phone() {
@@ -267,7 +309,7 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
-async fn words(context: PageContext, sent: FormData) -> PageResult {
+async fn check_words(context: PageContext, sent: FormData) -> PageResult {
     match context
         .try_call(Unlock::new().phrase(Secret::new(sent.value("words"))))
         .await
@@ -280,7 +322,7 @@ async fn words(context: PageContext, sent: FormData) -> PageResult {
     }
 }
 
-async fn language(context: PageContext, sent: FormData) -> PageResult {
+async fn set_language(context: PageContext, sent: FormData) -> PageResult {
     if context.is_company() {
         context
             .call(allod_api::AuditAttempt::new("set_language"))
@@ -291,51 +333,45 @@ async fn language(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
-async fn check(context: PageContext) -> PageResult {
+async fn run_checks(context: PageContext) -> PageResult {
     let checks = context.call(RunDoctor::new()).await?.checks;
-    let bad = checks.iter().filter(|check| check.needs_action()).count();
-    let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
-    let said = |check: &CheckJson| {
-        locale()
-            .terminal_line(msg!(check.id, ..Facts::from_map(&check.facts)))
-            .unwrap_or_else(|| check.detail.clone())
+    let describe = |check: &CheckJson| {
+        let line = locale().terminal_line(msg!(check.id, ..Facts::from_map(&check.facts)));
+        Row::plain(html! { p.sentence { (line.as_ref().unwrap_or(&check.detail)) } })
     };
-    let title = match bad {
-        // A phone checks only its logs.
-        0 if context.is_phone() => "phone-checked",
-        0 if !gaps.is_empty() => "page-checked-but-gaps",
-        _ => "page-checked-title",
-    };
+    let mut problems = Vec::new();
+    for check in checks.iter().filter(|check| check.needs_action()) {
+        problems.push(describe(check).badge(icon_badge(Tone::Bad, Icon::Warning)));
+    }
+    let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()).map(describe));
 
-    context.screen(Tab::Settings, "page-place-settings").show(html! {
+    let count = checks.len() - problems.len() - gaps.len();
+    // A phone checks only its logs.
+    let passed = match (context.is_phone(), problems.is_empty()) {
+        (true, true) => Some(say("phone-checked")),
+        (true, false) => None,
+        (false, _) => Some(say(msg!("page-checked-others", count))),
+    };
+    let passed = passed.map(|text| Row::plain(text).badge(icon_badge(Tone::Good, Icon::Check)));
+
+    context.screen(Tab::Settings, "page-checked-title").show(html! {
         (back_link("/settings", "page-place-settings"))
-        div.top data-still { h1 { (msg!(title, count = bad)) } }
-        ul.ledger {
-            @for check in checks.iter().filter(|check| check.needs_action()) {
-                li { p { b { (said(check)) } } }
-            }
-            @let count = checks.len() - bad - gaps.len();
-            @if !context.is_phone() {
-                (status_row(msg!("page-checked-others", count), success_text("page-checked-well"), false))
-            }
-        }
+        div data-still { (headline("page-checked-title")) }
+        (card(rows(problems.into_iter().chain(passed))))
         @if !gaps.is_empty() {
-            section.part {
-                (subheading("page-checked-gaps"))
-                (paragraph("page-checked-gaps-lead"))
-                ul.ledger { @for gap in &gaps { li { p { (said(gap)) } } } }
-            }
+            (Card::new("page-checked-gaps").part(rows(gaps)).padded(footnote("page-checked-gaps-lead")))
         }
     })
 }
 
+/// Sends a body as a download, named after today and with this extension.
 pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
     let now = time_text::rfc3339(time_text::now());
     allod_messages::letter_format::attachment(&format!("allod-{now:.10}.{name}"), kind, body)
 }
 
 /// A backup, which the 24 words open.
-async fn copy(context: PageContext) -> PageResult {
+async fn download_backup(context: PageContext) -> PageResult {
     context
         .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase("/settings#copies"))
         .await?;
@@ -357,7 +393,7 @@ async fn copy(context: PageContext) -> PageResult {
 }
 
 /// All records, or those of one kind, as one document for other programs.
-async fn everything(context: PageContext, wanted: FormData) -> PageResult {
+async fn download_export(context: PageContext, wanted: FormData) -> PageResult {
     context
         .allow_replacement(ReplaceableScreen::Export(wanted.value("format")))
         .await?;
@@ -391,16 +427,16 @@ async fn lock(context: PageContext) -> PageResult {
     Ok(redirect("/open"))
 }
 
-async fn ask_first(MaybeLockedContext(context): MaybeLockedContext) -> PageResult {
+async fn ask_to_unlock(MaybeLockedContext(context): MaybeLockedContext) -> PageResult {
     if context.page.host().is_first_visit() {
         return Ok(redirect("/first"));
     }
-    Ok(ask(&context, "", None).await)
+    Ok(unlock_screen(&context, "", None).await)
 }
 
 /// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the
 /// session.
-async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
+async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let status = context.try_call(ShowStatus::new().brief(true)).await;
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
     let (title, lead) = match (sealed, context.page.host().is_assistant_connected()) {
@@ -411,28 +447,25 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     let action =
         context.form_action(Url::new("/open").with_param("then", &context.query.return_path()));
     let by_words = !words.is_empty();
-    let wrong_pass = if by_words { None } else { wrong };
-    let wrong_words = if by_words { wrong } else { None };
-    let is_protected = context.page.host().has_passphrase();
+    let is_passphrase_wrong = wrong.is_some() && !by_words;
+    let has_passphrase = context.page.host().has_passphrase();
+    let passphrase = html! {
+        input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
+            aria-invalid=[is_passphrase_wrong.then_some("true")]
+            aria-describedby=[is_passphrase_wrong.then_some("said")];
+    };
 
     let content = html! {
-        (heading(title, lead))
-        form.part method="post" action=(action) {
-            @if is_protected {
-                div.field {
-                    label for="pass" { (say("page-passphrase")) }
-                    @if let Some(wrong) = wrong_pass { p.late #said { (say(wrong)) } }
-                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
-                        aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
-                }
-            }
+        (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Lock)).line(lead))
+        @if let Some(wrong) = wrong { div.note #said { span.late { (say(wrong)) } } }
+        form.stack method="post" action=(action) {
+            @if has_passphrase { (labelled_control("pass", &say("page-passphrase"), passphrase)) }
             (submit("page-open"))
         }
-        @if is_protected {
-            details open[by_words] {
-                (summary_line("page-forgotten"))
-                form.opened method="post" action=(action) {
-                    @if let Some(wrong) = wrong_words { p.late #said { (say(wrong)) } }
+        @if has_passphrase {
+            details.fold open[by_words] {
+                summary { (say("page-forgotten")) }
+                form.part method="post" action=(action) {
                     (words_field(words, by_words))
                     @if !context.is_phone() { (Field::new_passphrase("page-passphrase-new", false)) }
                     (secondary_submit("page-open"))
@@ -443,21 +476,23 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     bare_screen(StatusCode::OK, title, &content)
 }
 
-async fn open(MaybeLockedContext(context): MaybeLockedContext, sent: FormData) -> PageResult {
+async fn unlock(MaybeLockedContext(context): MaybeLockedContext, sent: FormData) -> PageResult {
     let words = sent.value("words");
-    let (unlock, wrong) = match sent.new_passphrase() {
+    let (request, wrong) = match sent.new_passphrase() {
         _ if words.is_empty() => (
             Unlock::new().passphrase(sent.secret("pass")),
             "page-locked-wrong",
         ),
-        Err(wrong) if !context.is_phone() => return Ok(ask(&context, words, Some(wrong)).await),
+        Err(wrong) if !context.is_phone() => {
+            return Ok(unlock_screen(&context, words, Some(wrong)).await);
+        }
         _ => (
             Unlock::new().phrase(Secret::new(words)),
             "page-locked-wrong-words",
         ),
     };
 
-    match context.try_call(unlock).await {
+    match context.try_call(request).await {
         Ok(_) => context.unlock_session(),
         Err(ClientError::Rejected(error))
             if matches!(
@@ -465,7 +500,7 @@ async fn open(MaybeLockedContext(context): MaybeLockedContext, sent: FormData) -
                 Some(Code::Locked | Code::Invalid | Code::Usage)
             ) =>
         {
-            return Ok(ask(&context, words, Some(wrong)).await);
+            return Ok(unlock_screen(&context, words, Some(wrong)).await);
         }
         Err(error) => return Err(context.error_screen(&error)),
     }

@@ -1,198 +1,196 @@
-//! The Today screen, which shows what needs the person, what happened, and who holds what.
+//! The Today screen, which shows what the person owes, what there is to do, and who has what.
 
-use allod_api::{ShowStatus, Text};
+use std::time::Duration;
+
 use allod_messages::fields::ME;
 use axum::routing;
 use futures::future::join_all;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use super::companies::holding_summary;
 use crate::{
-    asks::{ITEMS_MAX, all_asks, ask_items},
+    asks::{all_asks, ask_items},
+    domain::load_unverified,
     framework::{
-        Field, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
+        Field, Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
         ReplaceableScreen, Routes, Section, Tab, agenda::Agenda, bdi, company_page_link, frame,
-        history, load_own_details, parts::*,
+        history, load_own_details, parts::*, revoke_path,
     },
 };
 
 /// How long Today waits for a source of news. After unlocking, the search index may take a minute
 /// to fill.
-const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
-const EVENTS_SHOWN: usize = 5;
-const HOLDERS_SHOWN: usize = 8;
+const NEWS_TIMEOUT: Duration = Duration::from_secs(2);
+const EVENTS_SHOWN: usize = 2;
+const HOLDERS_SHOWN: usize = 5;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get("/", today)
+        .get("/", today_screen)
         .route("/style.css", routing::get(frame::serve_asset))
         .route("/page.js", routing::get(frame::serve_asset))
         .route("/icon.svg", routing::get(frame::serve_asset))
 }
 
-async fn today(context: PageContext) -> PageResult {
+async fn today_screen(context: PageContext) -> PageResult {
     context.allow_replacement(ReplaceableScreen::Today).await?;
-    let mine = load_own_details(&context).await?;
-    let find = |name: &str| {
-        mine.iter()
-            .find(|field| field.path == format!("{ME}/{name}"))
-    };
-    let name = find("given_name")
-        .or_else(|| find("name"))
-        .map(|field| field.value.as_text())
-        .unwrap_or_default();
-    let status = if name.is_empty() {
-        Some(context.call(ShowStatus::new()).await?)
-    } else {
-        None
-    };
-    let name = status.as_ref().map_or(name, |status| &status.name);
-    let first_name = name.split_whitespace().next().unwrap_or_default();
-    let overview = context.load_overview().await?;
-    let asks = overview.asks.clone();
-    let lent = OpenGrants::load_all(&context).await?;
+    let street_path = format!("{ME}/street");
+    let own_details = load_own_details(&context).await?;
+    let has_address = own_details.iter().any(|field| field.path == street_path);
+    let asks = context.load_open_asks().await?;
+    let holdings = OpenGrants::load_all(&context).await?.by_company();
     let events = history::load_recent_events(&context, None, EVENTS_SHOWN).await?;
-    let doubts = crate::peers::of_all(&context).await?;
-    let has_address = find("street").is_some();
-    let (mut news, is_complete) = gather(&context).await;
-    news.extend(ask_items(&asks));
-    news.extend(crate::markets::offers(&context).await?);
-    let agenda = Agenda::build(&NewsContext::for_screen(&context), news).await;
-    let pressing = usize::from(!doubts.0.is_empty())
-        + agenda.urgent_count()
-        + asks.len().saturating_sub(ITEMS_MAX);
-    let is_alone = lent.grants.is_empty() && events.is_empty();
-    let ways = if is_alone {
-        ways(&context).await?
+
+    let (mut items, is_complete) = load_news(&context).await;
+    items.extend(crate::peers::load_doubt_items(&context).await?);
+    items.extend(ask_items(&asks));
+    items.extend(crate::markets::offers(&context).await?);
+    mark_unverified_senders(&context, &mut items).await?;
+    let agenda = Agenda::build(&NewsContext::for_screen(&context), items).await;
+
+    let has_no_company = holdings.is_empty() && events.is_empty();
+    let is_new = has_no_company && agenda.is_empty() && is_complete;
+    let first_steps = if has_no_company {
+        render_first_steps(&context).await?
     } else {
         Markup::default()
     };
-    let notes = context.section(Section::BelowNews).await?;
-    let is_moving = agenda.open.iter().any(|item| item.link == "/move");
-    let moving = html! {
-        @if has_address && !is_moving && !context.is_phone() {
-            p.small.soft { (say("page-moving")) }
-        }
+    let holders = render_holders(&context, &holdings).await?;
+
+    let main = if !is_new {
+        let footer = html! { (all_asks(&asks)) @if !is_complete { (render_incomplete()) } };
+        agenda.card(&context, is_complete).footer(footer).render()
+    } else if has_address {
+        Markup::default()
+    } else {
+        render_address_card(&context)
     };
-
-    if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
-        let ways = html! { (ways) (notes) (moving) };
-        let content = if has_address {
-            what_now(first_name, &ways)
-        } else {
-            begin(&context, first_name, &ways)
-        };
-        return context.screen(Tab::Today, "page-place-today").show(content);
-    }
-
-    let greeting = msg!(
-        "page-today-title",
-        part = locale().part_of_day().to_owned(),
-        name = bdi(first_name),
-        named = u64::from(!first_name.is_empty()),
-        count = pressing,
-        news = agenda.open.len()
-    );
-    let holdings = lent.by_company();
-    let is_lending_elsewhere =
-        holdings.is_empty() && crate::devices::is_lending_elsewhere(&context).await?;
-
-    let first = html! {
-        (doubts)
-        (agenda.render(&context))
-        (all_asks(&asks))
-        (notes)
-        @if !is_complete {
-            p.soft { (say("page-today-incomplete")) " " (link_to("/", "page-look-again")) }
-        }
+    let is_moving = agenda.open.iter().any(|item| item.link == "/move");
+    let activity = Card::new("page-happened-short")
+        .id("activity")
+        .link("/happened", "page-see-all")
+        .part(history::render_events(&events));
+    let aside = html! {
+        (context.section(Section::BelowNews).await?)
+        (holders)
+        (activity)
+        @if has_address && !is_moving && !context.is_phone() { (footnote("page-moving")) }
     };
 
     context.screen(Tab::Today, "page-place-today").show(html! {
-        div.top { p.soft { (locale().today()) } h1 { (greeting) } }
-        @if is_alone {
-            (first)
-            @if is_complete && !agenda.has_postponed() { (muted_paragraph("page-today-nothing-else")) }
-            (ways)
-            (moving)
-        } @else {
-            div.sides {
-                div.stack {
-                    (first)
-                    section.part {
-                        (subheading("page-happened-short"))
-                        @if events.is_empty() { (paragraph("page-happened-nothing")) }
-                        (history::render_events(&events))
-                        (link_line("/happened", "page-happened-title"))
-                    }
-                }
-                aside.part aria-labelledby="now" {
-                    h2 #now { (say("page-who-has-what")) }
-                    @if overview.may_lack_grants() {
-                        (link_line("/companies", "page-companies-unlisted"))
-                    } @else if is_lending_elsewhere {
-                        (link_line("/companies", "devices-page-none-here"))
-                    } @else if holdings.is_empty() {
-                        (paragraph("page-companies-none"))
-                    }
-                    (ledger(holdings.iter().take(HOLDERS_SHOWN), |holding| html! {
-                        (company_page_link(&holding.peer)) span.small.soft { (holding_summary(holding)) }
-                    }))
-                    @if holdings.len() > HOLDERS_SHOWN {
-                        (link_line("/companies", msg!("page-all-companies", count = holdings.len())))
-                    }
-                    (moving)
-                }
-            }
-        }
+        (render_header(&context))
+        (agenda.render_figures())
+        (sides(html! { (main) (first_steps) }, aside))
     })
 }
 
-/// The news of all sources that answer in time, and whether all did.
-async fn gather(context: &PageContext) -> (Vec<NewsItem>, bool) {
+/// Loads the news of all sources that answer in time, and says whether all did.
+async fn load_news(context: &PageContext) -> (Vec<NewsItem>, bool) {
     let reader = NewsContext::for_screen(context);
-    let mut awaited = Vec::new();
+    let mut sources = Vec::new();
     for source in context.page.features().news_sources(&reader) {
-        awaited.push(context.with_timeout(NEWS_AWAITED, source));
+        sources.push(context.with_timeout(NEWS_TIMEOUT, source));
     }
 
-    let answers = join_all(awaited).await;
+    let answers = join_all(sources).await;
     let is_complete = answers.iter().all(|answer| matches!(answer, Some(Ok(_))));
-    (
-        answers.into_iter().flatten().flatten().flatten().collect(),
-        is_complete,
-    )
+    let items = answers.into_iter().flatten().flatten().flatten().collect();
+    (items, is_complete)
 }
 
-/// Renders Today for a new user. It asks for an address, which companies want most often.
-fn begin(context: &PageContext, name: &str, ways: &Markup) -> Markup {
-    html! {
-        div.top {
-            p.soft { (locale().today()) }
-            h1 { (msg!("page-begin-title", name, named = u64::from(!name.is_empty()))) }
-            (lead_line("page-begin-lead"))
-        }
-        (context.part_form("/me", html! {
-            (address_fields(["", "", ""]))
-            (submit("page-begin-keep"))
-        }))
-        section.part { (subheading("page-begin-other")) (ways) }
+async fn mark_unverified_senders(
+    context: &PageContext,
+    items: &mut [NewsItem],
+) -> Result<(), PageError> {
+    let senders = Vec::from_iter(items.iter().filter_map(|item| item.sender.as_deref()));
+    let unverified = load_unverified(context, senders).await?;
+
+    for item in items {
+        let sender = item.sender.as_ref();
+        item.is_unverified = sender.is_some_and(|sender| unverified.contains(sender));
     }
+    Ok(())
+}
+
+fn render_header(context: &PageContext) -> Markup {
+    let mut header = PageHeader::new("page-place-today");
+    if context.is_phone() {
+        header = header.action(button_to(
+            "/connect",
+            html! { (Icon::Scan) (say("page-today-scan")) },
+        ));
+    }
+    header.render()
+}
+
+/// Says that a source of news has not answered.
+fn render_incomplete() -> Markup {
+    html! { (footnote("page-today-incomplete")) (link_to("/", "page-look-again")) }
+}
+
+/// Renders the card "Who has what".
+async fn render_holders(context: &PageContext, holdings: &[Holding]) -> Result<Markup, PageError> {
+    let shown = &holdings[..holdings.len().min(HOLDERS_SHOWN)];
+    let names = shown.iter().map(|holding| holding.peer.as_str()).collect();
+    let unverified = load_unverified(context, names).await?;
+
+    let row = |holding: &Holding| holder_row(context, holding, unverified.contains(&holding.peer));
+    let mut card = Card::new("page-who-has-what")
+        .id("holders")
+        .link("/companies", "page-see-all")
+        .part(rows(shown.iter().map(row)));
+
+    if holdings.len() > HOLDERS_SHOWN {
+        let text = msg!("page-today-more", count = holdings.len() - HOLDERS_SHOWN);
+        card = card.footer(link_to("/companies", text));
+    }
+    if context.load_overview().await?.may_lack_grants() {
+        card = card.padded(footnote("page-companies-unlisted"));
+    } else if holdings.is_empty() && crate::devices::is_lending_elsewhere(context).await? {
+        card = card.padded(footnote("devices-page-none-here"));
+    } else if holdings.is_empty() {
+        card = card.padded(footnote("page-companies-none"));
+    }
+    Ok(card.render())
+}
+
+fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> Row {
+    let peer = &holding.peer;
+    let name = html! { (company_page_link(peer)) @if is_unverified { " " (unverified_tag()) } };
+    let row = Row::new(name)
+        .below(history::render_marks(&holding.selectors))
+        .below(html! { span.hint.sentence { (holding.render_end()) } });
+
+    if context.is_phone() {
+        let take_back = row_link(revoke_path(peer, &[]), "page-take-back", bdi(peer));
+        row.badge(letter_badge(peer)).action(take_back)
+    } else {
+        row
+    }
+}
+
+/// Renders the form with which a new user begins. Companies ask most often for an address.
+fn render_address_card(context: &PageContext) -> Markup {
+    let fields = html! {
+        (address_fields(["", "", ""]))
+        (footnote("page-begin-lead"))
+        @if context.is_phone() { (secondary_submit("page-save")) } @else { (submit("page-save")) }
+    };
+    Card::new("page-begin-title")
+        .part(context.part_form("/me", fields))
+        .render()
 }
 
 /// Renders the fields for street, postcode and city.
 #[must_use]
 pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
     // Values are only given when a form comes back with something left out.
-    let is_back = [street, postcode, city] != [""; 3];
-    let field = |name, id, complete, value| {
+    let is_resubmitted = [street, postcode, city] != [""; 3];
+    let field = |name, label: &'static str, autocomplete, value| {
         Field {
-            name,
-            label: say(id),
-            input_type: "text",
-            autocomplete: complete,
-            value,
+            autocomplete,
+            ..Field::text(name, label, value)
         }
-        .render_invalid_if(is_back && value.is_empty())
+        .render_invalid_if(is_resubmitted && value.is_empty())
     };
 
     html! {
@@ -204,24 +202,24 @@ pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
     }
 }
 
-fn what_now(name: &str, ways: &Markup) -> Markup {
-    html! {
-        (headline(msg!("page-now-title", name, named = u64::from(!name.is_empty()))))
-        (ways)
-        (muted_paragraph("page-now-no-hurry"))
-    }
+async fn render_first_steps(context: &PageContext) -> Result<Markup, PageError> {
+    let ways = html! {
+        (context.section(Section::GettingStarted).await?)
+        (way("/connect", "page-now-connect", "page-now-connect-how"))
+    };
+    Ok(first_steps_card(ways).render())
 }
 
-async fn ways(context: &PageContext) -> Result<Markup, PageError> {
-    Ok(html! {
-        ul.ledger {
-            (context.section(Section::GettingStarted).await?)
-            (way("/connect", "page-now-connect", "page-now-connect-how"))
-        }
-    })
+/// Returns the card "Get started", with these [`way`]s.
+pub fn first_steps_card(ways: Markup) -> Card {
+    Card::new("page-now-title").id("start").part(rows([ways]))
 }
 
-/// Renders one way to begin: a link with its title, and a line that explains it.
+/// Renders one way to begin as a row: a link with its title, and a line that explains it.
 pub fn way(path: &str, title: impl Phrase, how: impl Phrase) -> Markup {
-    html! { li { h2.name { (link_to(path, title)) } (paragraph(how)) } }
+    let title = title.markup();
+    Row::new(link_to(path, title.clone()))
+        .line(how)
+        .action(row_link(path, "page-now-start", title))
+        .render()
 }

@@ -474,7 +474,7 @@ pub async fn sign_in_with_ticket(
 
     // Some browsers withhold a strict cookie on redirects that began at another host, so one of our
     // pages makes the last step.
-    let content = html! { h1 { "Allod" } (link_line(&path, "page-go-on")) };
+    let content = html! { (headline(html! { "Allod" })) (action_row_to(&path, "page-go-on")) };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
     (
         headers,
@@ -500,8 +500,8 @@ pub(super) fn not_serving_screen(failure: &Failure, method: &Method) -> Response
 
     let content = html! {
         (heading(title, lead))
-        @if !method.is_safe() { (paragraph(outcome)) }
-        (action_row_to(retry_path, "page-try-now"))
+        @if !method.is_safe() { (Notice::new(Icon::Warning, outcome)) }
+        (action_row_to(retry_path, "page-try-again"))
     };
     bare_screen(StatusCode::SERVICE_UNAVAILABLE, title, &content)
 }

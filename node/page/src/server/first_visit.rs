@@ -33,8 +33,6 @@ pub enum Stage {
         /// The numbers of the words to type back, from 1.
         word_numbers: [usize; 3],
         keyring: bool,
-        /// The backup folder that was typed beside a wrong word.
-        folder: String,
         home: Unfinished,
         initialised: Initialised,
         passphrase: Zeroizing<String>,

@@ -384,7 +384,7 @@ mod tests {
         let mut choose = |is_week_over| {
             let items = [Rank::Due, Rank::Renews, Rank::Dearer]
                 .map(|rank| item(rank).notification(String::new(), String::new()));
-            let items = items.into_iter().chain([item(Rank::Figure)]).collect();
+            let items = items.into_iter().chain([item(Rank::Ends)]).collect();
             told.select_new(items, true, is_week_over)
                 .iter()
                 .map(|item| item.rank)

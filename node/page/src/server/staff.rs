@@ -523,11 +523,13 @@ fn sign_in_screen(
     };
 
     let content = html! {
-        (heading("staff-sign-in", "staff-sign-in-lead"))
-        form.part method="post" action=(action.as_str()) {
-            @if let Some(error_id) = error_id { p.late #said role="alert" { (say(error_id)) } }
-            (name_field.render_invalid_if(error_id.is_some()))
-            (Field::passphrase("password", "staff-password"))
+        (headline("staff-sign-in"))
+        form.stack method="post" action=(action.as_str()) {
+            @if let Some(error_id) = error_id { div #said role="alert" { (Notice::warning(error_id)) } }
+            div.fields {
+                (name_field.render_invalid_if(error_id.is_some()))
+                (Field::passphrase("password", "staff-password"))
+            }
             (submit("staff-sign-in"))
         }
     };
@@ -537,7 +539,7 @@ fn sign_in_screen(
 /// Renders the first screen of somebody whom the proxy names. It leads to Today, so that a link on
 /// another site reads nothing in their name.
 fn welcome_screen(cookie: String) -> Response {
-    let content = html! { h1 { "Allod" } (link_line("/", "page-go-on")) };
+    let content = html! { (headline("staff-sign-in")) (action_row_to("/", "page-go-on")) };
     let headers = [(SET_COOKIE, cookie), (REFRESH, "0; url=/".to_owned())];
     (
         headers,
@@ -565,10 +567,10 @@ impl IntoResponse for Denial {
                 "staff-forbidden-lead",
             ),
             Self::CrossSite => (StatusCode::FORBIDDEN, "staff-foreign", "staff-foreign-lead"),
-            Self::Locked => (StatusCode::LOCKED, "staff-locked", "staff-locked-lead"),
+            Self::Locked => (StatusCode::LOCKED, "page-locked-title", "staff-locked-lead"),
             Self::Unavailable => (
                 StatusCode::SERVICE_UNAVAILABLE,
-                "staff-away",
+                "page-trouble-silent",
                 "staff-away-lead",
             ),
         };

@@ -155,6 +155,20 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
             .any(|line| line.contains("€1,265.00") && line.contains("€55.00")),
         "{table}"
     );
+    for number in ["B-1007", "M-20004"] {
+        ana.run(&format!("documents confirm {} --yes", id(&ana, number)));
+    }
+    for (path, owed) in [
+        ("/", "To pay€484.80 5 bills"),
+        ("/documents", "To pay€484.80 5 bills"),
+        ("/documents", "Total to pay€484.80"),
+        ("/companies/Belvoir", "Total to pay€425.00"),
+        ("/companies/Ondelle", "Total to pay€59.80"),
+    ] {
+        let text = read(&mut enter(&ana), path);
+        assert!(text.contains(owed), "{path}: {text}");
+    }
+
     let screen = |number| {
         read(
             &mut enter(&ana),
@@ -163,7 +177,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     };
     let refunded = screen("B-1003");
     assert!(
-        ["Nothing is left", "Credit note A-1", "Refund"]
+        ["Nothing left", "Credit note A-1", "Refund"]
             .iter()
             .all(|words| refunded.contains(words)),
         "{refunded}"
@@ -171,7 +185,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
 
     // The stranger's credit note counts only by her word, and she can take that back.
     let stranger = id(&ana, "A-4");
-    assert!(screen("A-4").contains("It may be about a bill you already have: Bill B-1008"));
+    assert!(screen("A-4").contains("You already have: Bill B-1008"));
     assert_eq!(
         ana.run(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"],
         "paid"
@@ -269,9 +283,9 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
 
     let news = today(&ana).concat();
     for words in [
-        "going up from €13.49 to €14.99",
-        "An email from Belvoir may contain a bill",
-        "New bill from Ondelle",
+        "may go up from €13.49 to €14.99",
+        "belvoir.example May contain a bill",
+        "ondelle.example €19.99",
     ] {
         assert!(news.contains(words), "{words}: {news}");
     }

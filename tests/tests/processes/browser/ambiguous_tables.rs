@@ -44,7 +44,7 @@ fn answered_checked_and_corrected(habits: u8, paid: &str) {
     browser.follow("a[href='/import/table/0']");
     browser.click("input#signs1");
     browser.follow(BUTTON);
-    browser.wait_for_text(".payments li", paid);
+    browser.wait_for_text(".rows li", paid);
     look("check");
     browser.follow(BUTTON);
     look("done");

@@ -18,15 +18,14 @@ fn an_assistants_screens_in_both_languages() {
         let confirm = |screen: &str| {
             browser.audit_screen(screen);
             browser.fill("#pass", PASSPHRASE);
-            browser.follow(BUTTON);
+            browser.follow("main .actions button:not(.second)");
         };
         browser.go(ana.run("open")["url"].as_str().unwrap());
         if habits.french {
             browser.go("/settings");
-            browser.click("#fr");
             browser.follow("[action^='/settings/language'] button");
         }
-        browser.go("/companies");
+        browser.go("/settings");
         browser.follow("a[href='/assistants']");
         browser.click("#there");
         browser.fill("#whose", "Calame");
@@ -41,7 +40,7 @@ fn an_assistants_screens_in_both_languages() {
             },
             NEW,
         );
-        browser.wait_for_value("!document.querySelector('.way .now')");
+        browser.wait_for_value("!document.querySelector('[data-wait]')");
 
         assistant.ask(&[PHONE]);
         browser.go(ana.run("open")["url"].as_str().unwrap());
@@ -57,14 +56,17 @@ fn an_assistants_screens_in_both_languages() {
         confirm("assistant-ask");
         confirm("assistant-longer");
         assert_eq!(assistant.read(CITY), "SecretCity");
-        browser.wait_for_value("document.querySelectorAll('.happened li').length == 2");
+        browser.wait_for_value("document.querySelectorAll('#activity li').length == 2");
         browser.audit_screen("assistant");
         browser.go("/companies");
         browser.audit_screen("assistant-companies");
         browser.follow("a[href^='/assistants/']");
-        browser.follow(BUTTON);
+        browser.follow("[action*='take-back'] button");
         assert_eq!(assistant.read(CITY), "revoked");
-        browser.follow(".note button");
+        browser.click(".top .more summary");
+        browser.follow("a[href$='/end']");
+        browser.audit_screen("assistant-disconnect");
+        browser.follow(BUTTON);
         assert_eq!(ana.get(CITY), "SecretCity");
     }
 }

@@ -6,7 +6,7 @@ use allod_harness::{
 };
 
 use crate::{
-    bills::{ACCOUNT, day, invoice},
+    bills::{ACCOUNT, OTHER_ACCOUNT, day, invoice},
     insights::bring_statement,
 };
 
@@ -45,24 +45,30 @@ fn a_bill_is_checked_corrected_paid_and_found() {
         browser.wait_for_text("main", text);
     };
     browser.go(ana.run("open --print")["url"].as_str().unwrap());
-    browser.wait_for_text(".needs", "€64.20 (guessed)");
+    browser.wait_for_text("#todo", "€64.20");
     browser.audit_screen("bills-today");
     step(
-        ".needs .button[href^='/documents/']",
+        "#todo .button[href^='/documents/']",
         "Allod has no record of a payment",
     );
     browser.wait_for_text("#paper b", "64.20");
+    assert_eq!(
+        browser.texts("main").concat().matches("Unchecked").count(),
+        1
+    );
     browser.audit_screen("bill-guessed");
+    browser.click("#correct summary");
     browser.fill("#amount", "much");
     step("#correct button", "Enter an amount like 34.95");
     browser.fill("#amount", "46,20 €");
     step("#correct button", "may have settled it");
-    assert!(!browser.texts("main").concat().contains("(guessed)"));
-    assert!(browser.texts("#paid").concat().contains("Mark as paid"));
+    assert!(!browser.texts("main").concat().contains("Unchecked"));
+    browser.find("header.top form[action*='/paid']");
+    browser.audit_screen("bill-maybe-paid");
     step("#paid button[name=payment]", "is marked as paid");
     let warning = browser.texts("#warnings").concat();
     assert!(
-        warning.contains("sender not checked") && !warning.contains("Before you pay"),
+        warning.contains("never confirmed") && !warning.contains("before you pay"),
         "{warning}"
     );
     browser.click("#warnings summary");
@@ -70,11 +76,33 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.audit_screen("bill-paid");
 
     browser.go("/data");
-    step("nav.places a[href='/documents']", "2 bills and documents");
+    step("nav.places a[href='/documents']", "no bill to pay");
+    step("nav.local a[href$=paid]:not([aria-current])", "€46.20");
     browser.audit_screen("bills");
-    browser.fill("input[type=search]", "f-204");
-    step("form.search button", "One document with");
+    browser.go("/documents?q=f-204");
+    assert_eq!(browser.texts("tbody .name"), ["Ondelle"]);
     browser.go("/companies/Ondelle");
-    browser.wait_for_text("#documents", "Paid on");
+    browser.wait_for_text("#documents", "Paid");
     browser.audit_screen("bills-of-company");
+
+    for (seller, reference, due, account) in [
+        ("Belvoir", "B-78", -3, ACCOUNT),
+        ("Belvoir", "B-79", 2, OTHER_ACCOUNT),
+        ("Vidal", "V-1", 9, ""),
+    ] {
+        let file = world.directory().join("further.pdf");
+        std::fs::write(
+            &file,
+            invoice(seller, reference, "120.00", [day(-20), day(due)], account).factur_x(),
+        )
+        .unwrap();
+        ana.run(&format!("import {} --yes", file.display()));
+    }
+    browser.go("/documents");
+    assert_eq!(browser.texts("tbody .tag"), ["Overdue", "Possible scam"]);
+    assert_eq!(browser.texts("tfoot .number"), ["€120.00"]);
+    browser.wait_for_text("#senders", "Do you know Vidal?");
+    browser.audit_screen("bills-unpaid");
+    step("tr.bad .name a", "Don’t pay yet");
+    browser.audit_screen("bill-scam");
 }

@@ -85,7 +85,7 @@ impl Visit {
                 .unwrap()
         };
         self.browser
-            .texts(".offer .price")
+            .texts(".compared .value")
             .into_iter()
             .map(cents)
             .collect()
@@ -149,9 +149,9 @@ impl Visit {
         browser.go("/contracts");
         browser.find("a[href^='/buy/new']");
         browser.go("/");
-        browser.wait_for_text(".needs", "Ondelle");
+        browser.wait_for_text("#todo", "Ondelle");
         browser.audit_screen("today-dearer");
-        browser.follow(".needs a[href^='/buy/new']");
+        browser.follow("#todo a[href^='/buy/new']");
         assert_eq!(
             browser.run_script("return [category.value, area.value]"),
             json!(["energy", "FR"])
@@ -167,12 +167,13 @@ impl Visit {
         browser.audit_screen("tariff-wrong");
         browser.fill("#kwh", "0.2");
         browser.follow(SUBMIT);
-        browser.follow(".offer a[href*='tariff']");
+        browser.click(".compared details.more summary");
+        browser.follow(".compared a[href*='tariff']");
         browser.fill("#kwh", "0,27");
         self.step(SUBMIT, "offers-alone");
         assert_eq!(self.prices(), [12 * 1_250 + 2_920 * 27]);
 
-        browser.follow(".ledger a[href$='tariff']");
+        browser.follow(".rows a[href$='tariff']");
         browser.click("main summary");
         for (name, text) in [
             ("#from", "Tilleul"),
@@ -184,24 +185,26 @@ impl Visit {
         }
         browser.follow(SUBMIT);
         assert_eq!(self.prices()[0], 1_752 * 25 + 1_168 * 30);
-        browser.follow(".offer:first-child button[name=offer]");
+        browser.click(".compared > :first-child details.more summary");
+        browser.follow(".compared > :first-child button[name=offer]");
         assert_eq!(self.prices().len(), 1);
         browser.go("/");
-        browser.follow(".needs a[href^='/buy/new']");
+        browser.follow("#todo a[href^='/buy/new']");
         assert_eq!(self.prices().len(), 1);
     }
 
     /// The cheapest offer stands last, since she does not meet its criterion.
     fn standing_offers(&self) {
         let browser = &self.browser;
+        browser.click("details:has([name=peer]) summary");
         browser.follow("button[name=peer][value=Brise]");
         browser.wait_for_text(
-            ".offer:last-child",
+            ".compared > :last-child",
             self.says("Large homes", "Grande maison"),
         );
         assert_eq!(self.prices(), [93_840, 54_600]);
 
-        browser.find(".offer:last-child .late");
+        browser.find(".compared > :last-child .late");
         assert_eq!(
             browser.run_script("return document.querySelector('a[href*=choose]')"),
             Value::Null
@@ -252,9 +255,9 @@ impl Visit {
             wish["intent"].as_str().unwrap(),
             self.file(&night)
         ));
-        browser.wait_for_text(".needs", "Lumen");
+        browser.wait_for_text("#todo", "Lumen");
         browser.audit_screen("today-offer");
-        self.step(".needs a[href^='/buy/i-']", "offers-no-hours");
+        self.step("#todo a[href^='/buy/i-']", "offers-no-hours");
         browser.fill("#hours", "22:00-06:00");
         browser.follow("form[action*=hours] button");
         assert_eq!(
@@ -262,8 +265,8 @@ impl Visit {
             [2_000 + 12 * 1_500 + 1_752 * 12 + 1_168 * 27, 93_840, 54_600]
         );
         browser.wait_for_text(
-            "h1",
-            self.says("save you about €212.80", "économiser environ 212,80"),
+            ".compared > :first-child .tag + .tag",
+            self.says("Saves about €212.80", "environ 212,80"),
         );
         browser.click("#months summary");
         browser.audit_screen("offers");
@@ -287,15 +290,15 @@ impl Visit {
             self.file(&flat)
         ));
         browser.wait_for_text(
-            ".offer:nth-child(3)",
-            self.says("doesn’t give a price per kWh", "aucun prix du kWh"),
+            ".compared > :nth-child(3)",
+            self.says("usage not included", "consommation non comprise"),
         );
         assert_eq!(self.prices(), [72_560, 93_840, 9_600, 54_600]);
         assert!(
-            !browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser"))
+            !browser.texts(".compared > :nth-child(3)")[0].contains(self.says("Saves", "de moins"))
         );
         browser.wait_for_text(
-            ".offer:first-child",
+            ".compared > :first-child",
             self.says("Lowest price", "Le prix le plus bas"),
         );
     }
@@ -325,10 +328,10 @@ impl Visit {
         self.step("a[href$='public=yes']", "wish-publish");
         self.step(SUBMIT, "wish-public");
         browser.wait_for_text(
-            ".note",
+            ".decide",
             self.says("The market sees your IP address", "votre adresse IP"),
         );
-        assert_eq!(browser.texts(".record mark").len(), 3);
+        assert_eq!(browser.texts(".facts mark").len(), 3);
 
         self.step("[value=send]", "offers-published");
         assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
@@ -349,22 +352,23 @@ impl Visit {
         browser.fill("[name$=phone]", "06 39 98 12 34");
         self.step("form[action*=again] button", "offer-choose");
         assert_eq!(
-            browser.texts(".record mark"),
+            browser.texts(".facts dd > mark"),
             ["Ana Martin", "06 39 98 12 34"]
         );
+        browser.wait_for_text(".decide", self.says("signs no contract", "sans signer"));
 
         browser.wait_for_text(
             "main",
-            self.says(
-                "also get any changes you make",
-                "changements que vous ferez",
-            ),
+            self.says("also gets your changes", "changements lui sont transmis"),
         );
         assert!(lumen.read_lent(NAME, "Ana").is_err());
 
-        browser.follow("form[action*=choose] button");
+        browser.follow("#choose .actions button");
         lumen.wait_for_value("contact/me/phone", "Ana", "06 39 98 12 34");
-        browser.wait_for_text("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        browser.wait_for_text(
+            ".top",
+            self.says("You chose Lumen", "Vous avez choisi Lumen"),
+        );
         browser.audit_screen("offer-chosen");
         assert!(
             lumen.read_lent("contact/me/email", "Ana").is_err()
@@ -404,19 +408,33 @@ impl Visit {
             .run("intent add Bank --category bank --terms SD-BASE-DP")["intent"]
             .take();
         self.browser.go(&format!("/buy/{}", wish.as_str().unwrap()));
-        self.browser.wait_for_text(".offer:nth-child(3)", "Ads");
+        self.browser
+            .wait_for_text(".compared > :nth-child(3)", "Ads");
         self.brise.stop();
         let browser = &self.browser;
         assert_eq!(self.prices(), [200, 300, 100]);
 
         browser.wait_for_text(
-            ".offer:first-child",
+            ".compared > :first-child",
             self.says("Lowest price", "Le prix le plus bas"),
         );
-        self.step(".offer:nth-child(2) a[href*=choose]", "offer-delicate");
+        self.step(
+            ".compared > :nth-child(3) a[href*=choose]",
+            "offer-their-terms",
+        );
+        browser.wait_for_text(
+            ".card > .part",
+            self.says("doesn’t accept your terms", "n’accepte pas vos conditions"),
+        );
+        browser.follow(".decide a");
+
+        self.step(
+            ".compared > :nth-child(2) a[href*=choose]",
+            "offer-delicate",
+        );
         browser.wait_for_text(
             ".asked",
-            self.says("requires your income", "exige vos revenus"),
+            self.says("Sensitive, and required", "Sensible, et nécessaire"),
         );
         assert_eq!(
             browser.run_script("return document.forms.choose.checkValidity()"),
@@ -424,15 +442,16 @@ impl Visit {
         );
 
         browser.click(".asked input");
-        self.step("#choose button", "offer-waiting");
+        self.step("#choose .actions button", "offer-waiting");
         assert_eq!(self.prices(), [300, 200, 100]);
 
-        browser.follow(".top [data-wait] button");
+        browser.follow(".note [data-wait] button");
         browser.wait_for_text(
-            ".top",
+            ".note:not(#said)",
             self.says("You cancelled your choice", "Vous avez annulé votre choix"),
         );
         browser.go("/");
-        assert!(!browser.texts("main")[0].contains("Bank"));
+        let links = format!("return document.querySelector('main a[href*={wish}]')");
+        assert_eq!(browser.run_script(&links), Value::Null);
     }
 }

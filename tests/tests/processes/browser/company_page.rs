@@ -49,10 +49,11 @@ fn story(habits: u8) {
     let words = browser.texts(".words li");
     browser.follow(BUTTON);
     for label in browser.texts("label[for^=w]") {
-        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+        let number: usize = label.split_whitespace().last().unwrap().parse().unwrap();
         browser.fill(&format!("#w{number}"), &words[number - 1]);
     }
     browser.follow(BUTTON);
+    browser.follow("main a[href='/first/reach']");
     browser.audit_screen("first-reach");
     browser.follow("main a[href='/']");
     browser.find("main a[href='/code']");
@@ -75,14 +76,15 @@ fn story(habits: u8) {
     shop.run("peers account Ben 10042");
     ana.run("set contact/me/city=Lyon");
     browser.wait_for_text(
-        ".happened",
+        "#activity",
         says("has a new address", "a une nouvelle adresse"),
     );
     see("/companies/Ana Martin", "shop-customer");
     see("/customers", "shop-customers");
-    browser.fill("#q", "lyon");
+    see("/customers?q=lyon", "shop-search");
+    browser.find("main a[href='/data?q=lyon']");
     browser.run_script("document.querySelector('#purpose').value = 'DeliveryOfGoods'");
-    browser.follow(".filters button");
+    browser.follow("#show button");
     browser.wait_for_text("table", "12 rue Oberkampf, Lyon");
     browser.audit_screen("shop-values");
     // Sent by a script, the form leaves no file in the browser's folder.
@@ -100,14 +102,14 @@ fn story(habits: u8) {
     browser.go("/");
     ana.run("revoke shop --yes");
     asks(&ben, shop, "access");
-    browser.wait_for_text(".needs", ".csv");
-    browser.wait_for_text(".needs", "Ben");
+    browser.wait_for_text("#todo", ".csv");
+    browser.wait_for_text("#todo", "Ben");
     browser.audit_screen("shop-today");
     for screen in ["downloads", "settings", "data", "import"] {
         see(&format!("/{screen}"), &format!("shop-{screen}"));
     }
     browser.go("/");
-    browser.follow(".needs form[action*='/gone'] button");
+    browser.follow("#todo form[action*='/gone'] button");
     assert!(shop.items("downloads").is_empty());
 
     browser.go(ana.run("open --print")["url"].as_str().unwrap());

@@ -20,7 +20,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
         two_shards(&world, &Company::at(&world, &postgres.url()));
     browser.go(shop.run("open --print")["url"].as_str().unwrap());
     let request = asks(&ben, &second, "access");
-    browser.wait_for_text(".needs", "Ben");
+    browser.wait_for_text("#todo", "Ben");
     browser.audit_screen("shards-today");
 
     browser.go("/customers?q=ben");
@@ -39,9 +39,8 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
         (0, 1)
     );
     browser.follow("#link a");
-    browser.click("[name=purpose]");
     browser.follow("#lent button");
-    browser.wait_for_text(".record", "3 quai des Tanneurs");
+    browser.wait_for_text("#values", "3 quai des Tanneurs");
     browser.follow("main .back");
     browser.follow("#given a");
     browser.follow(BUTTON);
@@ -50,10 +49,10 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     });
 
     browser.go("/requests");
-    browser.follow(".ledger a");
+    browser.follow("table a");
     browser.audit_screen("shards-request");
     browser.click("#outcome-done");
-    browser.follow("main form > .actions button");
+    browser.follow(".decide button");
     assert_eq!(
         second.run(&format!("rights show {request}"))["state"],
         "answered"
@@ -70,9 +69,9 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
         second.run("peers show Ben")["id"].as_str().unwrap()
     );
     browser.go("/customers");
-    browser.wait_for_text("h1", "3 customers");
+    browser.wait_for_text(".top", "3 customers");
     second.stop();
-    browser.wait_for_text("#missing", "shard 1");
+    browser.wait_for_text("#missing", "group 1");
     while_the_second_is_down(&browser, &his);
     drop(browser);
 
@@ -106,16 +105,16 @@ fn while_the_second_is_down(browser: &Browser, his: &str) {
         ("/requests", "requests"),
     ] {
         browser.go(path);
-        browser.wait_for_text("#missing", says("shard 1", "partition 1"));
+        browser.wait_for_text("#missing", says("group 1", "groupe 1"));
         browser.audit_screen(&format!("shards-down-{name}"));
     }
 
     browser.wait_for_text(
-        "h1",
+        ".empty",
         says("Some information can’t be shown", "Tout ne peut pas"),
     );
     browser.go(his);
-    browser.wait_for_text("[role=alert]", says("shard 1", "partition 1"));
+    browser.wait_for_text("[role=alert]", says("group 1", "groupe 1"));
     browser.audit_screen("shards-down-customer");
     browser.go("/shop/leak");
     browser.click("#everything");

@@ -37,7 +37,7 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
         };
 
         browser.go(&format!("{counter}/companies/Ana"));
-        browser.follow("a[href$='/ask']");
+        browser.follow("#lent a[href$='/ask']");
         for choice in [
             "main form summary",
             "#age-over-18_needed",
@@ -50,24 +50,23 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
         browser.follow("main form.stack .actions button");
 
         browser.go(&home);
-        browser.wait_for_text(".needs", "Cave");
-        browser.follow(".needs .button");
+        browser.wait_for_text("#todo", "Cave");
+        browser.follow("#todo .button");
         browser.wait_for_text(".asked mark", adult);
-        browser.wait_for_text(".asked .what", unproven);
+        browser.wait_for_text(".asked .hint", unproven);
         browser.audit_screen("computed-ask");
-        browser.follow("button.counts");
+        browser.follow("#lend");
         browser.go(&format!("{home}/data"));
         browser.follow("a[href='/answers']");
-        assert_eq!(browser.texts(".ledger mark"), [adult]);
-        browser.wait_for_text(".ledger", "Cave");
+        assert_eq!(browser.texts(".rows mark"), [adult]);
+        browser.wait_for_text(".rows", "Cave");
         browser.audit_screen("computed-mine");
 
         browser.go(&format!("{counter}/companies/Ana"));
         browser.wait_for_text("#lent", unproven);
-        browser.click("#AgeVerification");
         browser.follow("#lent button");
-        browser.wait_for_text("dd mark", adult);
-        browser.wait_for_text("dt", unproven);
+        browser.wait_for_text("#values mark", adult);
+        browser.wait_for_text("#values", unproven);
         assert!(!browser.texts("main").concat().contains("1984"));
         browser.audit_screen("computed-held");
     }

@@ -62,7 +62,8 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
                 .unwrap()
                 .0
         ));
-        browser.click(".correct option[value=health]");
+        browser.click("#category-form summary");
+        browser.click("#category option[value=health]");
         step(
             "button[name=payment]",
             said("One payment (Zorval", "Un paiement (Zorval"),
@@ -70,22 +71,30 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         browser.audit_screen("payment-corrected");
         step("#said button", said("undone", "annulée"));
 
-        browser.follow("a[href$='#correct']");
+        let choose = |item: &str| {
+            browser.click(".top details.more summary");
+            browser.follow(&format!(".top a[href$='/{item}']"));
+        };
+        browser.follow(".facts a[href^='/companies/']");
+        choose("edit");
         browser.fill("#called", "Club Zoé");
         step(
-            "#called + button",
+            "form:has(#called) button",
             said("is now called Club Zoé", "s’appelle désormais Club Zoé"),
         );
+        choose("edit");
         step(
             "button[name=contract]",
             said("Club Zoé isn’t a contract", "n’est pas un contrat"),
         );
-        browser.click("#remove summary");
+        choose("remove");
+        browser.audit_screen("company-remove");
         step(
-            "#remove button",
+            ".decide button",
             said("removed from your list", "n’est plus sur votre liste"),
         );
         browser.go("/companies/company%2Fzorval");
+        choose("edit");
         browser.audit_screen("correct");
         step(
             "button[name=company]",
@@ -94,7 +103,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
 
         browser.go("/corrections");
         browser.audit_screen("corrections");
-        step(".ledger li:nth-child(2) button", said("undone", "annulée"));
+        step(".rows li:nth-child(2) button", said("undone", "annulée"));
         assert_eq!(whats(), ["no_contract", "leave", "category", "own"]);
         browser.go("/companies/Zorval");
         browser.audit_screen("company-corrected");

@@ -41,7 +41,7 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.click("#phone_optional");
         browser.follow(BUTTON);
         browser.wait_for_text(
-            ".note.bad",
+            ".card .late",
             if browser.habits.french {
                 "cet ordinateur"
             } else {
@@ -59,7 +59,7 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         enter(&ana, "/connect");
         browser.clicks.set(0);
         browser.choose_file(&picture);
-        browser.wait_for_text(".lead", SHOP);
+        browser.wait_for_text("h1", SHOP);
         browser.audit_screen("code-connect");
         assert_eq!(
             browser.run_script("return document.querySelector('.words')"),
@@ -118,10 +118,10 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.go("/connect");
         browser.clicks.set(0);
         browser.choose_file(&picture);
-        browser.wait_for_text(".terms", &url);
+        browser.wait_for_text("#markets", &url);
         browser.follow(BUTTON);
         browser.follow("[value=yes]");
-        browser.follow("button.counts");
+        browser.follow("#lend");
         browser.find("#said mark");
         assert_eq!(browser.clicks.get(), 3);
     }
@@ -137,21 +137,33 @@ fn lend_on_one_screen(browser: &Browser) {
 
     let hidden_or_below = browser.run_script(
         "const box = selector => document.querySelector(selector).getBoundingClientRect();
-         return ['h1', '.request .soft', '.asked', '#until', '#follow', 'form .note']
-           .filter(one => !box(one).height || box(one).bottom > box('button.counts').top)",
+         return ['h1', '.top .tag', '.asked', '#until', '#follow', '.decide p']
+           .filter(one => !box(one).height || box(one).bottom > box('#lend').top)",
     );
     assert_eq!(hidden_or_below, serde_json::json!([]));
 
+    let no_is_like_yes = browser.run_script(
+        "const [no, yes] = [...document.querySelectorAll('.decide button')].map(one => one.getBoundingClientRect());
+         return no.top == yes.top && no.height == yes.height && Math.abs(no.width - yes.width) < 1",
+    );
+    assert_eq!(no_is_like_yes, true);
+
+    // Enter in a field presses the form's first button.
+    let enter_method = browser.run_script(
+        "return document.querySelector('#lend').form.querySelector('button').formMethod",
+    );
+    assert_eq!(enter_method, "dialog");
+
+    // Moving the buttons starts their delay again, as if the screen had just opened.
     let second_tap_lends = browser.run_script(
-        "const no = document.querySelector('#no'), box = no.getBoundingClientRect();
-         no.open = true;
-         const hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
-         no.open = false;
-         return hit.matches('.counts')",
+        "const lend = document.querySelector('#lend'), box = lend.getBoundingClientRect();
+         const actions = lend.parentNode;
+         actions.parentNode.append(actions);
+         return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) == lend",
     );
     assert_eq!(
         second_tap_lends, false,
-        "a double tap on the refusal must not lend"
+        "a double tap on the screen before must not lend"
     );
-    browser.follow("button.counts");
+    browser.follow("#lend");
 }

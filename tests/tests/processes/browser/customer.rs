@@ -101,9 +101,9 @@ impl Story {
 
     fn ask_and_lend(&self) {
         let browser = &self.browser;
-        self.awaits(".lead", "nobody has checked this", "rien ne le prouve");
+        self.awaits(".top .tag", "Not verified", "Non vérifié");
         browser.audit_screen("customer-new");
-        browser.follow("a[href$='/ask']");
+        browser.follow("#lent a[href$='/ask']");
         browser.click("option[value=DeliveryOfGoods]");
         browser.fill("#reason", "To bring you your wine.");
         browser.follow(SEND);
@@ -113,31 +113,28 @@ impl Story {
         }
         browser.audit_screen("customer-ask");
         browser.follow(SEND);
-        self.awaits("#asked", "No response yet", "Pas encore de réponse");
+        self.awaits("#asked", "Waiting", "En attente");
 
         browser.go(&self.home);
-        browser.wait_for_text(".needs", "Cave");
-        browser.follow(".needs .button");
+        browser.wait_for_text("#todo", "Cave");
+        browser.follow("#todo .button");
         assert!(
             self.shows("To bring you your wine."),
             "what was typed outlasts a mistake"
         );
-        browser.follow("button.counts");
+        browser.follow("#lend");
         browser.go(&self.customer);
-        self.awaits(
-            "h1",
-            "is lending you 2 details",
-            "vous prête 2 informations",
-        );
+        self.awaits("#lent mark", "Address", "Adresse");
+        assert_eq!(browser.texts("#lent mark").len(), 2);
     }
 
     fn look_once(&self) {
         let browser = &self.browser;
         assert!(!self.shows("Glycines"));
-        browser.click("#DeliveryOfGoods");
+        self.awaits("#lent", "counts as a use", "compte comme une utilisation");
         browser.fill("#reason", "parcel 7");
         browser.follow("#lent button");
-        browser.wait_for_text("dd mark", "8 rue des Glycines, 69003 Lyon");
+        browser.wait_for_text("#values mark", "8 rue des Glycines, 69003 Lyon");
         browser.audit_screen("customer-values");
         until("the use is reported", 60, || {
             self.ana.items("used").len() == 4
@@ -156,18 +153,19 @@ impl Story {
             };
             until("the second reading is reported", 60, || uses() == 8);
         }
-        browser.follow("main .button");
+        browser.follow("main .back");
         browser.go(&format!("{}/values?purpose=DeliveryOfGoods", self.customer));
         assert!(!self.shows("Glycines"), "a link shows no value");
     }
 
     fn link(&self) {
         let browser = &self.browser;
+        browser.click(".top details.more summary");
         browser.follow("a[href$='/number']");
         browser.fill("#number", "10042");
         browser.audit_screen("customer-link");
         browser.follow(SEND);
-        browser.wait_for_text(".lead", "10042");
+        browser.wait_for_text(".top", "10042");
     }
 
     fn give_an_invoice(&self) {
@@ -196,15 +194,15 @@ impl Story {
 
         browser.audit_screen("customer-invoice");
         browser.go(&self.home);
-        browser.follow(".needs .button[href^='/gifts/']");
+        browser.follow("#todo .button[href^='/gifts/']");
         assert!(self.shows("2027/014") && self.shows(total));
 
         browser.audit_screen("invoice-given");
         browser.follow("button[value=yes]");
         assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
 
-        browser.go(&format!("{}/documents", self.home));
-        browser.follow(".ledger a");
+        browser.go(&format!("{}/documents?all=true", self.home));
+        browser.follow("tbody .name a");
         browser.wait_for_text("#paper", "Six bottles");
         browser.audit_screen("invoice-as-bill");
     }
@@ -214,6 +212,7 @@ impl Story {
         self.ana.run("terms default SD-BASE-DP");
         let lend = || {
             browser.go(&format!("{}/companies/Cave", self.home));
+            browser.click(".top details.more summary");
             browser.follow("a[href$='/lend']");
             browser.click("#DirectMarketing");
             browser.audit_screen("lend-for");
@@ -232,7 +231,7 @@ impl Story {
         browser.go(&format!("{}/shop/terms", self.counter));
         browser.click("input[value=SD-BASE-DP]");
         browser.follow(SEND);
-        self.awaits("h1", "one set", "un modèle");
+        browser.find("input[value=SD-BASE-DP]:checked");
         browser.audit_screen("shop-terms");
         browser.follow("#waiting a");
         browser.follow("button[value=accept]");
@@ -242,15 +241,20 @@ impl Story {
         lend();
         self.awaits(
             "#said",
-            "You lent your email",
+            "You’ve lent your email",
             "Vous avez prêté votre e-mail",
         );
         browser.audit_screen("company-lent");
-        browser.follow("#requests a[href$=access]");
+        browser.click(".top details.more summary");
+        browser.follow(".top a[href$=access]");
         browser.follow(SEND);
         browser.go(&self.customer);
         self.awaits("#lent", "Direct marketing", "Prospection directe");
-        self.awaits("#requests", "Tell me what data you hold", "Ana");
+        self.awaits(
+            "#requests",
+            "Tell me what data you hold about me",
+            "Dites-moi ce que vous savez de moi",
+        );
     }
 
     fn ask_all_and_withdraw(&self) {
@@ -267,11 +271,7 @@ impl Story {
         self.awaits("h1", "Ask one customer", "à un client");
         browser.audit_screen("ask-all-confirm");
         browser.follow("button[value=send]");
-        self.awaits(
-            "#round",
-            "One customer was asked",
-            "a été envoyée à un client",
-        );
+        self.awaits("#round", "One customer", "Un client");
         browser.audit_screen("ask-all");
         browser.go(&self.customer);
         browser.audit_screen("customer");
@@ -326,8 +326,9 @@ impl Story {
         browser.go(&format!("{}/take-back?from=Cave", self.home));
         browser.follow(super::BUTTON);
         browser.go(&self.customer);
-        self.awaits("#ended", "has removed the copy", "n’en a plus de copie");
+        self.awaits("#ended", "Copy removed", "Plus de copie");
         browser.audit_screen("customer-taken-back");
+        browser.click(".top details.more summary");
         browser.follow("a[href$='/end']");
         browser.audit_screen("customer-end");
         browser.follow(super::BUTTON);

@@ -90,15 +90,15 @@ impl Tour {
     fn lend(&self) {
         let Self { ana, shop, .. } = self;
         ana.go("/");
-        ana.follow(".needs a.button[href^='/asks/']");
+        ana.follow("#todo a.button[href^='/asks/']");
         look(ana, "ask");
-        ana.follow("button.counts");
+        ana.follow("#lend");
 
         shop.wait_for_text(
-            ".happened li:first-child",
+            "#activity li:first-child",
             self.says("lent you", "vous a prêté"),
         );
-        shop.follow(".happened li:first-child a");
+        shop.follow("#activity li:first-child a");
         shop.wait_for_text("h1", ANA);
         look(shop, "customer");
         shop.follow("#lent button");
@@ -148,28 +148,29 @@ impl Tour {
     fn cancel_a_contract(&self) {
         let ana = &self.ana;
         ana.go("/companies/Telora Telecom");
+        ana.click("details.more:has(a[href*=cancel]) summary");
         ana.follow("a[href*=cancel]");
         ana.follow("main button");
         ana.fill("#number", "77-1042");
         ana.fill("#email", "clients@telora.example");
-        ana.follow("form.part button");
-        ana.wait_for_text(
-            "h1",
-            self.says("Your letter to Telora", "Votre lettre à Telora"),
-        );
+        ana.follow("#notice .decide button");
+        ana.wait_for_text("h1", self.says("Your letter", "Votre lettre"));
         look(ana, "cancel-letter");
     }
 
     fn choose_an_offer(&self) {
         let ana = &self.ana;
         ana.go("/");
-        ana.follow(".needs a[href^='/buy/i-']");
-        assert_eq!(ana.texts(".offer").len(), 3);
+        ana.follow("#todo a[href^='/buy/i-']");
+        assert_eq!(ana.texts(".compared > .card").len(), 3);
         look(ana, "offers");
 
         ana.follow("a[href*=choose]");
-        ana.follow("form[action*=choose] button");
-        ana.wait_for_text("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        ana.follow("#choose .actions button");
+        ana.wait_for_text(
+            ".top",
+            self.says("You chose Lumen", "Vous avez choisi Lumen"),
+        );
         look(ana, "offer-chosen");
     }
 

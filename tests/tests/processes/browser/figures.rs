@@ -18,7 +18,7 @@ use crate::insights::clock_at;
 const EACH_FIGURE: &str = "
     const total = async (link) => {
         const page = await (await fetch(link.getAttribute('href'))).text();
-        const totals = new DOMParser().parseFromString(page, 'text/html').querySelectorAll('tfoot td');
+        const totals = new DOMParser().parseFromString(page, 'text/html').querySelectorAll('tfoot td.number');
         const [figure, found] = [link.textContent.replace(/.*, /, ''), [...totals].map((cell) => cell.textContent)];
         return found.join() == figure ? [] : [`${link.getAttribute('href')}: ${figure}, but ${found}`];
     };
@@ -122,14 +122,14 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.audit_screen("first-try");
     browser.choose_file(&file);
     browser.follow(BUTTON);
-    browser.wait_for_text("h1", monthly);
-    browser.wait_for_text(".ledger p", dearer);
+    browser.wait_for_text("main", monthly);
+    browser.wait_for_text("table", dearer);
     browser.audit_screen("first-tried");
     assert!(
         !desktop.node.home.join("store").exists(),
         "nothing is kept before the words"
     );
-    browser.follow(".note .button");
+    browser.follow(".decide .button:not(.second)");
     ["#p1", "#p2"]
         .iter()
         .for_each(|field| browser.fill(field, super::PASSPHRASE));
@@ -142,7 +142,7 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
         ("/insights?year=2030", 50),
     ] {
         browser.go(path);
-        browser.find(".tables");
+        browser.find(".sides table");
         // The French run only looks, since the figures are the same.
         if !browser.habits.french {
             let opened = browser.run_script(EACH_FIGURE);
@@ -162,14 +162,14 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
             .any(|amount| amount.starts_with('\u{2212}')),
         "a refund"
     );
-    browser.click("tbody tr:nth-child(2) option[value=giving]");
-    browser.follow("tbody tr:nth-child(2) button");
+    browser.click("tbody tr:nth-child(2) details.more summary");
+    browser.follow("tbody tr:nth-child(2) details.more a");
+    browser.click("#category-form summary");
+    browser.click("#category-form option[value=giving]");
+    browser.follow("#category-form button");
     browser.find("#said");
-    let is_guess = browser
-        .run_script("return document.querySelector('tbody tr:nth-child(2) .guess') !== null");
+    let is_guess = browser.run_script("return document.querySelector('.tag.doubt') !== null");
     assert_eq!(is_guess, false, "it is no guess any more");
-    browser.follow("tbody th a.hint");
-    browser.find(".record");
     browser.go("/companies/Darty");
     assert_eq!(browser.run_script(EACH_FIGURE)[1], serde_json::json!([]));
     browser.go("/data/transaction");
@@ -183,6 +183,6 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     .unwrap();
     browser.choose_file(&file);
     browser.follow(BUTTON);
-    browser.wait_for_text("h1", monthly);
+    browser.wait_for_text("h2", monthly);
     browser.audit_screen("import-contracts");
 }

@@ -20,16 +20,16 @@ fn a_dropped_export_leads_to_its_charts() {
     browser.follow("a[href='/insights/health']");
 
     for said in [
-        "You walked 3,200",
-        "You slept 1",
-        "You were in bed for 8",
-        "You weighed 69.9",
-        "pulse averaged 70",
+        "3,200",
+        "Sleep",
+        "Time in bed",
+        "69.9",
+        "70\u{a0}bpm on average",
     ] {
         browser.wait_for_text("main", said);
     }
 
     browser.audit_screen("health");
     browser.follow("a[href$='by=month']");
-    browser.wait_for_text("main", "pulse averaged 65");
+    browser.wait_for_text("main", "65\u{a0}bpm on average");
 }

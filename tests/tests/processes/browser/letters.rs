@@ -27,7 +27,7 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     let go = |path: &str| browser.go(&format!("http://{}{path}", link.split('/').nth(2).unwrap()));
     let step = |selector: &str, title: &str, name: &str| {
         browser.follow(selector);
-        browser.wait_for_text("h1", title);
+        browser.wait_for_text("main .top", title);
         browser.audit_screen(name);
     };
     browser.go(&link);
@@ -35,24 +35,23 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     browser.fill("#who", "Škoda");
     step("main button", "What do you want", "request-new");
     browser.fill("#email", "privacy@skoda.example");
-    step("main button", "Your letter to Škoda", "letter");
-    step("form.stack button", "ready for you to send", "letter-sent");
-    step("[value=sent]", "must reply by", "request");
+    step(".decide button", "Your letter", "letter");
+    step(".decide button", "Send your letter", "letter-sent");
+    step("[value=sent]", "waiting", "request");
     ana.run("rights sent r- --on 2024-01-31");
     go("/requests");
     browser.audit_screen("requests");
-    step(".ledger a", "should have replied", "request-overdue");
-    step("a[href$=reminder]", "Remind Škoda?", "request-late");
-    browser.follow("form.stack button");
+    step("table a", "days late", "request-overdue");
+    step("a[href$=reminder]", "Your reminder", "request-late");
+    browser.follow(".decide button");
     browser.follow("[value=sent]");
-    step("a[href$=complaint]", "Complain about", "complaint");
+    step("a[href$=complaint]", "Your complaint", "complaint");
     browser.follow("a.back");
+    browser.click("#answer summary");
     browser.choose_file(&answer);
-    step(
-        "[value=answered]",
-        "1 of your 5 questions",
-        "request-answered",
-    );
+    browser.click("#what-answered");
+    step("#answer button", "replied", "request-answered");
+    browser.wait_for_text("main", "1 of 5 seem answered");
     go("/move");
 
     [
@@ -133,7 +132,7 @@ fn household_story(habits: u8) {
     };
     let step = |selector: &str, title: &str, name: &str| {
         browser.follow(selector);
-        browser.wait_for_text("h1", title);
+        browser.wait_for_text("main .top", title);
         browser.audit_screen(name);
     };
     enter(&ana).submit(
@@ -151,52 +150,39 @@ fn household_story(habits: u8) {
     see("/companies/EDF", "211", "household-company");
 
     browser.go("/companies/Telora Telecom");
+    browser.click("#contracts details.more summary");
     step(
-        "a[href*=cancel]",
+        "#contracts a[href*=cancel]",
         says("What kind of contract", "Quel type de contrat"),
         "cancel-kind",
     );
     step(
         "main button",
-        says("Cancel your contract", "Résilier votre contrat"),
+        says("Cancel with", "Résilier chez"),
         "cancel-rule",
     );
     browser.fill("#number", "77-1");
     browser.fill("#email", "clients@telora.example");
     step(
-        "form.part button",
-        says(
-            "Your letter to Telora Telecom",
-            "Votre lettre à Telora Telecom",
-        ),
+        "#notice .decide button",
+        says("Your letter", "Votre lettre"),
         "cancel-letter",
     );
     step(
-        "form.stack button",
-        says("ready for you to send", "est prête"),
+        ".decide button",
+        says("Send your letter", "Envoyez votre lettre"),
         "cancel-send",
     );
-    step(
-        "[value=sent]",
-        says(
-            "You asked Telora Telecom",
-            "Vous avez demandé à Telora Telecom",
-        ),
-        "cancel-sent",
-    );
+    step("[value=sent]", says("waiting", "en attente"), "cancel-sent");
     let id = ana.items("rights")[0]["request"].as_str().unwrap()[..10].to_owned();
-    see(
-        "/contracts",
-        says("You gave notice", "Votre résiliation date"),
-        "cancel-renews",
-    );
+    see("/contracts", says("Cancelled", "Résilié"), "cancel-renews");
 
     ana.run(&format!(
         "rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
         day(33)
     ));
     browser.go("/move");
-    browser.wait_for_text("#todo h2", says("Your bank", "Votre banque"));
+    browser.wait_for_text("#todo table", says("The bank", "La banque"));
     browser.audit_screen("move-contracts");
 
     let server = MailServer::start(&[ANA, "clients@telora.example"]);
@@ -223,7 +209,7 @@ fn household_story(habits: u8) {
     );
     step(
         "#replies a.button",
-        says("Write your reply", "Écrivez votre réponse"),
+        says("Your reply", "Votre réponse"),
         "reply-write",
     );
     let passport = world
@@ -244,5 +230,5 @@ fn household_story(habits: u8) {
         "reply-check",
     );
     step("form[action*=send] button", "Telora Telecom", "reply-sent");
-    browser.wait_for_text("#said .best", "clients@telora.example");
+    browser.wait_for_text("#said .done", "clients@telora.example");
 }

@@ -23,7 +23,7 @@ fn a_revocation_that_waits_leads_to_the_company_that_moved_in_both_languages() {
         moves(&ana, &mut shop);
         ana.run("revoke shop --yes");
         browser.go(ana.run("open")["url"].as_str().unwrap());
-        browser.wait_for_text(".needs", "shop");
+        browser.wait_for_text("#todo", "shop");
         browser.audit_screen("untold-today");
         browser.go("/companies/shop");
         browser.audit_screen("untold-company");
@@ -31,14 +31,14 @@ fn a_revocation_that_waits_leads_to_the_company_that_moved_in_both_languages() {
         browser.audit_screen("moved");
 
         browser.fill("#text", &invitation(&world.company("thief")));
-        browser.follow("form.part .actions button");
+        browser.follow("main .decide button");
         browser.wait_for_text(".note.bad", "shop");
         browser.audit_screen("moved-to-another");
         assert_eq!(shop.read_lent("contact/me/city", "ana").unwrap(), "Lyon");
 
         browser.fill("#text", &invitation(&shop));
-        browser.follow("form.part .actions button");
-        browser.wait_for_text(".said", "shop");
+        browser.follow("main .decide button");
+        browser.wait_for_text("#said", "shop");
         shop.wait_for_refusal("contact/me/city", "ana", "revoked");
     }
 }

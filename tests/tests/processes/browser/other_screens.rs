@@ -8,6 +8,8 @@ use serde_json::json;
 
 use super::{ANA, BUTTON, PASSPHRASE, Visit};
 
+const CHANGE_NAME: &str = "a[href^='/set?'][href$=name]";
+const LOCK_BUTTON: &str = "[action^='/lock'] button";
 const OPEN_BUTTON: &str = "details[open] button";
 
 impl Visit {
@@ -30,6 +32,7 @@ impl Visit {
         self.own_data();
         self.other_pairings();
         self.company_is_away();
+        self.choose_a_backup_folder();
         self.lock_and_open();
         self.move_to_another_computer();
     }
@@ -40,14 +43,14 @@ impl Visit {
             "ask '{ANA}' contact/me/phone address/home/city --purpose DirectMarketing"
         ));
         browser.go("/");
-        browser.wait_for_text(".needs", "");
+        browser.wait_for_text("#todo", "");
         browser.audit_screen("today");
         self.see("/companies", "companies");
         browser.follow("a[href^='/asks/']");
 
         // A similar value is only a guess, so it is offered unticked.
         assert_eq!(
-            browser.run_script("return document.querySelector('.missing input').value"),
+            browser.run_script("return document.querySelector('.if-ticked input').value"),
             "Lyon"
         );
         assert_eq!(
@@ -68,7 +71,7 @@ impl Visit {
                 .contains("No calls.")
         });
         self.see("/happened?q=ponts", "happened");
-        browser.find(".happened li");
+        browser.find(".rows li time");
     }
 
     fn bring(&self, name: &str, text: &str) {
@@ -124,34 +127,40 @@ impl Visit {
             "Date,Description,Amount,Currency\n2026-01-05,Loyer Lyon,-1250.50,EUR\n2026-01-16,Boulangerie,-4.20,EUR\n",
         );
         self.see("/data", "data");
-        self.see("/data?q=lyon", "data-search");
-        assert_eq!(browser.texts(".ledger li").len(), 2);
+        self.see("/search?q=lyon", "search");
+        assert_eq!(browser.texts("#payments li").len(), 1);
+        assert_eq!(browser.texts("#data li").len(), 1);
+        browser.go("/search?q=ponts");
+        assert_eq!(browser.texts("#companies .name"), ["Trois Ponts"]);
 
         self.see("/data/transaction", "data-kind");
         browser.wait_for_text("tbody", self.says("1,250.50", "1\u{202f}250,50"));
-        assert_eq!(browser.texts("tbody .yours"), ["Boulangerie", "Loyer Lyon"]);
+        assert_eq!(browser.texts("tbody .name"), ["Boulangerie", "Loyer Lyon"]);
 
         self.see("/import", "import");
         browser.go("/import/done");
+        browser.click(".top details.more summary");
         browser.follow("a[href$=undo]");
         browser.audit_screen("import-undo");
         browser.follow(BUTTON);
-        browser.go("/data?q=lyon");
-        assert_eq!(browser.texts(".ledger li").len(), 1);
+        browser.go("/search?q=lyon");
+        assert_eq!(browser.texts("main .rows li").len(), 1);
     }
 
     fn own_data(&self) {
         let browser = &self.browser;
         browser.go("/data/contact/me");
-        browser.click("details:has([value='contact/me/name']) summary");
         browser.audit_screen("record");
-        browser.fill("details[open] [name=value]", "Ana Morel");
-        browser.follow(OPEN_BUTTON);
+        browser.follow(CHANGE_NAME);
+        browser.fill("#value", "Ana Morel");
+        browser.follow(BUTTON);
         self.shop
             .wait_for_value("contact/me/name", ANA, "Ana Morel");
-        browser.click(".drawers details:last-child summary");
-        browser.wait_for_text("details[open]", ANA);
         browser.audit_screen("record-saved");
+        browser.follow(CHANGE_NAME);
+        browser.wait_for_text("#history", ANA);
+        browser.audit_screen("value");
+        self.see("/add", "add-what");
         self.see("/add?kind=document", "add");
         browser.fill("#title", "Lampe");
         browser.fill("#amount", "a lot");
@@ -171,7 +180,8 @@ impl Visit {
             "49.95"
         );
 
-        browser.follow("main > p > a[href^='/remove']");
+        browser.click(".top details.more summary");
+        browser.follow(".top a[href^='/remove']");
         browser.audit_screen("remove");
         browser.follow(BUTTON);
         self.desktop.node.expect_refusal("get document/lampe");
@@ -214,22 +224,23 @@ impl Visit {
         }
 
         browser.wait_for_text("#said", "Library");
+        browser.click(".top details.more summary");
         browser.follow("a[href$='/end']");
         browser.audit_screen("end");
         browser.follow(BUTTON);
-        assert_eq!(browser.texts(".ledger .name"), ["Trois Ponts"]);
+        assert_eq!(browser.texts("tbody .name"), ["Trois Ponts"]);
     }
 
     fn company_is_away(&mut self) {
         self.shop.stop();
         let browser = &self.browser;
-        browser.wait_for_text(".ledger", self.says("Unreachable", "Injoignable"));
+        browser.wait_for_text("tbody", self.says("Unreachable", "Injoignable"));
         browser.audit_screen("companies-away");
-        browser.follow(".ledger a");
-        browser.follow("a[href$=name]");
+        browser.follow("tbody .name a");
+        browser.follow("#lent a[href$=name]");
         browser.follow(BUTTON);
         browser.wait_for_text(
-            ".ahead",
+            "#steps",
             self.says(
                 "may be able to read its copy until",
                 "peut lire sa copie jusqu’au",
@@ -238,7 +249,25 @@ impl Visit {
         browser.audit_screen("taken-back-late");
         self.shop.start();
         self.desktop.node.run("sync");
-        browser.wait_for_text(".way li:last-child:not(.ahead)", "");
+        browser.wait_for_text("#steps li:last-child .good", "");
+    }
+
+    fn choose_a_backup_folder(&self) {
+        let browser = &self.browser;
+        let stick = self.world.directory().join("stick");
+        fs::create_dir_all(stick.join("Allod copies")).unwrap();
+        browser.go("/settings");
+        browser.follow("a[href='/settings/copies']");
+        browser.audit_screen("folder-places");
+
+        self.see(
+            &format!("/settings/copies?in={}", stick.display()),
+            "folder",
+        );
+        browser.follow(".rows a");
+        browser.follow(BUTTON);
+        browser.wait_for_text("#copies", "Allod copies");
+        assert_ne!(fs::read_dir(stick.join("Allod copies")).unwrap().count(), 0);
     }
 
     fn lock_and_open(&self) {
@@ -246,9 +275,9 @@ impl Visit {
         self.see("/settings/check", "settings-check");
         self.see("/settings/markets", "settings-markets");
         self.see("/settings", "settings");
-        browser.follow(".lock button");
+        browser.follow(LOCK_BUTTON);
         browser.wait_for_text(
-            ".lead",
+            ".top",
             self.says("can’t reach you", "ne peuvent pas vous joindre"),
         );
         self.see("/data", "locked");
@@ -258,7 +287,7 @@ impl Visit {
         browser.fill("#pass[aria-invalid]", PASSPHRASE);
         browser.follow(BUTTON);
         browser.wait_for_value("location.pathname == '/data'");
-        browser.follow(".lock button");
+        browser.follow(LOCK_BUTTON);
         browser.click("summary");
         self.words_and_a_new_passphrase();
         browser.follow(OPEN_BUTTON);
@@ -283,7 +312,7 @@ impl Visit {
     fn move_to_another_computer(&self) {
         let browser = &self.browser;
         browser.go("/settings");
-        browser.click("[action^='/settings/copy'] button");
+        browser.click("[action^='/settings/copy?'] button");
         let copy = eventually("the copy is saved", 60, || {
             let mut files = fs::read_dir(self.world.directory())
                 .unwrap()

@@ -27,20 +27,22 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     browser.go("/companies/find");
     browser.audit_screen("find");
     browser.drop_file(put(&world, "inbox", &inbox()).as_ref());
-    browser.wait_for_text("h1", "2 companies have your data");
+    browser.wait_for_text("h1", "2 companies found");
     browser.audit_screen("found");
 
     for (link, name) in [
         (".name a", "company-found"),
         ("a[href^='/companies/search']", "company-search"),
-        (".ledger a", "company-address"),
+        (".rows .name a", "company-address"),
         ("main button", "company-confirmed"),
         (".back", "companies-without-allod"),
-        ("a[href$='has=address']", "who-has"),
     ] {
         browser.follow(link);
         browser.audit_screen(name);
     }
+    browser.click(".top details.more summary");
+    browser.follow("a[href$='has=address']");
+    browser.audit_screen("who-has");
     assert_eq!(ana.run("companies show Ondelle")["guessed"], false);
 
     for (path, name) in [
@@ -71,7 +73,7 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     browser.go("/import");
     browser.wait_for_text("#folders", "because it would have produced too much data");
     browser.audit_screen("import-given-up");
-    browser.follow("button[name=file]");
+    browser.follow("[action^='/collect/retry'] button");
     browser.wait_for_text("main", "Allod will try reading");
 }
 
@@ -119,10 +121,13 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.go("/requests/new?who=Ondelle");
         browser.audit_screen("company-which");
-        step(".ledger a", "contact@ondelle.test", "request-claims");
+        step(".rows .name a", "contact@ondelle.test", "request-claims");
         browser.go("/companies");
         browser.audit_screen("companies-namesakes");
-        step("h3.name a", "contact@ondelle.test", "company-claims");
+        browser.follow("a[href='/companies/company%2Fondelle']");
+        browser.click("#recipient summary");
+        browser.wait_for_text("#recipient", "contact@ondelle.test");
+        browser.audit_screen("company-claims");
         browser.click("#guess0");
         step(
             "form[action*=recipient] button",
@@ -134,10 +139,11 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             "contact@ondelle.example"
         );
 
+        browser.click(".top details.more summary");
         step("a[href$=same]", "Salle Ourcq", "company-same");
         step(
-            ".ledger a",
-            said("nobody has checked this", "personne ne"),
+            ".rows .name a",
+            said("Not verified", "Non vérifié"),
             "company-merge",
         );
         assert_eq!(
@@ -148,10 +154,11 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
 
         step(
             "main form button",
-            said("You merged", "Vous avez réuni"),
+            said("now one company", "Ondelle"),
             "company-merged",
         );
         assert_eq!(ana.run("companies show Ondelle")["peer"], "Ondelle");
+        browser.click(".top details.more summary");
         browser.follow("form[action*=reset] button");
         assert_eq!(ana.expect_refusal("companies show Ondelle").exit, 2);
     }

@@ -64,9 +64,9 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.click("#number-client_no");
     browser.follow(BUTTON);
     invites(&shop, &ben, "--account 0042");
-    browser.follow("main p a[href='/customers']");
+    browser.follow("main footer a[href='/customers']");
     browser.wait_for_text("table", "In Allod");
-    browser.wait_for_text("h1", "4 customers");
+    browser.wait_for_text(".top", "4 customers");
     browser.audit_screen("customer-list");
     browser.follow("table a");
     browser.wait_for_text("#record", "his lamp");

@@ -30,10 +30,10 @@ fn rules_and_breaches_in_both_languages() {
         browser.go(ana.run("open")["url"].as_str().unwrap());
         browser.wait_for_text(".sides", "");
         browser.go("/rules");
-        browser.run_script("document.querySelectorAll('details').forEach(one => one.open = true)");
+        browser.run_script("document.querySelectorAll('.fold').forEach(one => one.open = true)");
         browser.click("input[name=again]");
         browser.audit_screen("rules-forms");
-        browser.follow("fieldset + .actions button");
+        browser.follow("form:has([name=again]) .actions button");
         for asked in ["birthday", "email"] {
             shop.run(&format!("ask ana contact/me/{asked} --purpose delivery"));
         }
@@ -45,7 +45,10 @@ fn rules_and_breaches_in_both_languages() {
         });
         for screen in ["rules", "asks", "leaks"] {
             browser.go("/");
-            browser.follow(&format!(".needs a[href^='/{screen}']"));
+            if screen == "rules" {
+                browser.click(".more:has(a[href='/rules']) summary");
+            }
+            browser.follow(&format!(".rows a[href^='/{screen}']"));
             browser.audit_screen(&format!("rules-{screen}"));
         }
 

@@ -51,6 +51,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         ] {
             browser.fill(&format!("#{id}"), text);
         }
+        browser.click("details:has(#hours) summary");
         for (id, text) in [
             ("price-rates", "0,120"),
             ("hours", "22:00-06:00"),
@@ -95,27 +96,24 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
             "intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
         ));
         browser.go("/");
-        browser.follow(".needs a[href^='/shop/wishes']");
-        browser.wait_for_text(".ledger", "<b>Green</b>");
+        browser.follow("#todo a[href^='/shop/wishes']");
+        browser.wait_for_text(".table", "<b>Green</b>");
         browser.audit_screen("wishes");
-        browser.follow(".ledger a");
-        browser.wait_for_text(
-            "main",
-            said("haven’t been proven", "personne ne les a prouvées"),
-        );
+        browser.follow(".table a");
+        browser.wait_for_text("main", said("Not proven", "Non prouvé"));
         browser.audit_screen("wish");
         browser.click("#reuse [type=radio]");
-        browser.follow("#reuse button");
+        browser.follow("#reuse .actions button");
         browser.go("/shop/wishes");
-        browser.follow(".ledger a");
+        browser.follow(".table a");
         browser.fill("#price-once", "640");
         browser.click("#asks-name");
         browser.click("#terms");
         browser.follow("#answer .actions button");
         browser.wait_for_text("main", said("ana has it", "ana l’a reçue"));
         browser.wait_for_text(
-            ".record",
-            said("Only the person who made", "Seulement la personne"),
+            ".facts",
+            said("Only the person who asked", "Seulement la personne"),
         );
 
         let offers = eventually("three offers", 30, || {
@@ -133,12 +131,12 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.go("/");
         browser.wait_for_text(
             "main",
-            said("chose “Our offer”", "a choisi «\u{a0}Notre offre"),
+            said("Chose “Our offer”", "A choisi «\u{a0}Notre offre"),
         );
         browser.audit_screen("today-chosen");
-        browser.follow(".needs a[href^='/shop/offers/']");
+        browser.follow("#todo a[href^='/shop/offers/']");
         browser.audit_screen("offer-chosen-by");
-        browser.follow(".happened a[href^='/customers/']");
+        browser.follow(".rows a[href^='/customers/']");
         browser.wait_for_text("#chosen", said("Our offer", "Notre offre"));
         browser.audit_screen("customer-chose");
 

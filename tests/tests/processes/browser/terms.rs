@@ -34,7 +34,7 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         browser.audit_screen("terms-choose");
         browser.follow(BUTTON);
         browser.go("/asks");
-        browser.follow(".name a");
+        browser.follow("main .name a");
         browser.audit_screen("terms-answer");
         browser.click("#decline");
         browser.follow(BUTTON);
@@ -43,9 +43,9 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         browser.follow(BUTTON);
         shop.wait_for_value("contact/me/city", "ana", "Lyon");
         browser.go("/terms");
-        browser.click("main summary");
+        browser.click("main .fold summary");
         browser.audit_screen("terms");
-        browser.follow("a[href^='/terms/t-']");
+        browser.follow("tbody a[href^='/terms/t-']");
         browser.find("a[href^='/receipts/']");
         browser.audit_screen("terms-signed");
         browser.go("/terms/letter?who=Perrin&terms=SD-BASE-DP");

@@ -99,7 +99,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
     assert!(values.contains("Over 18: their word."));
 
     its.submit(&customer, &format!("{customer}/age"), "over_18=true");
-    assert!(read(&mut its, &customer).contains("Over 18: you checked this on"));
+    assert!(read(&mut its, &customer).contains("Over 18 Checked"));
     let is_told =
         || read(&mut enter(&ana), "/companies/shop").contains("checked that you are over 18");
     until("her new copy", 30, is_told);

@@ -10,6 +10,7 @@ use super::{Shop, refusal, text};
 use crate::{
     bills::{ACCOUNT, day},
     insights::{bring_statement, enter, read},
+    today::Today,
 };
 
 #[test]
@@ -43,7 +44,7 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
         ana.items("documents").is_empty(),
         "it counts once she accepts it"
     );
-    assert!(read(&mut enter(&ana), "/").contains("Cave sent you a bill"));
+    assert!(Today::of(&ana).item("Sent you a bill").contains("Cave"));
     ana.run("gifts accept Cave invoice --yes");
     let bill = eventually("the whole bill", 30, || {
         ana.items("documents --due")
@@ -63,7 +64,7 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     ana.run(&format!("documents save {id} --to {}", saved.display()));
     assert!(fs::read(saved).unwrap() == original);
     assert!(read(&mut enter(&ana), &format!("/documents/{}", &id[8..])).contains("6 × Fleurie"));
-    assert!(read(&mut enter(&ana), "/companies/Cave").contains("Bill from Cave"));
+    assert!(read(&mut enter(&ana), "/companies/Cave").contains("Bill 2026/0042"));
 
     let credit = json!({
         "number": "A/7", "issue_date": day(-1).to_string(), "currency": "EUR", "total_with_vat": "-14.40",

@@ -44,7 +44,7 @@ fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
     let here = format!("/messages/{}", text(&ana.items("messages")[0]["id"]));
     let today = read(&mut hers, "/");
     assert!(
-        today.contains("Cave sent you a message") && !today.contains("Fleurie"),
+        today.contains("Cave Sent you a message") && !today.contains("Fleurie"),
         "{today}"
     );
     let screen = hers.get(&here).body;
@@ -61,7 +61,7 @@ fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
         shop.get(&key, &format!("/v1/feed?after={cursor}"))["items"][0]["person"],
         id
     );
-    assert!(!read(&mut hers, "/").contains("sent you a message"));
+    assert!(!read(&mut hers, "/").contains("Sent you a message"));
 
     let mut its = enter(&shop.node);
     let today = read(&mut its, "/");

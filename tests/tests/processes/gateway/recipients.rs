@@ -47,9 +47,13 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     let question = read(&mut enter(&ana), &format!("/asks/{ask}"));
     says(
         &question,
-        &["to DPD (dpd.example)", "Don’t pass it on, except to DPD."],
+        &[
+            "Passed to",
+            "DPD (dpd.example)",
+            "Don’t pass my details on, except to DPD.",
+        ],
     );
-    assert!(!question.contains("Don’t pass it on."));
+    assert!(!question.contains("Don’t pass my details on to anyone."));
     says(
         &ana.run_text(&format!("asks show {ask}"))
             .expect_success()
@@ -105,9 +109,15 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
 
     let gave = "shop gave ";
     let beyond = "Taking back does not reach DPD (dpd.example)";
+    let on_the_page = [
+        gave,
+        "DPD (dpd.example)",
+        "Taking back doesn’t reach it",
+        "Write to DPD",
+    ];
     says(
         &read(&mut enter(&ana), "/take-back?from=shop"),
-        &[gave, beyond],
+        &on_the_page,
     );
     says(
         &ana.run_text(&format!("revoke {grant}"))
@@ -125,7 +135,7 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         "/companies/shop",
         &format!("/taken-back?from=shop&grant={grant}"),
     ] {
-        says(&read(&mut hers, screen), &[gave, beyond, "Write to DPD"]);
+        says(&read(&mut hers, screen), &on_the_page);
     }
     for screen in ["/data/contact/me", "/companies?has=contact/me/street"] {
         says(&read(&mut hers, screen), &["DPD may have it"]);

@@ -88,7 +88,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     assert_eq!(back.get(&key, "/v1/people")["items"][0]["state"], "paused");
     let table = page.get("/customers").body;
     assert!(
-        table.contains("paused since your restore") && !table.contains("nothing lent"),
+        table.contains("Paused since restore") && !table.contains("Nothing lent"),
         "{table}"
     );
     assert_eq!(back.node.run("customers")["items"][0]["paused"], true);
@@ -105,12 +105,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
         back.get(&key, &format!("/v1/people/{id}"))["state"],
         "paired"
     );
-    assert!(
-        !page
-            .get("/customers")
-            .body
-            .contains("paused since your restore")
-    );
+    assert!(!page.get("/customers").body.contains("Paused since restore"));
     let metrics = back.call(&key, "GET /metrics", Value::Null).body;
     assert!(
         metrics.contains("allod_customers{state=\"back\"} 1\n"),

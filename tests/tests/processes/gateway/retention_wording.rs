@@ -65,7 +65,7 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     });
     let screen = its.get(&screen);
     assert!(
-        screen.contains("Allod has removed the copy") && !screen.contains("Waiting for"),
+        screen.contains("Copy removed") && !screen.contains("Waiting for"),
         "{screen}"
     );
 }

@@ -34,7 +34,7 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     thief.run(&format!("market add {} --yes", counter.market_url));
     let mut inviting = thief.spawn("devices add --yes --json");
     open(inviting.next_json()["invitation"].as_str().unwrap());
-    phone.wait_for_text(".terms", &counter.market_url);
+    phone.wait_for_text("#markets", &counter.market_url);
     assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
     phone.follow(BUTTON);
     phone.follow("[value=yes]");
@@ -101,16 +101,16 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
            if (mode == 'readwrite' && left-- <= 0) queueMicrotask(() => transaction.abort());
            return transaction;
          };
-         document.querySelector('button.counts').click()",
+         document.querySelector('#lend').click()",
     );
     phone.find("#not-saved:not([hidden])");
     phone.follow("#again");
-    phone.find("button.counts");
+    phone.find("#lend");
     counter.shop.wait_for_refusal(STREET, ANA, "no_grant");
     ADDRESS
         .iter()
         .for_each(|(_, value)| phone.wait_for_text(".asked mark", value));
-    phone.follow("button.counts");
+    phone.follow("#lend");
     counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
 }
 

@@ -27,7 +27,7 @@ pub fn kill_while_lending(kills: u64) {
                 "for (const field of document.querySelectorAll('[name=\"{field}\"]')) field.value = 'x'"
             );
             phone.run_script(&format!(
-                "{script}; setTimeout(() => document.querySelector('button.counts')?.click())"
+                "{script}; setTimeout(() => document.querySelector('#lend')?.click())"
             ));
         };
         jump(&phone, "/");

@@ -84,7 +84,7 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     phone.go("about:blank");
     let began = Instant::now();
     phone.go(&counter.link());
-    [BUTTON, "[value=yes]", "button.counts"]
+    [BUTTON, "[value=yes]", "#lend"]
         .iter()
         .for_each(|button| phone.follow(button));
     other.wait_for_value(STREET, ANA, ADDRESS[0].1);

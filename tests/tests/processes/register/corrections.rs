@@ -168,7 +168,7 @@ fn the_list_begins_with_who_writes_most_and_who_is_no_longer_used() {
     has(
         &page,
         &[
-            "12 of its emails",
+            "12 emails look like ads",
             "who=Brantome&amp;right=object",
             "March 2022",
             "who=Zorval&amp;right=erase",

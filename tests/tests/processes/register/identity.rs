@@ -67,7 +67,7 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
     let mut page = page_of(&ana);
     has(
         &page.get("/requests/new?who=Ondelle&right=cancel").body,
-        &["Which Ondelle do you mean?", "It calls itself"],
+        &["Which Ondelle do you mean?", "Not verified"],
     );
     has(
         &page.get("/companies").body,
@@ -134,12 +134,7 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
             "{path}: {screen}"
         );
     }
-    let own = [
-        "€23.99 a month",
-        "€95.96",
-        "You have one offer from it",
-        "Your letters and requests",
-    ];
+    let own = ["€23.99 a month", "€95.96", "One offer", "<h2>Requests</h2>"];
     has(&page.get(real).body, &own);
     let namesake = page.get("/companies/Ondelle").body;
     assert!(
@@ -389,10 +384,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
         "/requests",
         "who=Perrin&right=rectify&path=address",
     );
-    has(
-        &page.get("/move").body,
-        &["No letter yet", "Your letter is ready"],
-    );
+    has(&page.get("/move").body, &["Add recipient", "Letter ready"]);
     let form = page
         .get("/requests/new?who=Ondelle&right=rectify&path=address")
         .body;
@@ -413,7 +405,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
         .status,
         303
     );
-    assert!(!page.get("/move").body.contains("No letter yet"));
+    assert!(!page.get("/move").body.contains("Add recipient"));
     assert_eq!(moves(&world, &ana, "Ondelle"), "contact@ondelle.example");
 }
 

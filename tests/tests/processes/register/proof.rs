@@ -44,11 +44,16 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
     let list = Http::from_login_link(ana.run("open")["url"].as_str().unwrap())
         .get("/companies")
         .body;
+    let (companies, tills) = list
+        .split_once("One shop where you only paid by card")
+        .unwrap();
     has(
-        list.split_once("One shop where you only paid by card")
-            .unwrap()
-            .1,
-        &["Au Fournil"],
+        companies,
+        &["Not connected <span class=\"tag\">5</span>", "Disques"],
+    );
+    assert!(
+        !companies.contains("Au Fournil") && tills.contains("Au Fournil"),
+        "{list}"
     );
 
     let mt940 = ":20:1\n:25:1/2\n:60F:C240301EUR100,00\n\
@@ -94,9 +99,9 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
     ana.run("revoke shop --yes");
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     has(&page.get("/").body, &["You aren’t lending anything."]);
-    has(&page.get("/data").body, &["3 companies have some of it"]);
+    has(&page.get("/data").body, &["With 3 companies"]);
     has(
-        &page.get("/data?q=example").body,
+        &page.get("/search?q=example").body,
         &["2 companies have this"],
     );
 
@@ -105,7 +110,7 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
     );
     for who in ["Ondelle", "Perrin"] {
         let shown = page.get(&format!("/companies/{who}")).body;
-        has(&shown, &["23 rue du Moulin", "You’ve changed it since"]);
+        has(&shown, &["23 rue du Moulin", "Changed since"]);
         assert!(
             !shown.contains("Glycines") && !shown.contains("Lyon"),
             "{shown}"

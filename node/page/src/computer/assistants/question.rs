@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, ShowAsk, Text, Url, to_texts};
 use allod_formats::time_text;
-use allod_messages::fields::{purpose, selector_label};
+use allod_messages::fields::selector_label;
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
@@ -16,12 +16,14 @@ use allod_protocol::{
 };
 use maud::{Markup, html};
 
-use super::shared_markup::{self, goes_to, may_keep, passphrase, when, wrong};
-use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, lent_row, marked, parts::*, redirect,
+use super::shared_markup::{self, clock_text, goes_to, may_keep, mistake_text, passphrase_field};
+use crate::{
+    asks::purpose_fact,
+    framework::{Choice, FormData, PageContext, PageResult, bdi, marked, parts::*, redirect},
 };
 
-fn wished(detail: &AskDetailJson) -> Duration {
+/// For how long the assistant asks.
+fn asked_duration(detail: &AskDetailJson) -> Duration {
     Duration::from_secs(60 * detail.agent.as_ref().map_or(0, |agent| agent.minutes))
 }
 
@@ -31,22 +33,20 @@ fn runs_at(detail: &AskDetailJson) -> &str {
 
 /// Returns the end of the longer loan on offer: the time that was asked for, or else the end of the
 /// day.
-fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
+fn longer_end(detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
-    if wished(detail) > AGENT_GRANT_DURATION {
-        return Some(now.after(wished(detail)));
+    if asked_duration(detail) > AGENT_GRANT_DURATION {
+        return Some(now.after(asked_duration(detail)));
     }
     let tonight = locale().end_of_day(&locale().day_ahead(0).to_string())?;
     Some(tonight.min(now.after(AGENT_GRANT_DURATION_MAX)))
         .filter(|end| *end > now.after(AGENT_GRANT_DURATION))
 }
 
-fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
-    detail
-        .values
-        .iter()
-        .find(|value| value.path == path)
-        .map(shared_markup::value)
+/// The value that the assistant would get for this path, if the person has saved one.
+fn value_at(detail: &AskDetailJson, path: &str) -> Option<String> {
+    let value = detail.values.iter().find(|value| value.path == path);
+    value.map(shared_markup::format_value)
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
@@ -56,86 +56,77 @@ pub fn screen(
     sent: Option<(&FormData, Markup)>,
 ) -> PageResult {
     let ask = &detail.ask;
-    let id = &detail.ask.ask;
-    let runs_at = runs_at(detail);
-    let span = wished(detail).min(AGENT_GRANT_DURATION);
+    let id = &ask.ask;
     let (sent, mistake) = sent.unzip();
-    let minutes = span.as_secs() / 60;
-    let title = msg!(
-        "agent-asks",
-        peer = &ask.peer,
-        count = ask.selectors.len(),
-        minutes
-    );
+    let title = msg!("page-lend-title", peer = &ask.peer);
+    let reasons = facts(html! {
+        (fact("agent-why", quoted(ask.reason.as_text())))
+        @if ask.purpose != "RequestedServiceProvision" { (purpose_fact(&ask.purpose)) }
+    });
+    let say_no = html! {
+        button.second formaction=(context.form_action(format!("/asks/{id}/why"))) { (say("label-say-no")) }
+    };
 
-    context.question_screen(Tab::Companies, &title).show(html! {
+    context.sheet(&title).show(html! {
         (back_link("/", "page-place-today"))
-        (heading(title, goes_to(runs_at)))
+        (heading(title, goes_to(runs_at(detail))))
         (context.form(format!("/assistant-asks/{id}"), html! {
-            fieldset.part {
-                (legend("agent-exactly"))
-                (paragraph("page-ask-untick"))
-                div.asked {
-                    @for (place, asked) in ask.selectors.iter().enumerate() {
-                        @let path = asked.selector.as_str();
-                        @let value = value(detail, path);
-                        @let is_ticked =
-                            value.is_some() && sent.map_or(!asked.delicate, |sent| sent.values("lend").contains(&path));
-                        div.item {
-                            input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked]
-                                disabled[value.is_none()];
-                            label for={ "thing" (place) } {
-                                span.what { (bdi(&selector_label(&locale(), path))) } " "
-                                @if let Some(value) = &value {
-                                    span.value { (marked(value)) }
-                                    " "
-                                    span.stays {
-                                        (say(if asked.delicate { "page-ask-delicate" } else { "agent-stays" }))
-                                    }
-                                } @else {
-                                    (muted_text("agent-missing"))
-                                }
-                            }
-                        }
-                    }
-                }
-            }
-            section.part {
-                (subheading("agent-why"))
-                (lead_line(msg!("agent-quoted", reason = ask.reason.as_text())))
-                (muted_paragraph("agent-own-words"))
-                @if ask.purpose != "RequestedServiceProvision" {
-                    p { (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose))) }
-                }
-            }
-            (choice_group("agent-how-long", html! {
-                @let until = locale().time_of_day(time_text::now().after(span));
-                @let hour = msg!("agent-hour", minutes, until);
-                (Choice::radio("span", "u1", "").checked(true).label_with_title(hour, "agent-hour-then"))
-                @if let Some(end) = longer(detail) {
-                    @let how = if wished(detail) > AGENT_GRANT_DURATION { "agent-as-asked" } else { "agent-tonight" };
-                    @let until = msg!(how, until = when(end));
-                    (Choice::radio("span", "u2", "longer").label_with_title(until, "agent-longer-then"))
-                }
-            }))
-            section.note {
-                (subheading("page-ask-cannot-undo"))
-                p { (say("agent-any-time")) " " (may_keep(runs_at)) }
-            }
-            div.part {
-                (passphrase(with_hint("page-passphrase", "agent-passphrase-why"), mistake))
-                div.actions {
-                    button.counts { (say("page-ask-lend")) }
-                    button.second formaction=(context.form_action(format!("/asks/{id}/why"))) { (say("page-ask-no")) }
-                    (link_to("/", "page-ask-later"))
-                }
-            }
+            (no_default_button())
+            (render_details(detail, sent))
+            (card(reasons))
+            (render_durations(detail))
+            (passphrase_field("agent-passphrase", mistake))
+            (decision(may_keep(runs_at(detail)), say_no, main_button("page-ask-lend")))
         }))
     })
 }
 
+/// Renders a checkbox for each detail that is asked for. A sensitive one starts unticked.
+fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Markup {
+    html! {
+        fieldset.card.asked {
+            legend.unseen { (say("page-ask-details")) }
+            @for (place, asked) in detail.ask.selectors.iter().enumerate() {
+                @let path = asked.selector.as_str();
+                @let label = bdi(&selector_label(&locale(), path));
+                @if let Some(value) = value_at(detail, path) {
+                    @let is_ticked = sent.map_or(!asked.delicate, |sent| sent.values("lend").contains(&path));
+                    @let label = html! { (label) @if asked.delicate { " " (tag(Tone::Plain, "page-ask-sensitive")) } };
+                    (Choice::checkbox("lend", &format!("thing{place}"), path)
+                        .checked(is_ticked)
+                        .detail(label, marked(value)))
+                } @else {
+                    (rows([Row::labelled(label, muted_text("agent-missing"))]))
+                }
+            }
+        }
+    }
+}
+
+/// Renders the choice between at most an hour and, if there is one, a longer loan.
+fn render_durations(detail: &AskDetailJson) -> Markup {
+    let span = asked_duration(detail).min(AGENT_GRANT_DURATION);
+    let until = locale().time_of_day(time_text::now().after(span));
+    let short = msg!("agent-hour", minutes = span.as_secs() / 60, until);
+    let longer_id = if asked_duration(detail) > AGENT_GRANT_DURATION {
+        "agent-as-asked"
+    } else {
+        "agent-tonight"
+    };
+
+    choice_group(
+        "page-asking-days",
+        html! {
+            (Choice::radio("span", "u1", "").checked(true).label(short))
+            @if let Some(end) = longer_end(detail) {
+                (Choice::radio("span", "u2", "longer").label(msg!(longer_id, until = clock_text(end))))
+            }
+        },
+    )
+}
+
 /// Renders the second confirmation, which a loan of more than an hour needs. Nothing is lent yet.
-fn once_more(
+fn confirm_longer_screen(
     context: &PageContext,
     detail: &AskDetailJson,
     sent: &FormData,
@@ -143,24 +134,27 @@ fn once_more(
     mistake: Option<Markup>,
 ) -> PageResult {
     let AskJson { ask: id, peer, .. } = &detail.ask;
-    let title = msg!("agent-longer-ask", peer, until = when(end));
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(format!("/asks/{id}"), "agent-back"))
-        (heading(title, goes_to(runs_at(detail))))
-        dl.record {
-            @for path in sent.values("lend") {
-                (lent_row(&selector_label(&locale(), path), &value(detail, path).unwrap_or_default()))
-            }
+    let title = msg!("agent-longer-ask", peer, until = clock_text(end));
+    let values = facts(html! {
+        @for path in sent.values("lend") {
+            (fact(bdi(&selector_label(&locale(), path)), marked_value(&value_at(detail, path).unwrap_or_default())))
         }
-        (context.part_form(format!("/assistant-asks/{id}"), html! {
+    });
+
+    context.sheet(&title).show(html! {
+        (heading(title, goes_to(runs_at(detail))))
+        (card(values))
+        (context.form(format!("/assistant-asks/{id}"), html! {
+            (no_default_button())
             @for path in sent.values("lend") { (hidden_field("lend", path)) }
             (hidden_field("until", time_text::rfc3339(end)))
-            (passphrase("page-passphrase", mistake))
-            (submit_or("agent-longer-do", format!("/asks/{id}"), "page-not-now"))
+            (passphrase_field("page-passphrase", mistake))
+            (submit_or("page-ask-lend", format!("/asks/{id}"), "page-not-now"))
         }))
     })
 }
 
+/// Lends what is ticked, after the second confirmation if the loan is a longer one.
 pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     if detail.ask.state != AskState::Open || detail.agent.is_none() {
@@ -175,10 +169,10 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
         );
     }
 
-    if let Some(end) = longer(&detail)
+    if let Some(end) = longer_end(&detail)
         && sent.value("span") == "longer"
     {
-        return once_more(&context, &detail, &sent, end, None);
+        return confirm_longer_screen(&context, &detail, &sent, end, None);
     }
 
     let until = time_text::parse_rfc3339(sent.value("until"));
@@ -194,9 +188,9 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
         );
     };
 
-    let mistake = wrong(&context, &error)?;
+    let mistake = mistake_text(&context, &error)?;
     match until {
-        Some(end) => once_more(&context, &detail, &sent, end, Some(mistake)),
+        Some(end) => confirm_longer_screen(&context, &detail, &sent, end, Some(mistake)),
         None => screen(&context, &detail, Some((&sent, mistake))),
     }
 }

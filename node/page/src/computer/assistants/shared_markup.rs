@@ -18,7 +18,7 @@ pub fn path(name: &str, below: &str) -> String {
 }
 
 /// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
-pub fn value(field: &FieldJson) -> String {
+pub fn format_value(field: &FieldJson) -> String {
     if field.source == SOURCE_COMPUTED {
         fields::format_field(&locale(), field)
     } else {
@@ -26,6 +26,7 @@ pub fn value(field: &FieldJson) -> String {
     }
 }
 
+/// Says where what the assistant reads goes.
 pub fn goes_to(runs_at: &str) -> Markup {
     let id = if runs_at == RUNS_HERE {
         "agent-runs-here"
@@ -35,19 +36,17 @@ pub fn goes_to(runs_at: &str) -> Markup {
     say(msg!(id, company = bold(bdi(runs_at))))
 }
 
+/// Says who may keep what the assistant has read.
 pub fn may_keep(runs_at: &str) -> Markup {
-    say(msg!(
-        if runs_at == RUNS_HERE {
-            "agent-keeps-here"
-        } else {
-            "agent-keeps-there"
-        },
-        company = runs_at
-    ))
+    if runs_at == RUNS_HERE {
+        say("agent-keeps-here")
+    } else {
+        say(msg!("agent-keeps-there", company = runs_at))
+    }
 }
 
 /// Formats a time within the next 24 hours.
-pub fn when(at: Timestamp) -> String {
+pub fn clock_text(at: Timestamp) -> String {
     let clock = locale().time_of_day(at);
     if locale().date(at) == locale().date(time_text::now()) {
         clock
@@ -57,15 +56,15 @@ pub fn when(at: Timestamp) -> String {
 }
 
 /// Renders the passphrase field, below the form's error if there is one.
-pub fn passphrase(label: impl Phrase, mistake: Option<Markup>) -> Markup {
+pub fn passphrase_field(label: impl Phrase, mistake: Option<Markup>) -> Markup {
     html! {
-        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } }
+        @if let Some(mistake) = &mistake { p.note.bad #said role="alert" { (mistake) } }
         (Field::passphrase("pass", label).render_invalid_if(mistake.is_some()))
     }
 }
 
 /// Returns the error that a form shows when the node refuses it.
-pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+pub fn mistake_text(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     match error {
         ClientError::Rejected(error) if error.id == "node-wrong-passphrase" => {
             Ok(say("agent-wrong"))

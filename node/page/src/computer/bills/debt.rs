@@ -1,133 +1,178 @@
-//! The parts of a bill's screen that show its papers and payments, its own words, and the bill that
+//! The cards of a bill's screen that show its papers and payments, its own words, and the bill that
 //! it may belong to.
 
-use allod_api::{JoinDocument, Text, Url};
-use allod_messages::bills::{Worded, id_of};
+use allod_api::{JoinDocument, PaperJson, SettlingPaymentJson, Text, Url};
+use allod_messages::bills::id_of;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use crate::framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path};
+use super::bill::{Bill, LIST_PATH, join_with_dots, render_optional};
+use crate::{
+    computer::file_downloads,
+    framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path},
+};
 
 /// How many lines of a paper are shown. A bill has its values on its first pages.
 const LINES_SHOWN: usize = 150;
 
-fn path(document: &str) -> String {
-    Url::new("/documents")
-        .segment(id_of(document))
-        .as_str()
-        .to_owned()
+fn document_path(document: &str) -> Url {
+    Url::new(LIST_PATH).segment(id_of(document))
 }
 
-/// Renders the answers to whether it belongs to another bill, or the way to the bill that it
-/// belongs to.
-pub(super) fn question(context: &PageContext, one: Worded<'_>) -> Markup {
-    html! {
-        @if let Some(other) = &one.maybe_part_of {
-            form.actions #join method="post" action=(context.form_action(one.path() + "/join")) {
-                (value_button("to", id_of(&other.document), "documents-is-part"))
-                (secondary_button("documents-is-not-part"))
-                (link_to(path(&other.document), "documents-see-other"))
-            }
-        } @else if let Some(bill) = &one.part_of {
-            (paragraph("documents-part-of"))
-            form.actions #join method="post" action=(context.form_action(one.path() + "/join")) {
-                (button_to(path(bill), "documents-see-bill"))
-                (secondary_button("documents-separate"))
-            }
-        }
-    }
-}
-
-pub(super) async fn join(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let bill = context
-        .call(JoinDocument::new(id_of(&id)).to(sent.non_empty("to")))
-        .await?;
-    Ok(context.redirect_with_success(
-        path(&bill.document),
-        if sent.has("to") {
-            "documents-joined"
-        } else {
-            "documents-separated"
-        },
-    ))
-}
-
-/// Renders the papers and the payments in the order of time, unless one sentence has said it all.
-pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
-    let line = |link: Option<String>, [what, day, amount]: [String; 3], more: Markup| {
-        html! {
-            div.row {
-                span { @if let Some(link) = link { a href=(link) { (bdi(&what)) } } @else { (bdi(&what)) } }
-                span.end.yours { (bdi(&amount)) }
-            }
-            div.small.soft { (day) (more) }
-        }
-    };
-
-    let papers = one.papers.iter().map(|paper| {
-        let link = (paper.document != one.document).then(|| path(&paper.document));
-        let file = html! { @if let Some(name) = &paper.file_name { " · " (bdi(name)) } };
-        (paper.date.as_text(), line(link, one.paper(paper), file))
-    });
-    let payments = one.payments.iter().map(|payment| {
-        let correction = html! {
-            @if !payment.payee.is_empty() { " · " (bdi(&payment.payee)) }
-            form.correct method="post" action=(context.form_action(one.path() + "/paid")) {
-                (hidden_field("payment", &payment.record))
-                button.plain name="undo" value="true" { (say("documents-not-its-payment")) }
-            }
+/// Renders the question whether it belongs to another bill, or the way to the bill that it belongs
+/// to.
+pub fn render_join_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
+    let action = bill.path() + "/join";
+    let card = if let Some(other) = &bill.maybe_part_of {
+        let buttons = html! {
+            (secondary_button("documents-is-not-part"))
+            (value_button("to", id_of(&other.document), "documents-is-part"))
         };
+        Card::new("documents-ask-same")
+            .link(document_path(&other.document), "documents-see-bill")
+            .padded(html! { (paragraph(bill.say("documents-maybe-part"))) (context.actions_form(action, buttons)) })
+    } else if let Some(whole) = &bill.part_of {
+        Card::new("documents-part-of")
+            .link(document_path(whole), "documents-see-bill")
+            .padded(context.actions_form(action, secondary_button("documents-separate")))
+    } else {
+        return Markup::default();
+    };
+    card.id("join").render()
+}
+
+pub async fn join(context: PageContext, id: String, form: FormData) -> PageResult {
+    let bill = context
+        .call(JoinDocument::new(id_of(&id)).to(form.non_empty("to")))
+        .await?;
+    let message = if form.has("to") {
+        "documents-joined"
+    } else {
+        "documents-separated"
+    };
+    Ok(context.redirect_with_success(document_path(&bill.document), message))
+}
+
+/// Renders the papers and the payments in the order of time, unless the details have said it all.
+pub fn render_history(context: &PageContext, bill: &Bill<'_>) -> Markup {
+    if bill.papers.is_empty() && bill.payments.len() <= usize::from(bill.is_settled()) {
+        return Markup::default();
+    }
+
+    let papers = bill
+        .papers
+        .iter()
+        .map(|paper| (paper.date.as_text(), build_paper_line(bill, paper)));
+    let payments = bill.payments.iter().map(|payment| {
         (
             payment.date.as_str(),
-            line(
-                Some(record_path(&payment.record).to_string()),
-                one.payment_words(payment),
-                correction,
-            ),
+            build_payment_line(context, bill, payment),
         )
     });
+    let lines = papers
+        .chain(payments)
+        .sorted_by_key(|(day, _)| *day)
+        .map(|(_, line)| line);
 
-    html! {
-        @if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
-            section.part #papers {
-                (subheading("documents-label-papers"))
-                (ledger(papers.chain(payments).sorted_by_key(|(day, _)| *day), |(_, line)| line))
-            }
-        }
-    }
+    let table = Table::new("documents-label-papers", "documents-label-category")
+        .column("documents-label-date")
+        .number_column("documents-label-amount")
+        .lines(lines);
+    Card::new("documents-label-papers")
+        .id("papers")
+        .part(table)
+        .render()
 }
 
-/// Renders the words that the sandbox took from the paper. The cells that hold its amounts or its
-/// number are bold.
-pub(super) fn text(one: Worded<'_>) -> Markup {
-    let digits = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
-    let values = [&one.amount, &one.payable, &one.reference]
-        .into_iter()
-        .flatten()
-        .map(|value| digits(value));
-    let values = values.filter(|value| value.len() > 2).collect_vec();
-    let lines = one
+fn build_paper_line(bill: &Bill<'_>, paper: &PaperJson) -> TableLine {
+    let [what, day, amount] = bill.paper_words(paper);
+    let name = if paper.document == bill.document {
+        bdi(&what)
+    } else {
+        name_link(document_path(&paper.document), &what)
+    };
+
+    // The details have the mark of the bill's own amount.
+    let mark = html! { @if paper.amount_guessed && paper.document != bill.document { (say("documents-unchecked")) } };
+    let line = join_with_dots([render_optional(paper.file_name.as_ref()), mark]);
+    TableLine::new(name)
+        .line(line)
+        .cell(day)
+        .number(bdi(&amount))
+}
+
+fn build_payment_line(
+    context: &PageContext,
+    bill: &Bill<'_>,
+    payment: &SettlingPaymentJson,
+) -> TableLine {
+    let [what, day, amount] = bill.payment_words(payment);
+    let fields = html! {
+        (hidden_field("payment", &payment.record))
+        (hidden_field("undo", "true"))
+        (main_button("documents-not-its-payment"))
+    };
+    let menu = Menu::new(html! { (what) " " (day) })
+        .item(context.post_form(bill.path() + "/paid", fields));
+
+    TableLine::new(name_link(record_path(&payment.record), &what))
+        .line(html! { @if !payment.payee.is_empty() { (bdi(&payment.payee)) } })
+        .cell(day)
+        .number(bdi(&amount))
+        .menu(menu)
+}
+
+/// Renders the words that the sandbox took from the paper, and the link to its file.
+pub fn render_text(bill: &Bill<'_>) -> Markup {
+    let lines = bill
         .text
-        .iter()
-        .flat_map(|text| text.lines())
+        .as_text()
+        .lines()
         .filter(|line| !line.trim().is_empty())
         .collect_vec();
+    let mut card = Card::new("documents-its-text").id("paper");
+    if !lines.is_empty() {
+        card = card.part(render_paper(bill, &lines[..lines.len().min(LINES_SHOWN)]));
+    }
+
+    if let Some(original) = &bill.original {
+        card = card.link(file_downloads::link(original), "label-download");
+        if lines.is_empty() {
+            card = card.part(empty_state(
+                Icon::Bill,
+                "documents-no-text",
+                Markup::default(),
+            ));
+        } else if lines.len() > LINES_SHOWN {
+            card = card.footer(footnote("documents-text-cut"));
+        }
+    }
+    card.render()
+}
+
+/// Renders a paper's lines. The cells that hold its amounts or its number are bold.
+fn render_paper(bill: &Bill<'_>, lines: &[&str]) -> Markup {
+    let digits_of = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
+    let values = [&bill.amount, &bill.payable, &bill.reference]
+        .into_iter()
+        .flatten();
+    let values = values
+        .map(|value| digits_of(value))
+        .filter(|digits| digits.len() > 2)
+        .collect_vec();
+    let was_read = |cell: &str| {
+        let digits = digits_of(cell);
+        values.iter().any(|value| digits.contains(value))
+    };
 
     html! {
-        @if !lines.is_empty() || one.original.is_some() && !one.from_shop {
-            section.part #paper {
-                (subheading("documents-its-text"))
-                @if lines.is_empty() { (muted_paragraph("documents-no-text")) } @else {
-                    div.paper {
-                        @for line in lines.iter().take(LINES_SHOWN) {
-                            p { @for cell in line.split('\t') {
-                                @let own = digits(cell);
-                                @let is_read = values.iter().any(|value| own.contains(value));
-                                @if is_read { b { (bdi(cell)) } } @else { (bdi(cell)) } " "
-                            } }
-                        }
+        div.paper {
+            @for line in lines {
+                p {
+                    @for cell in line.split('\t') {
+                        @if was_read(cell) { b { (bdi(cell)) } } @else { (bdi(cell)) }
+                        " "
                     }
-                    @if lines.len() > LINES_SHOWN && one.original.is_some() { (muted_paragraph("documents-text-cut")) }
                 }
             }
         }

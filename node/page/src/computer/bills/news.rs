@@ -1,313 +1,353 @@
-//! What Today says about bills: those that are due soon, those that just came, and those that wait.
+//! What Today says about bills: what is owed, each bill that is late, due soon or new, and what has
+//! to be checked.
 
-use allod_api::{BillState, DOCUMENT_NEW_DAYS, DocumentJson, ListDocuments, Subtype, Text};
+use std::cmp::Reverse;
+
+use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments, Subtype, Text};
 use allod_client::ClientError;
-use allod_finance::days_between;
-use allod_messages::{bills::Worded, insights::figures::parse_number};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
-use rust_decimal::Decimal;
+use maud::{Markup, html};
 
-use crate::framework::{
-    NewsContext, NewsItem, Rank, news::interleave_by_sender, parts::*, timestamp_of,
+use super::{
+    bill::{
+        Bill, LIST_PATH, Status, TrustedSenders, WAITING_PATH, join_with_dots, render_optional,
+    },
+    senders::{NewSender, summarise},
+    totals::{Sum, Totals},
 };
+use crate::framework::{NewsContext, NewsItem, Rank, bdi, news::interleave_by_sender, parts::*};
 
-/// A bill is pressing from a week before its due day, so that one visit a week misses none, until
-/// two weeks after. From then on it is only counted.
-const DUE_DAYS: std::ops::RangeInclusive<i64> = -14..=7;
-/// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
-const NEW_AGE_MAX_DAYS: i64 = 45;
+/// A bill is pressing from a week before its due day, so that one visit a week misses none.
+const PRESSING_DAYS: i64 = 7;
 /// A bill without a warning is listed from this many days before its due day.
 const AHEAD_DAYS: i64 = 31;
-/// How many bills of each sort get a line of their own. Those with a warning are a sort, so they
+/// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
+const NEW_AGE_MAX_DAYS: i64 = 45;
+/// How many bills of each sort get a row of their own. Those with a warning are a sort, so they
 /// displace no others.
 const NAMED_MAX: usize = 20;
-const DUE: &str = "/documents?due=true";
+const SENDERS_PATH: &str = "/documents#senders";
 
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let all = reader
+    let current = reader
         .list_first_page(ListDocuments::new().current(true))
         .await?;
+    // A forgery can imitate a sender of long ago, and a bill in doubt need not be a current one.
+    let documents = reader.list_first_page(ListDocuments::new()).await?;
+    let trusted = TrustedSenders::among(&documents);
     let locale = locale();
-    let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| !needs_a_check(bill));
-    let sound = sound
-        .into_iter()
-        .map(|one| Worded::new(one, &locale))
-        .sorted_by_cached_key(|bill| bill.due_day())
-        .collect_vec();
+    let all_bills = Bill::assess_all(&documents, &trusted, &locale);
+    let bills = Bill::assess_all(&current, &trusted, &locale);
 
-    // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders
-    // share one turn.
-    doubtful.sort_by_key(|bill| &bill.received);
-    let doubtful = interleave_by_sender(doubtful, |bill| bill.sender.as_text());
-    let doubtful = doubtful
-        .into_iter()
-        .map(|one| Worded::new(one, &locale))
-        .collect_vec();
-    let mut items = Vec::from_iter(summary(&sound, &doubtful));
-    let others = all
-        .iter()
-        .filter(|one| other_news(one).is_some())
-        .sorted_by_key(|one| std::cmp::Reverse(&one.received));
-    let others = interleave_by_sender(others, |one| one.sender.as_text())
-        .into_iter()
-        .take(NAMED_MAX);
-    items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
-    let mut more_due = Vec::new();
-    let mut more_new = Vec::new();
-
-    for bills in [&sound, &doubtful] {
-        let mut due = 0;
-        let mut new = 0;
-        for bill in bills {
-            let is_ahead = is_to_pay(bill)
-                && days_left(bill).is_some_and(|days| (0..=AHEAD_DAYS).contains(&days));
-            if (is_pressing(bill) || is_ahead) && due < NAMED_MAX {
-                due += 1;
-                items.push(item(reader, bill));
-            } else if is_new(bill) && !is_pressing(bill) && new < NAMED_MAX {
-                new += 1;
-                items.push(item(reader, bill));
-            } else if is_ahead || days_left(bill).is_some_and(|days| days <= *DUE_DAYS.end()) {
-                more_due.push(bill);
-            } else if is_new(bill) {
-                more_new.push(bill);
-            }
-        }
+    let mut items = Vec::new();
+    if !all_bills.is_empty() {
+        items.extend(Totals::of(&all_bills).main_figures().map(NewsItem::figure));
     }
-
-    let waiting = sound
-        .iter()
-        .chain(&doubtful)
-        .filter(|one| one.waiting)
-        .collect();
-    let are_old = more_due
-        .iter()
-        .all(|bill| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start()));
-    let due_title = if are_old {
-        "documents-news-old"
-    } else {
-        "documents-news-more-due"
-    };
-
-    for (bills, rank, title, line, link) in [
-        (more_due, Rank::Due, due_title, "documents-news-see", DUE),
-        (
-            more_new,
-            Rank::NewBill,
-            "documents-news-more-new",
-            "documents-news-see",
-            "/documents",
-        ),
-        (
-            waiting,
-            Rank::Waits,
-            "documents-news-waiting",
-            "documents-waiting-why",
-            "/documents?waiting=true",
-        ),
-    ] {
-        let item = NewsItem::new(rank, msg!(title, count = bills.len()), link, line)
-            .done_label("page-today-ignore");
-        let item = if bills.iter().all(|bill| !bill.warnings.is_empty()) {
-            item.untrusted()
-        } else {
-            item
-        };
-        if !bills.is_empty() {
-            items.push(item.cause(bills.iter().map(|bill| bill.id()).join(" ")));
-        }
-    }
+    items.extend(build_trusted_items(reader, &bills));
+    // It is the first of its kind, so that it is never folded away.
+    items.extend(build_senders_item(&all_bills));
+    items.extend(build_doubtful_items(&bills));
+    items.extend(build_other_items(&bills));
+    items.extend(build_waiting_item(&bills));
     Ok(items)
 }
 
-/// Whether a bill has a warning, or may be one that is counted already.
-fn needs_a_check(bill: &DocumentJson) -> bool {
-    !bill.warnings.is_empty() || bill.maybe_part_of.is_some()
-}
-
-/// The rank and the title of a document that asks for no payment, and is news all the same.
-fn other_news(one: &DocumentJson) -> Option<(Rank, &'static str)> {
-    match one.subtype {
-        Some(Subtype::PriceNotice) => Some((Rank::Dearer, "documents-news-price")),
-        Some(Subtype::Unread) => Some((Rank::NewBill, "documents-news-unread")),
-        _ if one.state == BillState::Credit => Some((Rank::NewBill, "documents-news-back")),
-        _ => one
-            .reminded
-            .as_ref()
-            .map(|_| (Rank::NewBill, "documents-news-reminded")),
-    }
-}
-
-fn other_item(one: &Worded<'_>) -> Option<NewsItem> {
-    let (rank, title) = other_news(one)?;
-    // Anybody can take a company's name, so the sender stands beside it.
-    let line = html! {
-        @if one.subtype == Some(Subtype::Unread) { (quoted(&one.title)) " " } @else { (one.line()) }
-        @if one.state == BillState::None {
-            (one.say(if one.sender.is_some() { "documents-news-sent-by" } else { "documents-warning-unconfirmed" }))
-        }
-    };
-    let item = NewsItem::new(rank, one.say(title), one.path(), line)
-        .cause(one.left.as_text())
-        .done_label("page-today-ignore");
-
-    Some(
-        if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
-            item
-        } else {
-            item.untrusted()
-        },
-    )
-}
-
-/// Says what is to pay within a week, overdue bills included. A bill with a warning is in no total.
-fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<NewsItem> {
-    sound
-        .iter()
-        .chain(doubtful)
-        .find(|bill| bill.state == BillState::Due)?;
-    let today = locale().day_ahead(0);
-    let last = locale().day_ahead(*DUE_DAYS.end());
-    let is_owed = |bill: &&Worded<'_>| {
-        let is_in_time = |due| due <= last && (today <= due || days_left(bill).is_some());
-        bill.state == BillState::Due && bill.due_day().is_some_and(is_in_time)
-    };
-    let (debited, to_pay): (Vec<&Worded<'_>>, Vec<_>) = sound
-        .iter()
-        .filter(is_owed)
-        .partition(|bill| bill.direct_debit);
-    let late = to_pay
-        .iter()
-        .filter(|bill| bill.due_day() < Some(today))
-        .count();
-    let unchecked = doubtful.iter().filter(is_owed).count();
-
-    let line = html! {
-        @if !to_pay.is_empty() { (msg!("documents-week-pay", amount = total(&to_pay), count = to_pay.len())) " " }
-        @if late > 0 { (msg!("documents-week-late", count = late)) " " }
-        @if !debited.is_empty() { (msg!("documents-week-debited", amount = total(&debited))) " " }
-        @if unchecked > 0 { (msg!("documents-week-check", count = unchecked)) }
-        @if to_pay.len() + debited.len() + unchecked == 0 { (say("documents-week-none")) }
-    };
-    Some(NewsItem::new(Rank::Summary, "documents-week", DUE, line))
-}
-
-/// The field that says how much is to pay.
-fn owed_field(bill: &Worded<'_>) -> &'static str {
-    if bill.left.is_some() && bill.state != BillState::Paid {
-        "left"
-    } else {
-        "amount"
-    }
-}
-
-fn owed(bill: &Worded<'_>) -> Decimal {
-    parse_number(bill.field_value(owed_field(bill)).unwrap_or_default())
-}
-
-/// Adds up each currency, and says so if a part of the total is a guess.
-fn total(bills: &[&Worded<'_>]) -> Markup {
-    let amounts = bills
-        .iter()
-        .map(|bill| (bill.currency.as_deref().unwrap_or_default(), owed(bill)));
-    let sums = amounts
-        .into_grouping_map()
-        .fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
-    let value = bold(join_short_list(
-        sums.into_iter()
-            .sorted()
-            .map(|(currency, sum)| locale().money(sum, currency)),
-    ));
-    let is_guess =
-        |bill: &&Worded<'_>| bill.is_guessed(owed_field(bill)) || bill.is_guessed("direct_debit");
-    if bills.iter().any(is_guess) {
-        say(msg!("documents-guessed", value))
-    } else {
-        value
-    }
-}
-
-/// Whether Allod may ask the user to pay it. One that seems to be a direct debit could get paid
-/// twice.
-fn is_to_pay(bill: &Worded<'_>) -> bool {
-    bill.state == BillState::Due && !needs_a_check(bill) && !bill.direct_debit
-}
-
-/// The days until its due day, unless it is sure that the user need not pay it.
-fn days_left(bill: &Worded<'_>) -> Option<i64> {
+/// The days until its due day, unless it is sure that the person need not pay it.
+fn days_to_pay(bill: &Bill<'_>) -> Option<i64> {
     let is_debited = bill.direct_debit && !bill.is_guessed("direct_debit");
     if bill.state != BillState::Due || is_debited {
         return None;
     }
-    let due = bill.due_day()?;
-    Some(days_between(bill.locale.day_ahead(0), due))
+    bill.days_left()
 }
 
-fn is_pressing(bill: &Worded<'_>) -> bool {
-    days_left(bill).is_some_and(|days| DUE_DAYS.contains(&days))
+fn is_pressing(bill: &Bill<'_>) -> bool {
+    days_to_pay(bill).is_some_and(|days| days <= PRESSING_DAYS)
 }
 
-fn is_new(bill: &Worded<'_>) -> bool {
-    let age = |day| days_between(day, bill.locale.day_ahead(0));
-    let came = timestamp_of(&bill.received).and_then(|at| bill.locale.local_date(at));
+fn is_new(bill: &Bill<'_>) -> bool {
     let written = bill
         .date
         .as_ref()
         .or(bill.due.as_ref())
         .and_then(|date| date.parse().ok());
+    let is_dealt_with = bill.state == BillState::Paid
+        && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty());
+
     bill.is_bill_or_credit()
-        && other_news(bill).is_none()
-        && !(bill.state == BillState::Paid
-            && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty()))
-        && came.is_some_and(|day| age(day) <= DOCUMENT_NEW_DAYS)
-        && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
+        && !is_dealt_with
+        && !is_other_news(bill)
+        && bill
+            .arrival_day()
+            .is_some_and(|day| bill.age_of(day) <= DOCUMENT_NEW_DAYS)
+        && written.is_none_or(|day| bill.age_of(day) <= NEW_AGE_MAX_DAYS)
 }
 
-fn item(reader: &NewsContext, bill: &Worded<'_>) -> NewsItem {
-    let (rank, title, notice) = match (is_pressing(bill), is_to_pay(bill)) {
-        (true, true) => (
-            Rank::Due,
-            "documents-news-due",
-            Some("documents-notice-due"),
-        ),
-        (true, false) => (Rank::Waits, "documents-news-check", None),
-        _ if is_new(bill) => (
-            Rank::NewBill,
-            "documents-news-new",
-            Some("documents-notice-new"),
-        ),
-        _ => (Rank::NewBill, "documents-news-due", None),
+/// Whether it has a warning, or may be a bill that is counted already.
+fn needs_a_check(bill: &Bill<'_>) -> bool {
+    !bill.warnings.is_empty() || bill.maybe_part_of.is_some()
+}
+
+/// Begins the item of one document.
+fn begin_item(rank: Rank, bill: &Bill<'_>, line: Markup) -> NewsItem {
+    let item = NewsItem::new(rank, bdi(&bill.listed_name()), bill.path(), line)
+        .icon(Icon::Bill)
+        .matter(format!("bill/{}", bill.id()))
+        .cause(bill.warning_ids().join(" "));
+    if bill.warnings.is_empty() && !bill.is_only_claimed() {
+        item
+    } else {
+        item.untrusted()
+    }
+}
+
+fn render_amount(bill: &Bill<'_>) -> Markup {
+    render_optional(bill.formatted(bill.main_field()))
+}
+
+/// Returns an item for each bill without a warning that is late, due soon or new.
+fn build_trusted_items(reader: &NewsContext, bills: &[Bill<'_>]) -> Vec<NewsItem> {
+    let is_ahead = |bill: &Bill<'_>| {
+        bill.is_to_pay() && days_to_pay(bill).is_some_and(|days| days <= AHEAD_DAYS)
     };
-
-    let mut item = NewsItem::new(rank, bill.say(title), bill.path(), bill.line())
-        .deadline(days_left(bill).and(bill.due_day()))
-        .money(if bill.state == BillState::Paid {
-            Decimal::ZERO
-        } else {
-            owed(bill)
+    let current = bills
+        .iter()
+        .filter(|bill| {
+            !needs_a_check(bill) && (is_pressing(bill) || is_ahead(bill) || is_new(bill))
         })
-        .cause(bill.warning_ids().join(" "))
-        // "Done" could be taken for "paid".
-        .done_label("page-today-ignore");
+        .sorted_by_cached_key(|bill| bill.due_day());
+    let (overdue, others): (Vec<&Bill<'_>>, _) =
+        current.partition(|bill| bill.status == Status::Overdue);
 
-    if let Some(amount) = bill.shown(owed_field(bill)) {
-        item = item.trailing_text(bold(amount.render()));
+    let mut items = Vec::new();
+    for (rank, bills) in [(Rank::Unpaid, overdue), (Rank::NewBill, others)] {
+        let (named, rest) = bills.split_at(bills.len().min(NAMED_MAX));
+        items.extend(named.iter().map(|bill| build_trusted_item(reader, bill)));
+        if !rest.is_empty() {
+            let name = msg!("documents-news-more", count = rest.len());
+            let item = NewsItem::new(
+                rank,
+                name,
+                LIST_PATH,
+                Sum::of(rest.iter().copied()).render_amounts(),
+            );
+            items.push(item.cause(rest.iter().map(|bill| bill.id()).join(" ")));
+        }
+    }
+    items
+}
+
+fn build_trusted_item(reader: &NewsContext, bill: &Bill<'_>) -> NewsItem {
+    let rank = match bill.status {
+        Status::Overdue => Rank::Unpaid,
+        Status::ToPay if is_pressing(bill) => Rank::Due,
+        // It only seems to be a direct debit.
+        _ if is_pressing(bill) => Rank::Waits,
+        _ => Rank::NewBill,
+    };
+    let mut item = begin_item(rank, bill, render_trusted_line(bill));
+    if days_to_pay(bill).is_some() {
+        item = item.deadline(bill.due_day());
+    }
+    if bill.state != BillState::Paid {
+        item = item.money(bill.main_amount());
     }
 
-    if is_to_pay(bill) {
+    let (tone, state) = match (bill.days_left(), bill.formatted("due")) {
+        (Some(days), _) if bill.is_surely_late() => (
+            Tone::Bad,
+            say(msg!("documents-days-late", count = days.unsigned_abs())),
+        ),
+        (_, Some(day)) if bill.state == BillState::Due => {
+            (Tone::Plain, say(msg!("request-due", day)))
+        }
+        _ => bill.status_tag(),
+    };
+    item = item.tag(tone, state);
+
+    if bill.is_to_pay() {
         item = item.without_done_button().action_control(html! {
             form method="post" action=(reader.form_action(bill.path() + "/paid")) {
                 (hidden_field("then", "/"))
-                (main_button("documents-mark-paid"))
+                (row_button("documents-mark-paid", bdi(bill.name())))
             }
         });
     }
 
-    match notice {
-        // A notification has no room for a warning, so a bill with one gets none.
-        _ if !bill.warnings.is_empty() => item.untrusted(),
-        Some(id) => item.notification(id, "documents-notice-line"),
-        None => item,
+    match rank {
+        Rank::Unpaid | Rank::Due => {
+            item.notification("documents-notice-due", "documents-notice-line")
+        }
+        Rank::NewBill if is_new(bill) => {
+            item.notification("documents-notice-new", "documents-notice-line")
+        }
+        _ => item,
     }
+}
+
+fn render_trusted_line(bill: &Bill<'_>) -> Markup {
+    let what = match bill.formatted(bill.main_field()) {
+        Some(amount) if bill.is_to_pay() => say(msg!("documents-news-left", amount)),
+        Some(amount) if bill.status == Status::DirectDebit => say(msg!(
+            "documents-news-debit",
+            amount,
+            guesses = u64::from(bill.is_guessed("direct_debit"))
+        )),
+        _ => join_with_dots([html! { (bill.type_name()) }, render_amount(bill)]),
+    };
+    let caveat = html! {
+        @if bill.is_guessed("paid_by") {
+            (say("documents-may-be-paid"))
+        } @else if bill.is_unchecked() {
+            (say("documents-unchecked"))
+        }
+    };
+    join_with_dots([what, caveat])
+}
+
+/// Returns an item for each bill that has to be checked, other than those of new senders. None
+/// causes a notification, which has no room for a warning.
+fn build_doubtful_items(bills: &[Bill<'_>]) -> Vec<NewsItem> {
+    // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders
+    // share one turn.
+    let current = bills
+        .iter()
+        .filter(|bill| needs_a_check(bill) && bill.status != Status::NewSender)
+        .filter(|bill| is_pressing(bill) || is_new(bill))
+        .sorted_by_cached_key(|bill| bill.received.clone());
+    let current = interleave_by_sender(current, |bill| bill.sender.as_text());
+
+    let mut items = current
+        .iter()
+        .take(NAMED_MAX)
+        .map(|bill| build_check_item(bill))
+        .collect_vec();
+    let count = current.len().saturating_sub(NAMED_MAX);
+    if count > 0 {
+        let name = msg!("documents-news-more", count);
+        let item = NewsItem::new(Rank::Waits, name, LIST_PATH, "documents-new-senders-hint");
+        items.push(item.cause(count).untrusted());
+    }
+    items
+}
+
+fn rank_of_doubtful(bill: &Bill<'_>) -> Rank {
+    if is_pressing(bill) || bill.status == Status::Scam {
+        Rank::Waits
+    } else {
+        Rank::NewBill
+    }
+}
+
+fn build_check_item(bill: &Bill<'_>) -> NewsItem {
+    let reason = if bill.status == Status::Scam {
+        bill.render_suspicion()
+    } else if bill.warnings.is_empty() {
+        say("documents-short-maybe-part")
+    } else {
+        html! { (bill.short_warnings()) }
+    };
+    let (tone, state) = bill.status_tag();
+
+    let mut item = begin_item(
+        rank_of_doubtful(bill),
+        bill,
+        join_with_dots([render_amount(bill), reason]),
+    )
+    .tag(tone, state)
+    .action(bill.path(), "documents-review");
+    if days_to_pay(bill).is_some() {
+        item = item.deadline(bill.due_day()).money(bill.main_amount());
+    }
+    if bill.status == Status::Scam {
+        item = item.icon(Icon::Warning);
+    }
+    item
+}
+
+/// Returns the one item about all new senders with unpaid bills, unless those are all direct debits
+/// that are no news. Its place depends on no day or amount, and it causes no notification.
+fn build_senders_item(all_bills: &[Bill<'_>]) -> Option<NewsItem> {
+    let mut bills = all_bills.to_vec();
+    bills.retain(|bill| bill.status == Status::NewSender && bill.is_uncounted());
+    let pressing_count = bills.iter().filter(|bill| is_pressing(bill)).count();
+    if pressing_count == 0 && bills.iter().all(|bill| bill.direct_debit && !is_new(bill)) {
+        return None;
+    }
+
+    let senders = NewSender::group(bills.iter().copied());
+    let item = if let [sender] = &senders[..] {
+        let name = bdi(&sender.first().listed_name());
+        NewsItem::new(Rank::Waits, name, sender.path(), sender.render_summary())
+            .tag(Tone::Ask, "documents-tag-new-sender")
+            .action(sender.first().path(), "documents-review")
+    } else {
+        let name = msg!("documents-news-senders", count = senders.len());
+        let names = join_short_names(senders.iter().map(|sender| sender.first().listed_name()));
+        let line = join_with_dots([names, summarise(&bills)]);
+        NewsItem::new(Rank::Waits, name, SENDERS_PATH, line)
+            .tag(Tone::Ask, "documents-tag-check")
+            .action(SENDERS_PATH, "documents-review")
+    };
+
+    let payable = bills.iter().filter(|bill| days_to_pay(bill).is_some());
+    let deadline = payable.filter_map(|bill| bill.due_day()).min();
+    let ids = bills.iter().map(|bill| bill.id()).join(" ");
+    let cause = format!("{pressing_count} {ids}");
+    Some(item.deadline(deadline).cause(cause).untrusted())
+}
+
+/// Whether it asks for no payment, and can be news all the same.
+fn is_other_news(bill: &Bill<'_>) -> bool {
+    matches!(bill.subtype, Some(Subtype::PriceNotice | Subtype::Unread))
+        || bill.state == BillState::Credit
+        || bill.reminded.is_some()
+}
+
+fn build_other_items(bills: &[Bill<'_>]) -> Vec<NewsItem> {
+    let current = bills.iter().filter(|bill| is_other_news(bill));
+    let current = current.sorted_by_cached_key(|bill| Reverse(bill.received.clone()));
+    let current = interleave_by_sender(current, |bill| bill.sender.as_text());
+    current
+        .into_iter()
+        .take(NAMED_MAX)
+        .map(build_other_item)
+        .collect()
+}
+
+fn build_other_item(bill: &Bill<'_>) -> NewsItem {
+    let (rank, line) = match bill.subtype {
+        Some(Subtype::PriceNotice) => (Rank::Dearer, bill.say("documents-news-price")),
+        Some(Subtype::Unread) => (
+            Rank::NewBill,
+            say(msg!("documents-news-unread", title = &bill.title)),
+        ),
+        _ if bill.state == BillState::Credit => (Rank::NewBill, bill.say("documents-news-back")),
+        _ => (Rank::NewBill, say("documents-news-reminded")),
+    };
+
+    let item = begin_item(rank, bill, line)
+        .icon(Icon::Mail)
+        .cause(bill.left.as_text());
+    if bill.is_in_doubt() {
+        let (tone, state) = bill.status_tag();
+        return item.tag(tone, state);
+    }
+    item
+}
+
+fn build_waiting_item(bills: &[Bill<'_>]) -> Option<NewsItem> {
+    let waiting = bills.iter().filter(|bill| bill.waiting).collect_vec();
+    if waiting.is_empty() {
+        return None;
+    }
+
+    let line = msg!("documents-news-waiting", count = waiting.len());
+    let item = NewsItem::new(Rank::Waits, "documents-place", WAITING_PATH, line)
+        .action(WAITING_PATH, "documents-review")
+        .cause(waiting.iter().map(|bill| bill.id()).join(" "));
+    if waiting.iter().all(|bill| !bill.warnings.is_empty()) {
+        return Some(item.untrusted());
+    }
+    Some(item)
 }

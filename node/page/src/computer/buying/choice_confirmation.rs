@@ -1,32 +1,31 @@
 //! The question before a choice, with all that the company would learn.
 
 use allod_api::{
-    ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Text, Url, to_texts,
+    ChoicePreviewJson, ChoiceRequest, ChooseOffer, OfferSource, PreviewChoice, Text, Url, to_texts,
 };
 use allod_client::ClientError;
 use allod_messages::{
-    answers, buying,
+    answers,
     fields::{FieldGroup, groups_of_fields, purpose, selector_label},
     terms,
 };
 use allod_protocol::model::market::ComputedAnswer;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{
-    offer_card::{criterion, origin, price},
-    parts::{self, path, seller},
+    offer_card::{render_criterion, render_origin, render_price, render_price_tags},
+    parts::{join_markets, pass_on, seller, wish_path},
 };
 use crate::{
     computer::answers::not_computed,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Tab, as_strs, bdi, lent_row,
-        list_own_details, marked, parts::*, redirect,
+        Field, FormData, PageContext, PageError, PageResult, as_strs, bdi, marked, parts::*,
+        redirect,
     },
-    rights::new_request::hidden,
     terms::numbered,
 };
 
-fn request(id: &str, sent: &FormData) -> ChoiceRequest {
+fn read_request(id: &str, sent: &FormData) -> ChoiceRequest {
     ChoiceRequest {
         wish: Some(id.to_owned()),
         terms: sent.non_empty("terms").map(str::to_owned),
@@ -37,7 +36,7 @@ fn request(id: &str, sent: &FormData) -> ChoiceRequest {
 
 /// Leads back to the wish with the reason, in which things and terms have their names in place of
 /// their codes.
-fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
+fn redirect_with_reason(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
     if let ClientError::Rejected(error) = &mut error {
         let is_about_terms = error.id == "trade-offer-against-terms";
         for (fact, value) in &mut error.facts {
@@ -54,184 +53,218 @@ fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError
             }
         }
     }
-    context.redirect_with_refusal(path(id), &error)
+    context.redirect_with_refusal(wish_path(id), &error)
 }
 
-pub async fn question(context: PageContext, id: String, wanted: FormData) -> PageResult {
-    let preview = context
-        .try_call(PreviewChoice::new(
-            wanted.value("offer"),
-            request(&id, &wanted),
-        ))
-        .await;
-    let preview = preview.map_err(|error| refused(&context, &id, error))?;
+pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResult {
+    let request = PreviewChoice::new(wanted.value("offer"), read_request(&id, &wanted));
+    let preview = context.try_call(request).await;
+    let preview = preview.map_err(|error| redirect_with_reason(&context, &id, error))?;
     let offer = &preview.offer;
-    let from = seller(&preview.offer);
-    let here = path(&id)
-        .literal_segment("choose")
-        .with_param("offer", wanted.value("offer"))
-        .with_optional_param("terms", wanted.non_empty("terms"));
-    let title = msg!("wishes-page-choose-title", peer = from);
+    let title = msg!("wishes-page-choose-title", peer = seller(offer));
+    let origin = html! {
+        (render_origin(offer))
+        @if offer.via == OfferSource::Peer && offer.checked_by.is_none() { " " (say("wishes-page-unconfirmed")) }
+    };
 
-    context.question_screen(Tab::Buy, &title).show(html! {
-        (back_link(path(&id), "wishes-page-back"))
+    context.sheet(&title).show(html! {
         // What the user agrees to must not change while they read it.
-        div.top data-still {
-            h1 { (title) }
-            @if offer.name != offer.from { p.lead { (quoted(&offer.name)) } }
-            div.tight { (price(offer, false, None)) }
-            div.soft { (origin(offer)) }
+        div data-still { (heading(title, origin)) }
+        (render_offer_card(&preview))
+        (disclosure_card(&preview).part(render_terms(&preview, wanted.has("terms"))))
+        (render_watchers(&preview))
+        @if preview.missing.is_empty() {
+            (render_choice_form(&context, &id, &wanted, &preview))
+        } @else {
+            (render_missing_form(&context, &id, &wanted, &preview))
         }
-        @if !preview.values.is_empty() { (lent(&preview)) }
-        @if !preview.missing.is_empty() { (missing(&context, &preview, &here)) }
-        (learned(&preview))
-        @if !preview.clauses.is_empty() {
-            section.part {
-                @if wanted.has("terms") {
-                    (subheading("wishes-page-their-terms"))
-                    (bold_line(say_about("wishes-page-their-terms-how", from)))
-                } @else {
-                    (subheading("wishes-page-row-terms"))
-                }
-                (numbered(&preview.clauses))
+    })
+}
+
+fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Markup {
+    card(facts(html! {
+        @if offer.name != offer.from { (fact("wishes-column-offer", quoted(&offer.name))) }
+        (fact("wishes-page-first-year", html! { b { (render_price(offer)) } div { (render_price_tags(offer)) } }))
+    }))
+}
+
+/// All that the company would learn, what for and until when.
+fn disclosure_card(preview: &ChoicePreviewJson) -> Card {
+    let offer = &preview.offer;
+    if offer.is_typed() {
+        return Card::untitled()
+            .padded(paragraph(msg!("wishes-typed-untold", from = seller(offer))));
+    }
+
+    let (sensitive, ordinary): (Vec<_>, Vec<_>) = groups_of_fields(&locale(), &preview.values)
+        .into_iter()
+        .partition(FieldGroup::is_sensitive);
+    let learned = facts(html! {
+        @if offer.asks.is_empty() { (fact("wishes-page-row-learns", say("label-nothing"))) }
+        @for detail in &ordinary { (fact(bdi(&detail.label), marked(&detail.value))) }
+        @if let Some(name) = &preview.introduced_as { (fact("wishes-page-introduced", marked(bdi(name)))) }
+        @if !offer.requires.is_empty() {
+            (fact("wishes-page-learns-met", html! {
+                @for requirement in &offer.requires { p { (marked(render_criterion(offer, requirement))) } }
+            }))
+        }
+    });
+
+    Card::new(say_about("wishes-page-goes", seller(offer)))
+        .part(learned)
+        .part(render_sensitive_choices(preview, &sensitive))
+        .part(render_loan_facts(preview))
+}
+
+fn render_loan_facts(preview: &ChoicePreviewJson) -> Markup {
+    if preview.offer.asks.is_empty() {
+        return Markup::default();
+    }
+
+    // A computed answer is lent once, and any other detail is kept up to date.
+    let gets_changes = preview
+        .values
+        .iter()
+        .any(|field| ComputedAnswer::parse(&field.path).is_none());
+    facts(html! {
+        (fact("column-purpose", html! { div.sentence { (purpose(&locale(), &preview.offer.purpose)) } }))
+        (fact("wishes-page-lent-until", html! {
+            (locale().day(&preview.until))
+            @if gets_changes { " " span.hint { (say("wishes-page-gets-changes")) } }
+        }))
+    })
+}
+
+/// What is sensitive, and is marked only once the user ticks it.
+fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup]) -> Markup {
+    if details.is_empty() && preview.reveals.is_empty() {
+        return Markup::default();
+    }
+
+    html! {
+        div.part.asked {
+            @for (index, detail) in details.iter().enumerate() {
+                @let label = html! { (bdi(&detail.label)) (say("label-colon")) (marked(&detail.value)) };
+                @let selectors = detail.selectors.join(" ");
+                (required_checkbox(&format!("only{index}"), Some(&selectors), with_hint(label, "wishes-page-delicate")))
+            }
+            @for (index, requirement) in preview.reveals.iter().enumerate() {
+                @let label = marked(render_criterion(&preview.offer, requirement));
+                (required_checkbox(&format!("reveals{index}"), None, with_hint(label, "wishes-page-reveals")))
             }
         }
-        section.note {
-            (subheading("page-ask-cannot-undo"))
-            @if let Some(site) = &preview.site { p { (msg!("wishes-asks-site", site)) } }
-            @if !preview.markets.is_empty() {
-                p { (msg!("wishes-asks-markets", markets = parts::markets(&preview.markets))) }
-            }
-            @for one in &preview.watched {
-                @let peer = marked(bdi(one.peer.as_text()));
-                (bold_line(msg!("wishes-watched", market = &one.market, peer)))
-            }
-            @if !offer.asks.is_empty() && !offer.is_typed() { p { (say_about("wishes-page-may-remember", from)) } }
-            (paragraph("wishes-page-choice-closes"))
+    }
+}
+
+/// A box that belongs to the form at the end of the sheet, and adds `selectors` to what is lent.
+fn required_checkbox(id: &str, selectors: Option<&str>, label: Markup) -> Markup {
+    html! {
+        label.choice for=(id) {
+            input type="checkbox" id=(id) form="choose" name=[selectors.and(Some("only"))] value=[selectors] required;
+            span { (label) }
         }
-        form.part #choose method="post" action=(context.form_action(path(&id).literal_segment("choose"))) {
-            (hidden(&wanted, &["offer", "terms"]))
+    }
+}
+
+/// The terms of the loan. They are in sight if they are the company's instead of the user's.
+fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Markup {
+    if preview.clauses.is_empty() {
+        return Markup::default();
+    }
+
+    let clauses = numbered(&preview.clauses);
+    if are_theirs {
+        let warning = bold(say_about("wishes-page-their-terms", seller(&preview.offer)));
+        html! { div.part { (paragraph(warning)) } (clauses) }
+    } else {
+        fold("terms-page", clauses)
+    }
+}
+
+/// Warns of other companies that know the user, and whose markets the choice can't avoid.
+fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
+    if preview.watched.is_empty() {
+        return Markup::default();
+    }
+
+    let text = html! {
+        @for usage in &preview.watched {
+            (msg!("wishes-watched", market = &usage.market, peer = usage.peer.as_text())) " "
+        }
+    };
+    Notice::warning(text).render()
+}
+
+fn render_choice_form(
+    context: &PageContext,
+    id: &str,
+    wanted: &FormData,
+    preview: &ChoicePreviewJson,
+) -> Markup {
+    let offer = &preview.offer;
+    let consequences = html! {
+        (say("wishes-page-outside"))
+        @if !offer.asks.is_empty() && !offer.is_typed() { " " (say_about("wishes-page-may-remember", seller(offer))) }
+    };
+    let no = secondary_button_to(wish_path(id), "page-not-now");
+
+    html! {
+        form.stack #choose method="post" action=(context.form_action(wish_path(id).literal_segment("choose"))) {
+            (no_default_button())
+            (pass_on(wanted, &["offer", "terms"]))
             (hidden_field("digest", &preview.digest))
             @if !preview.delicate.is_empty() {
                 @for path in offer.asks.iter().filter(|path| !preview.delicate.contains(path)) {
                     (hidden_field("only", path))
                 }
             }
-            @if !offer.is_typed() { (paragraph("wishes-waits")) }
-            (paragraph("wishes-page-outside"))
-            div.actions {
-                @if preview.missing.is_empty() { button { span { (say_about("wishes-page-choose-yes", from)) } } }
-                (secondary_button_to(path(&id), "wishes-page-back"))
-            }
-        }
-    })
-}
-
-fn what_for(preview: &ChoicePreviewJson) -> Markup {
-    paragraph(msg!(
-        "page-ask-purpose",
-        purpose = purpose(&locale(), &preview.offer.purpose)
-    ))
-}
-
-/// The values that would be lent.
-fn lent(preview: &ChoicePreviewJson) -> Markup {
-    let from = seller(&preview.offer);
-    let (delicate, usual): (Vec<_>, Vec<_>) = groups_of_fields(&locale(), &preview.values)
-        .into_iter()
-        .partition(FieldGroup::is_sensitive);
-    html! {
-        section.part {
-            h2 { (msg!("wishes-page-goes", peer = from, day = preview.until)) }
-            (what_for(preview))
-            @if !usual.is_empty() { dl.record { @for thing in &usual { (lent_row(&thing.label, &thing.value)) } } }
-            @if !delicate.is_empty() {
-                div.asked { @for (place, thing) in delicate.iter().enumerate() { (to_tick(place, thing)) } }
-            }
-            p {
-                @for id in buying::later_changes_ids(&preview.values) { (msg!(id, from)) " " }
-                (say_about("wishes-page-take-back", from))
-            }
+            (render_connection_line(preview))
+            (decision(consequences, no, main_button("label-choose")))
         }
     }
 }
 
-/// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at
-/// the end of the screen.
-fn to_tick(place: usize, thing: &FieldGroup) -> Markup {
-    let id = format!("only{place}");
-    let paths = &thing.selectors;
-    let is_income = *paths == [ComputedAnswer::IncomeMonthly.as_str()];
-    let why = if is_income {
-        "wishes-page-delicate-income"
-    } else {
-        "wishes-page-delicate"
+/// Says who sees the user's IP address when the choice leaves.
+fn render_connection_line(preview: &ChoicePreviewJson) -> Markup {
+    let line = html! {
+        @if let Some(site) = &preview.site { (msg!("wishes-page-asks-site", site)) " " }
+        @if !preview.markets.is_empty() {
+            (msg!("wishes-page-asks-markets", markets = join_markets(&preview.markets))) " "
+        }
+        @if preview.introduced_as.is_some() { (say_about("wishes-page-connects", seller(&preview.offer))) }
     };
-    html! {
-        div.item {
-            input type="checkbox" id=(id) form="choose" name="only" value=(paths.join(" ")) required;
-            label for=(id) {
-                span.what { (bdi(&thing.label)) } " " span.value { (marked(&thing.value)) } " "
-                span { (msg!(why, things = list_own_details(paths))) }
-            }
-        }
-    }
-}
-
-/// What the company learns beside what is lent.
-fn learned(preview: &ChoicePreviewJson) -> Markup {
-    let offer = &preview.offer;
-    let from = seller(&preview.offer);
-    if offer.is_typed() {
-        return paragraph(msg!("wishes-typed-untold", from));
-    }
-    if !offer.asks.is_empty() && preview.introduced_as.is_none() && offer.requires.is_empty() {
-        return Markup::default();
-    }
-
-    html! {
-        section.part {
-            @if offer.asks.is_empty() { p { (msg!("wishes-lends-nothing", from)) } }
-            @if let Some(name) = &preview.introduced_as {
-                p { (msg!("wishes-introduced", from, name = marked(bdi(name)))) }
-            }
-            @if !offer.requires.is_empty() {
-                p { (msg!("wishes-learns-met", from)) }
-                ul.tight { @for one in &offer.requires { li { (marked(criterion(offer, one))) } } }
-            }
-            @for (place, one) in preview.reveals.iter().enumerate() {
-                @let criterion = criterion(offer, one);
-                div.choice {
-                    input type="checkbox" id={ "reveals" (place) } form="choose" required;
-                    label for={ "reveals" (place) } { (msg!("wishes-page-reveals", from, criterion)) }
-                }
-            }
-        }
-    }
+    html! { @if !line.0.is_empty() { (footnote(line)) } }
 }
 
 /// The form for what is asked for and has no value yet. Saving it lends nothing.
-fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Markup {
-    let all = as_strs(&preview.missing);
-    let (computed, typed): (Vec<&str>, Vec<&str>) = all
+fn render_missing_form(
+    context: &PageContext,
+    id: &str,
+    wanted: &FormData,
+    preview: &ChoicePreviewJson,
+) -> Markup {
+    let missing = as_strs(&preview.missing);
+    let (computed, typed): (Vec<&str>, Vec<&str>) = missing
         .iter()
         .partition(|path| ComputedAnswer::parse(path).is_some());
+    let this_screen = wish_path(id)
+        .literal_segment("choose")
+        .with_param("offer", wanted.value("offer"))
+        .with_optional_param("terms", wanted.non_empty("terms"));
+    let no = secondary_button_to(wish_path(id), "page-not-now");
+
     html! {
-        section.part {
-            @if preview.values.is_empty() {
-                h2 { (msg!("wishes-page-asks", peer = seller(&preview.offer), things = list_own_details(&all))) }
-                (what_for(preview))
-            } @else {
-                h2 { (msg!("wishes-page-missing", things = list_own_details(&all))) }
-            }
-            (not_computed(&computed))
-            @if !typed.is_empty() {
-                (context.part_form(Url::new("/set/again").with_param("then", here.as_str()), html! {
-                    (paragraph("wishes-page-missing-how"))
-                    @for path in typed { (Field::text(path, bdi(&selector_label(&locale(), path)), "")) }
-                    (submit("page-save"))
-                }))
-            }
+        (not_computed(&computed))
+        @if typed.is_empty() {
+            div.actions { (no) }
+        } @else {
+            (context.form(Url::new("/set/again").with_param("then", this_screen.as_str()), html! {
+                fieldset {
+                    (legend("wishes-page-missing"))
+                    div.fields { @for path in typed { (Field::text(path, bdi(&selector_label(&locale(), path)), "")) } }
+                }
+                (decision("wishes-page-missing-how", no, main_button("page-save")))
+            }))
         }
     }
 }
@@ -242,15 +275,15 @@ pub async fn choose(context: PageContext, id: String, sent: FormData) -> PageRes
             .into_iter()
             .flat_map(str::split_whitespace),
     );
-    let only = (!only.is_empty()).then_some(only);
+    let only = if only.is_empty() { None } else { Some(only) };
     let body = ChoiceRequest {
         only,
         digest: Some(sent.value("digest").into()),
-        ..request(&id, &sent)
+        ..read_request(&id, &sent)
     };
     let chosen = context
         .try_call(ChooseOffer::new(sent.value("offer"), body))
         .await;
-    chosen.map_err(|error| refused(&context, &id, error))?;
-    Ok(redirect(path(&id)))
+    chosen.map_err(|error| redirect_with_reason(&context, &id, error))?;
+    Ok(redirect(wish_path(&id)))
 }

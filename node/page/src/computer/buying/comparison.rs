@@ -4,35 +4,48 @@
 use std::collections::HashSet;
 
 use allod_api::{
-    CheckedBy, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OptionalWord,
-    TariffRateJson, Url, WishJson,
+    CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, SetFields, SetItemJson, WishJson,
+    YEARLY_KWH,
 };
-use allod_messages::{
-    buying,
-    insights::figures::{format_month, format_quantity, parse_day},
-};
+use allod_messages::buying;
 use itertools::Itertools;
-use maud::{Markup, html};
-use rust_decimal::Decimal;
+use maud::{Markup, Render, html};
 
 use super::{
     monthly_chart,
-    offer_card::card,
-    parts::{self, card_id, category_and_end, offers_here, path, problems, seller, standing},
-    sources, switching, tariff, usage, visits,
+    offer_card::offer_card,
+    parts::{
+        card_id, chosen_seller, failed_choice, join_markets, join_sentences, load_offers,
+        market_problems, render_recipients, state_tag, still_listed_message, wish_path,
+    },
+    sources, switching, usage, visits,
 };
-use crate::framework::{PageContext, PageResult, Tab, bdi, company_path, parts::*};
+use crate::framework::{
+    FormData, PageContext, PageResult, Tab, bdi, company_path, help::Topic, parts::*,
+};
 
 /// Offers on one screen. They fill four lines of three.
-const SHOWN: usize = 12;
+const OFFERS_PER_PAGE: usize = 12;
 
-pub async fn screen(context: PageContext, id: String) -> PageResult {
-    show(context, id, None).await
+pub async fn show(context: PageContext, id: String) -> PageResult {
+    render_screen(context, id, None).await
 }
 
-/// Renders the screen. `wrong_kwh` is a yearly usage that was typed and could not be read.
-pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> PageResult {
-    let mut comparison = offers_here(&context, &id).await?;
+/// Saves the yearly kWh, or shows the offers again with what was typed.
+pub async fn save_yearly_kwh(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+    let Some(kwh) = usage::parse_kwh(sent.value("kwh")) else {
+        context.flash = Some(failure_text("wishes-page-yearly-wrong"));
+        return render_screen(context, id, Some(sent.value("kwh"))).await;
+    };
+
+    let item = SetItemJson::new(YEARLY_KWH, kwh.to_string());
+    context.call(SetFields::new(vec![item])).await?;
+    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
+}
+
+/// `wrong_kwh` is a yearly usage that was typed and could not be read.
+async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>) -> PageResult {
+    let mut comparison = load_offers(&context, &id).await?;
     // A market sees each visit, so it is not asked when the screen refreshes itself or turns a
     // page.
     let asks_markets = !context.is_refresh()
@@ -45,62 +58,35 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     let last_asked = visits::note(&context.page, &comparison, asks_markets);
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
-    let shown = context
-        .current_page(items)
-        .chunks(SHOWN)
-        .next()
-        .unwrap_or_default();
-    let lowest = lowest(items);
-    let lacks = |what: &str| {
-        items
-            .iter()
-            .any(|offer| offer.unpriced_because.as_deref() == Some(what))
-    };
-    let uses_meter = items
-        .iter()
-        .flat_map(|offer| &offer.tariff.rates)
-        .any(TariffRateJson::is_by_meter);
-    let hours = if uses_meter {
-        tariff::hours(&context).await?
-    } else {
-        String::new()
-    };
-    let companies = sources::for_a_wish(&context, wish).await?;
-    let switch = switching::section(&context, &comparison).await?;
-    let estimates = buying::estimate_reasons(shown);
-    let is_unchecked = wish.is_open()
-        && shown
-            .iter()
-            .any(|offer| offer.checked_by.is(CheckedBy::Market));
+    let shown = context.current_page(items);
+    let shown = &shown[..shown.len().min(OFFERS_PER_PAGE)];
+    let cheapest = cheapest_offer(items);
 
-    context.screen(Tab::Buy, &wish.text).show(html! {
+    let usage = usage::load_forms(&context, &comparison, wrong_kwh).await?;
+    let companies_to_follow = sources::load_follow_form(&context, wish).await?;
+    let next_steps = switching::load_card(&context, &comparison).await?;
+    let details = details_card(&comparison, shown, &last_asked, usage.corrections);
+
+    context.screen(Tab::Contracts, &wish.text).show(html! {
         (back_link("/buy", "page-place-buy"))
-        div.top {
-            p.soft { span.yours { (bdi(&wish.text)) } " · " (category_and_end(wish)) }
-            h1 { (title(&comparison)) }
-            p.lead { (standing(wish)) }
-            (next_steps(&context, wish))
-            (problems(&wish.waits_for))
-        }
-        (switch)
-        (usage::form(&context, &comparison, wrong_kwh))
-        @if uses_meter { (tariff::hours_form(&context, &id, &hours, lacks("no_off_peak") || hours.is_empty())) }
-        @if is_unchecked || !estimates.is_empty() {
-            div.tight.soft {
-                @for why in estimates { p { (why) } }
-                @if is_unchecked { (paragraph("wishes-page-unchecked")) }
+        (render_header(wish))
+        (render_notice(&context, wish))
+        (next_steps)
+        (usage.questions)
+        @if shown.is_empty() {
+            (card(empty_state(Icon::Offer, "wishes-page-no-offers", Markup::default())))
+        } @else {
+            div.columns.compared {
+                @for offer in shown { (offer_card(&context, wish, shown, offer, cheapest == Some(&offer.offer))) }
             }
         }
-        @if !shown.is_empty() {
-            ul.offers {
-                @for offer in shown { (card(&context, wish, shown, offer, lowest == Some(&offer.offer))) }
-            }
+        (context.pager_with_size(items.len(), OFFERS_PER_PAGE))
+        (monthly_chart::render(&context, &comparison, shown).unwrap_or_default())
+        @if wish.is_open() {
+            (even_sides(more_offers_card(&comparison).part(companies_to_follow).render(), details.render()))
+        } @else {
+            (details)
         }
-        (context.pager_with_size(items.len(), SHOWN))
-        (footnotes(&comparison, &last_asked))
-        (monthly_chart::section(&context, &comparison, shown).unwrap_or_default())
-        @if wish.is_open() { (ways(&comparison, companies)) }
-        @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).literal_segment("close"), "wishes-page-close")) }
     })
 }
 
@@ -128,7 +114,7 @@ fn is_comparable(offer: &ComparedJson) -> bool {
 }
 
 /// The offer that is cheaper than all others which the user could have, if there are others.
-fn lowest(items: &[ComparedJson]) -> Option<&String> {
+fn cheapest_offer(items: &[ComparedJson]) -> Option<&String> {
     let comparable = items.iter().filter(|offer| is_comparable(offer));
     let (first, second) = comparable
         .sorted_by_key(|offer| Some(offer.price.as_ref()?.number))
@@ -136,116 +122,136 @@ fn lowest(items: &[ComparedJson]) -> Option<&String> {
     (first.price != second.price).then_some(&first.offer)
 }
 
-/// The title is the answer: what was chosen, or what the cheapest offer saves.
-fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
-    if let Some(choice) = wish.chosen() {
-        let chosen = items
-            .iter()
-            .find(|offer| offer.offer == choice.offer)
-            .map_or(choice.from.as_str(), seller);
-        return say_about(
-            if wish.is_waiting() {
-                "wishes-page-waiting"
-            } else {
-                "wishes-page-chosen"
-            },
-            chosen,
-        );
-    }
+fn render_header(wish: &WishJson) -> PageHeader {
+    let summary = html! {
+        @if let Some(choice) = wish.chosen() {
+            (say_about("wishes-page-chosen", chosen_seller(choice)))
+        } @else {
+            (buying::category(lang(), wish.category.as_str()))
+            @if wish.is_open() { ", " (locale().until(wish.until.known())) }
+        }
+        " " (state_tag(wish))
+    };
+    let mut header = PageHeader::new(bdi(&wish.text)).line(summary);
 
-    if let Some(best) = items.first()
-        && let Some(saves) = &best.saves
-        && wish.is_open()
-        && is_comparable(best)
-        && saves.number > Decimal::ZERO
+    if let Some(choice) = wish.chosen()
+        && choice.grant.is_some()
+        && let Some(peer) = &choice.peer
     {
-        let id = if best.estimated {
-            "wishes-page-saves-about"
-        } else {
-            "wishes-page-saves"
-        };
-        return say(msg!(
-            id,
-            peer = seller(best),
-            saves = locale().money(saves.number, &saves.currency)
+        header = header.action(secondary_button_to(
+            company_path(peer),
+            "wishes-page-see-lent",
         ));
     }
-
-    say(msg!(
-        "wishes-page-count",
-        count = items.iter().filter(|offer| !offer.current).count()
-    ))
+    if wish.is_open() || wish.is_waiting() {
+        let close_path = wish_path(&wish.intent).literal_segment("close");
+        header = header.action(secondary_button_to(close_path, "wishes-page-close"));
+    }
+    header
 }
 
-fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
-    let home = || path(&wish.intent);
-    html! {
-        @if let Some(choice) = wish.chosen() {
-            @if choice.grant.is_some() {
-                @if let Some(peer) = &choice.peer {
-                    (link_line(company_path(peer), say_about("wishes-page-see-lent", peer)))
-                }
-            }
-            @if wish.is_waiting() {
-                form.actions data-wait method="post" action=(context.form_action(home().literal_segment("cancel"))) {
-                    (link_to(home(), "page-look-again"))
-                    (secondary_button("wishes-page-cancel"))
-                }
+/// Says what the wish or its choice waits for, or why the choice failed. It is empty if all is well.
+fn render_notice(context: &PageContext, wish: &WishJson) -> Markup {
+    let mut sentences = Vec::new();
+    if let Some(choice) = &wish.choice
+        && (choice.because.is_some() || wish.is_waiting() || failed_choice(wish).is_some())
+    {
+        sentences.extend(buying::choice_messages(choice));
+    }
+    if wish.is_open() && wish.markets.is_empty() && !wish.waits_for.is_empty() {
+        sentences.push("wishes-queued".into());
+    }
+    sentences.extend(market_problems(&wish.waits_for));
+    sentences.extend(still_listed_message(wish));
+
+    if sentences.is_empty() {
+        return Markup::default();
+    }
+
+    let text = join_sentences(&sentences);
+    if failed_choice(wish).is_some() {
+        return Notice::warning(text).render();
+    }
+
+    let cancel_path = wish_path(&wish.intent).literal_segment("cancel");
+    let cancel_form = html! {
+        @if wish.is_waiting() {
+            form.actions data-wait method="post" action=(context.form_action(cancel_path)) {
+                (link_to(wish_path(&wish.intent), "page-look-again"))
+                button.quiet { (say("wishes-page-cancel")) }
             }
         }
-    }
+    };
+    Notice::new(Icon::Clock, text).action(cancel_form).render()
 }
 
-/// What the prices stand on, and which markets were asked.
-fn footnotes(
-    ComparisonJson {
-        usage,
+/// Who has the wish, which markets were asked, and what the prices are based on.
+fn details_card(
+    comparison: &ComparisonJson,
+    shown: &[ComparedJson],
+    last_asked: &[MarketUseJson],
+    usage_corrections: Markup,
+) -> Card {
+    let ComparisonJson {
+        wish,
         markets,
         blocked,
         ..
-    }: &ComparisonJson,
-    last_asked: &[MarketUseJson],
-) -> Markup {
-    let asked = Vec::from_iter(
-        markets
-            .iter()
-            .filter(|one| one.peer.is_none())
-            .map(|one| &one.market),
-    );
-    let first = |written: &str| format_month(&locale(), parse_day(&format!("{written}-01")));
-    html! {
-        @if usage.is_some() || !markets.is_empty() {
-            div.tight.soft {
-                @if let Some(usage) = usage {
-                    @let kwh = format_quantity(&locale(), usage.kwh.0, "kWh");
-                    @let days = usage.days;
-                    p { (msg!("wishes-page-usage", kwh, days, from = first(&usage.from), to = first(&usage.to))) }
-                }
-                @if !asked.is_empty() { p { (msg!("wishes-page-reads", markets = parts::markets(asked))) } }
-                @if !markets.is_empty() { (problems(last_asked)) }
-                @if *blocked > 0 { (link_line("/buy/sources", msg!("wishes-left-out", count = *blocked))) }
-            }
+    } = comparison;
+    let recipients = render_recipients(wish);
+    let asked = Vec::from_iter(markets.iter().filter(|usage| usage.peer.is_none()));
+    let problems = market_problems(if markets.is_empty() { &[] } else { last_asked });
+    let estimates = buying::estimate_reasons(shown);
+
+    let listed = facts(html! {
+        @if wish.is_open() {
+            (fact("wishes-column-sent", if recipients.0.is_empty() { say("wishes-page-nobody") } else { recipients }))
         }
-    }
+        @if !asked.is_empty() {
+            @let hosts = join_markets(asked.iter().map(|usage| &usage.market));
+            (fact("page-markets-title", with_hint(hosts, "wishes-page-reads")))
+        }
+        (usage::readings_fact(comparison))
+    });
+
+    Card::new("label-details")
+        .link(Topic::Quotes.path(), "page-help")
+        .part(listed)
+        .padded(html! {
+            @if !problems.is_empty() { (footnote(join_sentences(&problems))) }
+            @if *blocked > 0 { (footnote(link_to("/buy/sources", msg!("wishes-left-out", count = *blocked)))) }
+        })
+        .part(usage_corrections)
+        .part(html! {
+            @if !estimates.is_empty() { (fold("wishes-page-estimates", footnote(join_sentences(&estimates)))) }
+        })
 }
 
-fn ways(ComparisonJson { items, wish, .. }: &ComparisonJson, companies: Markup) -> Markup {
-    let home = || path(&wish.intent);
-    let way = |url: Url, id| html! { li { h3.name { (link_to(url, id)) } p { (say(format!("{id}-how"))) } } };
-    html! {
-        section.part {
-            (subheading("wishes-page-ways"))
-            ul.ledger {
-                @if items.iter().all(|offer| !offer.current) {
-                    (way(home().literal_segment("tariff").with_param("current", "yes"), "wishes-page-way-current"))
-                }
-                (way(home().literal_segment("tariff"), "wishes-page-way-type"))
-                (way(home().literal_segment("tell"), "wishes-page-way-ask"))
-                (companies)
-                @if wish.markets.is_empty() && wish.waits_for.is_empty() {
-                    (way(home().literal_segment("tell").with_param("public", "yes"), "wishes-page-way-publish"))
-                }
-            }
-        }
+fn more_offers_card(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Card {
+    let path = |action| wish_path(&wish.intent).literal_segment(action);
+    let mut ways = Vec::new();
+
+    if items.iter().all(|offer| !offer.current) {
+        let link = link_to(
+            path("tariff").with_param("current", "yes"),
+            "wishes-page-way-current",
+        );
+        ways.push(Row::new(link).badge(icon_badge(Tone::Plain, Icon::Bill)));
     }
+    let link = link_to(path("tariff"), "wishes-page-type-title");
+    ways.push(Row::new(link).badge(icon_badge(Tone::Plain, Icon::Plus)));
+
+    let link = link_to(path("tell"), "wishes-page-ask-title");
+    let badge = icon_badge(Tone::Plain, Icon::Mail);
+    ways.push(Row::new(link).badge(badge).line("wishes-page-in-your-name"));
+
+    if wish.markets.is_empty() && wish.waits_for.is_empty() {
+        let link = link_to(
+            path("tell").with_param("public", "yes"),
+            "wishes-page-publish-title",
+        );
+        let badge = icon_badge(Tone::Plain, Icon::Shop);
+        ways.push(Row::new(link).badge(badge).line("wishes-page-without-name"));
+    }
+    Card::new("wishes-page-ways").part(rows(ways))
 }

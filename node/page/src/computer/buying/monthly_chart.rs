@@ -2,18 +2,18 @@
 
 use allod_api::{ComparedJson, ComparisonJson, MonthCostJson};
 use allod_messages::insights::figures::{format_month, parse_day};
-use itertools::{Itertools, chain};
-use maud::{Markup, html};
+use itertools::chain;
+use maud::{Markup, Render, html};
 
-use super::parts::{path, title};
+use super::parts::{offer_title, wish_path};
 use crate::{
-    computer::insights::chart::{Chart, Column, short_month, titles},
+    computer::insights::chart::{Chart, Column, short_month},
     framework::{PageContext, bdi, parts::*},
 };
 
 /// Sets what the user has now, or else the cheapest offer, beside one of those `shown`. The address
 /// names which.
-pub fn section(
+pub fn render(
     context: &PageContext,
     comparison: &ComparisonJson,
     shown: &[ComparedJson],
@@ -57,50 +57,39 @@ pub fn section(
                 .collect(),
         }
     };
-    let names = Vec::from_iter(pair.iter().map(|offer| title(offer)));
-    let partial = base
-        .months
-        .iter()
-        .any(|month| month.partial)
-        .then_some("wishes-page-chart-partial");
+    let names = Vec::from_iter(pair.iter().map(|offer| offer_title(offer)));
+    let sides = match &names[..] {
+        [left, right] => say(msg!("wishes-page-chart-sides", left, right)),
+        _ => bdi(&names[0]),
+    };
 
     let chart = Chart {
         caption: say_text("wishes-page-chart"),
-        titles: [titles(&["month"]), names.clone()].concat(),
+        titles: [vec![say_text("insights-column-month")], names.clone()].concat(),
         columns: (0..base.months.len()).map(column).collect(),
         average: None,
-        note: Some(
-            chain(["wishes-page-chart-note"], partial)
-                .map(say_text)
-                .join(" "),
-        ),
+        note: Some(say_text("wishes-page-chart-note")),
         written: &|amount| locale().money(amount, &base.tariff.currency),
     };
 
     let link = |offer: &ComparedJson| {
-        let url = path(&comparison.wish.intent).with_param("chart", &offer.offer);
+        let url = wish_path(&comparison.wish.intent).with_param("chart", &offer.offer);
         format!(
             "{}#months",
             url.with_optional_param("skip", context.query.non_empty("skip"))
                 .as_str()
         )
     };
-    Some(html! {
-        section.part #months {
-            (subheading("wishes-page-chart"))
-            @if others.len() > 1 {
-                nav.local aria-label=(say_text("wishes-page-chart-which")) {
-                    @for offer in &others {
-                        @let is_shown = other.is_some_and(|other| other.offer == offer.offer);
-                        a href=(link(offer)) aria-current=[is_shown.then_some("true")] { (bdi(&title(offer))) }
-                    }
-                }
-            }
-            @match &names[..] {
-                [left, right] => p { (msg!("wishes-page-chart-sides", left, right)) },
-                _ => p { (bdi(&names[0])) },
-            }
-            (chart.draw())
+    let offer_tabs = html! {
+        @if others.len() > 1 {
+            @let links = others.iter().map(|offer| (link(offer), bdi(&offer_title(offer))));
+            (tabs("wishes-page-chart-which", &other.map(link).unwrap_or_default(), links))
         }
-    })
+    };
+
+    let card = Card::new("wishes-page-chart")
+        .id("months")
+        .hint(sides)
+        .part(offer_tabs);
+    Some(card.padded(chart.draw()).render())
 }

@@ -6,18 +6,19 @@ use allod_core::country;
 use allod_messages::{buying, terms::title};
 use allod_protocol::model::market::{Area, Category};
 use axum::response::Response;
+use itertools::chain;
 use maud::html;
 use strum::IntoEnumIterator;
 
-use super::parts::{Form, passed_on, path, typed_currency, usual_currency};
+use super::parts::{pass_on, typed_currency, usual_currency, wish_path};
 use crate::{
-    computer::offer_form::{Mistake, typed_price},
+    computer::offer_form::{FilledForm, Input, Mistake, typed_price},
     framework::{
-        FormData, PageContext, PageResult, Tab, load_own_details, own_detail, parts::*, redirect,
+        FormData, PageContext, PageResult, load_own_details, own_detail, parts::*, redirect,
     },
 };
 
-pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
+pub async fn show_form(context: PageContext, wanted: FormData) -> PageResult {
     let wishes = context.list_first_page(ListWishes::new()).await?;
     // Wishes that have ended are ignored, so that another price rise gets a new one.
     let lasts = |wish: &WishJson| wish.is_open() || wish.is_waiting();
@@ -25,11 +26,11 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
         .iter()
         .find(|wish| lasts(wish) && wish.category.as_str() == wanted.value("category"))
     {
-        return Ok(context.redirect_with_message(path(&wish.intent), "wishes-page-exists"));
+        return Ok(context.redirect_with_message(wish_path(&wish.intent), "wishes-page-exists"));
     }
 
-    let mine = load_own_details(&context).await?;
-    let area = typed_area(own_detail(&mine, "country"))
+    let own_details = load_own_details(&context).await?;
+    let area = typed_area(own_detail(&own_details, "country"))
         .map(|area| area.to_string())
         .unwrap_or_default();
     let from = wanted.value("from");
@@ -47,10 +48,10 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
             wanted.value_or("currency", usual_currency(&area)),
         ),
     ]);
-    screen(context, &typed, None).await
+    render_form(context, &typed, None).await
 }
 
-async fn screen(
+async fn render_form(
     mut context: PageContext,
     typed: &FormData,
     mistake: Option<Mistake>,
@@ -58,39 +59,41 @@ async fn screen(
     let sets = context.list_first_page(ListTerms::new()).await?;
     let has_more =
         mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
-    let form = Form::new(&mut context, typed, mistake);
-    let categories =
-        Category::iter().map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
-    let terms = sets
-        .iter()
-        .map(|set| (set.terms.as_str(), title(&set.terms, lang())));
+    let form = FilledForm::new(&mut context, typed, mistake);
+    let categories = chain(
+        [("", say_text("wishes-page-category-none"))],
+        Category::iter().map(|category| {
+            (
+                category.as_str(),
+                buying::category(lang(), category.as_str()),
+            )
+        }),
+    );
+    let terms = chain(
+        [("", say_text("wishes-page-terms-usual"))],
+        sets.iter()
+            .map(|set| (set.terms.as_str(), title(&set.terms, lang()))),
+    );
+    let no = secondary_button_to("/buy", "page-not-now");
 
-    context.question_screen(Tab::Buy, "wishes-page-new-title").show(html! {
-        (back_link("/buy", "page-place-buy"))
-        div.top {
-            h1 { (say("wishes-page-new-title")) }
-            (lead_line("wishes-page-new-lead"))
-            @if typed.has("guessed") { (paragraph("wishes-page-guessed")) }
-        }
+    context.sheet("wishes-page-new").show(html! {
+        (heading("wishes-page-new", "wishes-page-new-lead"))
         (context.form("/buy/new", html! {
-            (passed_on(typed, &["guessed"]))
-            div.part {
+            (pass_on(typed, &["guessed"]))
+            div.fields {
                 (form.text("text", "wishes-page-text"))
-                (form.select("category", "wishes-page-category", "wishes-page-category-none", categories))
-                (form.text("area", "wishes-page-area"))
+                (form.select("category", "wishes-column-category", categories))
+                (form.text("area", with_hint("wishes-letter-area", "wishes-page-area-hint")))
                 (form.text("from", "wishes-page-paid-now"))
-                details open[has_more] {
-                    (summary_line("wishes-page-more"))
-                    div.opened {
-                        (form.text("max", "wishes-page-max"))
-                        (form.text("currency", "wishes-page-currency"))
-                        (form.input("date", "until", "wishes-page-until"))
-                        (form.select("terms", "wishes-page-terms", "wishes-page-terms-usual", terms))
-                    }
-                }
-                (muted_paragraph("wishes-page-new-markets"))
             }
-            (submit_or("wishes-page-keep", "/buy", "page-not-now"))
+            (fold_open_if("wishes-page-more", has_more, html! {
+                div.fields {
+                    div.pair { (form.text("currency", "label-currency")) (form.number("max", "wishes-page-max")) }
+                    (form.field(Input::Date, "until", with_hint("wishes-last-day", "wishes-page-until-hint")))
+                    (form.select("terms", "terms-page", terms))
+                }
+            }))
+            (decision("wishes-page-new-markets", no, main_button("page-save")))
         }))
     })
 }
@@ -100,7 +103,7 @@ fn typed_area(text: &str) -> Option<Area> {
     Area::parse(country::find_code(text).unwrap_or(text))
 }
 
-fn request(sent: &FormData) -> Result<AddWish, Mistake> {
+fn read_request(sent: &FormData) -> Result<AddWish, Mistake> {
     let text = sent
         .non_empty("text")
         .ok_or_else(|| Mistake::at("text", "wishes-page-text-wrong"))?;
@@ -131,19 +134,25 @@ fn request(sent: &FormData) -> Result<AddWish, Mistake> {
     })
 }
 
-pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let mistake = match request(&sent) {
+pub async fn save(context: PageContext, sent: FormData) -> PageResult {
+    let mistake = match read_request(&sent) {
         Ok(request) => match context.try_call(request).await {
-            Ok(wish) => return Ok(added(&context, path(&wish.intent), &sent)),
+            Ok(wish) => {
+                return Ok(redirect_to_new_wish(
+                    &context,
+                    wish_path(&wish.intent),
+                    &sent,
+                ));
+            }
             Err(error) => Mistake::refused(&context, &error)?,
         },
         Err(mistake) => mistake,
     };
-    screen(context, &sent, Some(mistake)).await
+    render_form(context, &sent, Some(mistake)).await
 }
 
 /// Leads to the new wish, or to the form for the price that the user pays now.
-fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
+fn redirect_to_new_wish(context: &PageContext, wish: Url, sent: &FormData) -> Response {
     let Some(from) = sent.non_empty("from") else {
         return redirect(wish);
     };
@@ -157,8 +166,5 @@ fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
         .literal_segment("tariff")
         .with_param("current", "yes")
         .with_param("from", from);
-    context.redirect_with_success(
-        next.with_optional_param("currency", currency),
-        "wishes-page-kept",
-    )
+    context.redirect_with_success(next.with_optional_param("currency", currency), "page-saved")
 }

@@ -1,122 +1,194 @@
-//! One offer in the comparison. All cards of a screen have the same rows, so that these stand side
-//! by side.
+//! One offer in the comparison. All cards of a screen have the same facts in the same order, so
+//! that these stand side by side.
+
+use std::cmp::Ordering;
 
 use allod_api::{
-    CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, SwitchJson,
+    CheckedBy, ComparedJson, OfferAmount, OfferNumber, OfferSource, OptionalWord, RequirementJson,
     SwitchStage, TariffJson, Url, WishJson,
 };
-use allod_formats::{offer::facts, time_text::parse_duration};
+use allod_formats::offer::facts::for_category;
 use allod_messages::{buying, fields};
 use allod_protocol::model::{market::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
+use rust_decimal::Decimal;
 use serde_json::Value;
 
 use super::{
-    parts::{path, seller, title},
+    parts::{offer_title, seller, wish_path},
     tariff::fits_the_form,
 };
-use crate::framework::{PageContext, bdi, company_path, marked, parts::*};
+use crate::{
+    computer::offer_form::{capitalised_tag, duration_text},
+    framework::{PageContext, bdi, company_path, parts::*},
+};
 
-/// Renders one of the offers `shown`, with the rows that at least one of them fills.
-pub fn card(
+/// Renders one of the offers `shown`, with the facts that at least one of them states.
+pub fn offer_card(
     context: &PageContext,
     wish: &WishJson,
     shown: &[ComparedJson],
     offer: &ComparedJson,
-    is_lowest: bool,
-) -> Markup {
-    let known = wish
-        .category
-        .known()
-        .map(facts::for_category)
-        .unwrap_or_default();
+    is_cheapest: bool,
+) -> Card {
+    let title = html! {
+        span.name {
+            @match &offer.peer {
+                Some(peer) => (name_link(company_path(peer), seller(offer))),
+                None => (bdi(seller(offer))),
+            }
+        }
+        @if offer.name != offer.from && offer.name != seller(offer) { " " span.hint { (quoted(&offer.name)) } }
+    };
+    let tags = html! {
+        (render_role_tag(wish, offer))
+        @if is_cheapest { (tag(Tone::Good, "wishes-page-lowest")) }
+        (render_price_tags(offer))
+        @if !offer.eligible { (tag(Tone::Bad, "wishes-page-not-eligible")) }
+    };
+    let price = html! {
+        (footnote("wishes-page-first-year"))
+        p.value { b { (render_price(offer)) } }
+        @if !tags.0.is_empty() { p.marks { (tags) } }
+        @if let Some(id) = unpriced_reason_id(offer) { (footnote(id)) }
+    };
+
+    Card::new(title)
+        .padded(html! { div { (price) } })
+        .part(facts(html! {
+            (fact("offers-column-price", render_tariff(&offer.tariff)))
+            (render_stated_facts(wish, shown, offer))
+            (render_conditions(shown, offer))
+        }))
+        .footer(render_actions(context, wish, offer))
+}
+
+/// The cost of the first year.
+pub fn render_price(offer: &ComparedJson) -> Markup {
+    let Some(price) = &offer.price else {
+        return say("wishes-page-no-price");
+    };
+    render_amount(offer, price.number, &price.currency)
+}
+
+fn render_amount(offer: &ComparedJson, number: Decimal, currency: &str) -> Markup {
+    let price = locale().money(number, currency);
+    if offer.estimated {
+        say(msg!("wishes-cell-about", price))
+    } else {
+        price.render()
+    }
+}
+
+/// Tags that say how the price compares, and what it leaves out.
+pub fn render_price_tags(offer: &ComparedJson) -> Markup {
+    html! {
+        @if offer.eligible && !offer.current {
+            @if let Some(saving) = &offer.saves { (render_saving_tag(offer, saving)) }
+        }
+        @if offer.omits_kwh { (capitalised_tag(Tone::Bad, "wishes-cell-omits-kwh")) }
+        @if offer.over_max { (capitalised_tag(Tone::Plain, "wishes-cell-over-max")) }
+        @if offer.other_currency { (capitalised_tag(Tone::Plain, "wishes-cell-other-currency")) }
+    }
+}
+
+fn render_saving_tag(offer: &ComparedJson, saving: &OfferAmount) -> Markup {
+    let amount = render_amount(offer, saving.number.abs(), &saving.currency);
+    match saving.number.cmp(&Decimal::ZERO) {
+        Ordering::Greater => capitalised_tag(Tone::Good, msg!("wishes-page-saves", amount)),
+        Ordering::Equal => tag(Tone::Plain, "wishes-page-same"),
+        Ordering::Less => capitalised_tag(Tone::Plain, msg!("wishes-page-dearer", amount)),
+    }
+}
+
+/// A tag for the chosen offer, and for what the user has now.
+fn render_role_tag(wish: &WishJson, offer: &ComparedJson) -> Markup {
+    let has_switched = wish
+        .switch
+        .as_ref()
+        .is_some_and(|switch| switch.stage == SwitchStage::Done);
+    if wish.has_chosen(offer) {
+        tag(Tone::Good, "wishes-page-your-choice")
+    } else if offer.current && has_switched {
+        tag(Tone::Plain, "wishes-page-previous")
+    } else if offer.current {
+        capitalised_tag(Tone::Plain, "wishes-cell-current")
+    } else {
+        Markup::default()
+    }
+}
+
+/// Why the offer has no price, unless a form above the offers asks for what is missing.
+fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
+    match offer.unpriced_because.as_deref()? {
+        "unknown_zone" => Some("wishes-unpriced-unknown-zone"),
+        "two_clocks" => Some("wishes-unpriced-two-clocks"),
+        "out_of_range" => Some("wishes-unpriced-out-of-range"),
+        _ => None,
+    }
+}
+
+fn not_stated() -> Markup {
+    muted_text("offers-not-stated")
+}
+
+/// What the companies state beside their prices, such as a minimum term.
+fn render_stated_facts(wish: &WishJson, shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
+    let known = wish.category.known().map(for_category).unwrap_or_default();
     let is_other = |name: &String| known.iter().all(|fact| fact.name != *name);
     let names = || shown.iter().flat_map(|offer| offer.facts.keys());
-    let unstated = || muted_text("wishes-page-unstated");
-    let if_stated = |value: Markup| if offer.is_typed() { unstated() } else { value };
-    let terms = match offer.takes_terms {
-        Some(true) => say("wishes-offer-takes-terms"),
-        _ => bold("wishes-page-terms-refused"),
-    };
     let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| is_other(name)));
 
     html! {
-        li.offer {
-            div {
-                h2.name {
-                    @match &offer.peer {
-                        Some(peer) => (name_link(company_path(peer), seller(offer))),
-                        None => (bdi(seller(offer))),
-                    }
+        @for kind in known.iter().filter(|kind| names().contains(&kind.name)) {
+            @let value = offer.facts.get(&kind.name).map(|value| render_stated_value(offer, kind.of, value));
+            (fact(kind.label(lang()).render(), value.unwrap_or_else(not_stated)))
+        }
+        @if names().any(is_other) {
+            (fact("wishes-page-row-other", html! {
+                @if others.is_empty() { (not_stated()) }
+                @for (name, value) in &others {
+                    p { (quoted(name)) " " (render_stated_value(offer, Type::Text, value)) }
                 }
-                @if offer.name != offer.from && offer.name != seller(offer) { p { (quoted(&offer.name)) } }
-            }
-            div.tight {
-                (price(offer, is_lowest, wish.switch.as_ref()))
-                @if offer.is_against_terms() && !wish.has_chosen(offer) { (warning_line("wishes-page-against-terms")) }
-            }
-            dl {
-                (definition_row("wishes-page-row-price", tariff(&offer.tariff)))
-                @for fact in known.iter().filter(|fact| names().contains(&fact.name)) {
-                    @let value = offer.facts.get(&fact.name).map(|value| stated(offer, fact.of, value));
-                    (definition_row(fact.label(lang()).render(), value.unwrap_or_else(unstated)))
-                }
-                @if names().any(is_other) {
-                    (definition_row("wishes-page-row-other", html! {
-                        @if others.is_empty() { (unstated()) }
-                        @for (name, value) in &others {
-                            p { (quoted(name)) " " (stated(offer, Type::Text, value)) }
-                        }
-                    }))
-                }
-                @if shown.iter().any(|offer| !offer.requires.is_empty()) {
-                    (definition_row("wishes-page-row-criteria", criteria(offer)))
-                }
-                @if !shown.iter().all(ComparedJson::is_typed) {
-                    (definition_row("wishes-page-row-learns", if_stated(learns(offer))))
-                    (definition_row("wishes-page-row-terms", if_stated(terms)))
-                    (definition_row("wishes-page-row-origin", origin(offer)))
-                }
-            }
-            div.actions { (actions(context, wish, offer)) }
+            }))
         }
     }
 }
 
-/// The first year's price, and how it compares.
-pub fn price(offer: &ComparedJson, is_lowest: bool, switch: Option<&SwitchJson>) -> Markup {
-    let has_switched = switch.is_some_and(|switch| switch.stage == SwitchStage::Done);
+/// Who can choose the offer, what they lend, and whom it is from.
+fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
+    let unless_typed = |value: Markup| {
+        if offer.is_typed() {
+            not_stated()
+        } else {
+            value
+        }
+    };
+    let terms = if offer.takes_terms == Some(true) {
+        say("wishes-page-terms-accepted")
+    } else if offer.is_against_terms() {
+        tag(Tone::Bad, "wishes-page-terms-refused")
+    } else {
+        say("wishes-page-terms-refused")
+    };
+    let last_day = offer.valid.as_ref().map(|day| locale().day(day).render());
+
     html! {
-        @if let Some(price) = &offer.price {
-            p.first {
-                @if offer.estimated { span { (say("wishes-page-about")) } " " }
-                span.price { (locale().money(price.number, &price.currency)) }
-            }
-            (footnote("wishes-page-first-year"))
-            @if is_lowest { p.best { (say("wishes-page-lowest")) } }
-        } @else {
-            (bold_line("wishes-page-no-price"))
+        @if shown.iter().any(|offer| !offer.requires.is_empty()) {
+            (fact("wishes-page-row-criteria", render_criteria(offer)))
         }
-        @match offer.unpriced_because.as_deref() {
-            // The forms above the offers ask for these.
-            None | Some("no_readings" | "no_off_peak") => {},
-            Some(why) => p { (say(format!("wishes-unpriced-{}", why.replace('_', "-")))) },
+        @if !shown.iter().all(ComparedJson::is_typed) {
+            (fact("wishes-page-row-learns", unless_typed(render_asked_details(offer))))
+            (fact("terms-page", unless_typed(terms)))
+            (fact("column-expires", last_day.unwrap_or_else(not_stated)))
+            (fact("wishes-page-row-origin", render_origin(offer)))
         }
-        @if !offer.eligible { (warning_line("wishes-page-not-eligible")) }
-        @if offer.current {
-            (bold_line(if has_switched { "wishes-offer-previous" } else { "wishes-offer-current" }))
-        } @else if let Some(saving) = buying::saving_message(&locale(), offer) {
-            p { (saving) }
-        }
-        @if offer.omits_kwh { (warning_line("wishes-offer-omits-kwh")) }
-        @if offer.over_max { (paragraph("wishes-offer-over-max")) }
-        @if offer.other_currency { (paragraph("wishes-offer-other-currency")) }
     }
 }
 
 /// The parts of a price, as its company states them.
-fn tariff(tariff: &TariffJson) -> Markup {
+fn render_tariff(tariff: &TariffJson) -> Markup {
     let price = |number: OfferNumber| locale().money(number.0, &tariff.currency);
     let weekdays = say_text("wishes-weekdays");
     let day = |day: &u8| weekdays.split('|').nth(usize::from(day.checked_sub(1)?));
@@ -128,7 +200,8 @@ fn tariff(tariff: &TariffJson) -> Markup {
         @if let Some(kwh) = tariff.kwh { p { (msg!("wishes-price-kwh", price = price(kwh))) } }
         @for rate in &tariff.rates {
             @let hours = if rate.is_by_meter() { &meter } else { &rate.hours };
-            @let hours = Some(hours.as_str()).filter(|hours| *hours != "00:00-00:00" || rate.days.is_empty());
+            @let is_whole_day = hours == "00:00-00:00" && !rate.days.is_empty();
+            @let hours = if is_whole_day { None } else { Some(hours.as_str()) };
             @let when = rate.days.iter().filter_map(day).chain(hours).join(" ");
             @let zone = if rate.is_by_meter() { None } else { tariff.zone.as_deref() };
             @let when = buying::with_zone(lang(), when, zone);
@@ -137,7 +210,7 @@ fn tariff(tariff: &TariffJson) -> Markup {
     }
 }
 
-fn stated(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
+fn render_stated_value(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
     let written = fields::format_untyped(&locale(), value);
     match (of, value, written.parse()) {
         (Type::Decimal, _, Ok(digits)) => locale().money(digits, &offer.tariff.currency).render(),
@@ -147,7 +220,7 @@ fn stated(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
 }
 
 /// What a criterion is about, and what it wants.
-pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
+pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     let bound = |id: &str, number: OfferNumber| {
         let digits = &number.to_string();
         let figure = match ComputedAnswer::parse(&one.answer) {
@@ -174,107 +247,100 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     html! { (bdi(&label)) (say("label-colon")) (join_full_list(wanted)) }
 }
 
-fn criteria(offer: &ComparedJson) -> Markup {
+fn render_criteria(offer: &ComparedJson) -> Markup {
     html! {
         @if offer.requires.is_empty() {
-            (muted_text(if offer.is_typed() { "wishes-page-unstated" } else { "wishes-page-no-criteria" }))
+            @if offer.is_typed() { (not_stated()) } @else { (say("wishes-switch-none")) }
         }
-        @for one in &offer.requires {
-            @let own = buying::describe_answer(lang(), &one.answer, one.value.as_ref().unwrap_or(&Value::Null)).1;
-            p {
-                (criterion(offer, one)) br;
-                @match one.because.as_deref() {
-                    None => (success_text("wishes-page-met")),
-                    Some(why) => {
-                        (failure_text("wishes-page-not-met")) " "
-                        @match why {
-                            "missing" => (link_to("/answers", "wishes-page-answer-missing")),
-                            "unknown" => (say("wishes-page-answer-unknown")),
-                            _ => (msg!("wishes-page-answer-own", value = own)),
-                        }
-                    },
-                }
-            }
+        @for requirement in &offer.requires {
+            p { (render_verdict(requirement)) " " span.hint { (render_criterion(offer, requirement)) } }
         }
     }
 }
 
-fn learns(offer: &ComparedJson) -> Markup {
-    let things = fields::groups_of_selectors(&locale(), &offer.asks);
-    let seconds = parse_duration(&offer.keeps).unwrap_or_default().as_secs();
-    let units = [(365 * 86_400, "years"), (86_400, "days")];
-    let (each, unit) = units
-        .into_iter()
-        .find(|unit| seconds.is_multiple_of(unit.0))
-        .unwrap_or(units[1]);
-    let keeps = msg!(
-        "wishes-page-keeps",
-        count = seconds.div_ceil(each),
-        unit = unit.to_owned()
-    );
+/// Whether the user meets a criterion, and why not.
+fn render_verdict(requirement: &RequirementJson) -> Markup {
+    match requirement.because.as_deref() {
+        None => say("wishes-page-met"),
+        Some("missing") => link_to("/answers", "wishes-page-answer-missing"),
+        Some("unknown") => failure_text("wishes-page-answer-unknown"),
+        Some(_) => {
+            let own = requirement.value.as_ref().unwrap_or(&Value::Null);
+            let (_, value) = buying::describe_answer(lang(), &requirement.answer, own);
+            failure_text(msg!("wishes-page-not-met", value))
+        }
+    }
+}
+
+/// The details that the company would get, for how long and what for.
+fn render_asked_details(offer: &ComparedJson) -> Markup {
+    let details = fields::groups_of_selectors(&locale(), &offer.asks);
+    if details.is_empty() {
+        return say("label-nothing");
+    }
 
     html! {
-        @if things.is_empty() {
-            (say("wishes-page-learns-nothing"))
-        } @else {
-            p { (marked(join_all_names(things.iter().map(|thing| &thing.label)))) }
-            p { (keeps) ", " (fields::purpose(&locale(), &offer.purpose)) }
-        }
+        @for detail in &details { mark { (bdi(&detail.label)) } " " }
+        span.hint.sentence { (duration_text(&offer.keeps)) ", " (fields::purpose(&locale(), &offer.purpose)) }
     }
 }
 
-/// Who vouches for the offer's company, and until when it holds.
-pub fn origin(offer: &ComparedJson) -> Markup {
-    let id = match offer.via.known() {
-        Some(OfferSource::Typed) => "wishes-offer-typed",
-        Some(OfferSource::Peer) if offer.checked_by.is_some() => "wishes-offer-of-peer",
-        Some(OfferSource::Peer) => "wishes-offer-unchecked",
-        _ if offer.checked_by.is(CheckedBy::Me) => "wishes-offer-by-me",
-        _ => "wishes-page-by-market",
+/// Whether the offer's company is verified, with the whole name of its web site.
+pub fn render_origin(offer: &ComparedJson) -> Markup {
+    let is_verified = match offer.via.known() {
+        Some(OfferSource::Typed) => return say("wishes-page-typed"),
+        Some(OfferSource::Peer) => offer.checked_by.is_some(),
+        _ => offer.checked_by.is(CheckedBy::Me),
     };
+
     html! {
-        @if offer.checked_by.is_some() { (bold_line(bdi(&offer.from))) }
-        p.small {
-            (say_about(id, seller(offer)))
-            @if let Some(day) = offer.valid { " " (msg!("wishes-offer-valid", day)) }
+        @if is_verified {
+            (tag(Tone::Good, "wishes-page-verified")) " " span.hint { (bdi(&offer.from)) }
+        } @else {
+            (tag(Tone::Doubt, "page-domain-unverified"))
+            @if offer.via == OfferSource::Market {
+                " " span.hint { (msg!("wishes-page-by-market", site = &offer.from)) }
+            }
         }
     }
 }
 
-fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Markup {
-    let home = || path(&wish.intent);
-    let named = |text| with_screen_reader_text(text, bdi(&title(offer)));
-    let choose = home()
-        .literal_segment("choose")
-        .with_param("offer", &offer.offer);
-    html! {
-        @if wish.has_chosen(offer) {
-            (success_text("wishes-page-your-choice"))
-        } @else if !wish.is_open() {
-        } @else if offer.is_typed() {
-            @if offer.eligible && !offer.current { (secondary_button_to(choose, named("wishes-page-choose"))) }
-            @if fits_the_form(offer) {
-                (link_to(
-                    home().literal_segment("tariff").with_param("offer", &offer.offer),
-                    named("wishes-page-change")
-                ))
-            }
-            form method="post" action=(context.form_action(home().literal_segment("remove"))) {
-                button.plain name="offer" value=(offer.offer) { (named("wishes-page-remove")) }
-            }
-        } @else {
-            @if !offer.eligible {
-            } @else if !offer.is_against_terms() {
-                (secondary_button_to(choose, named("wishes-page-choose")))
-            } @else if let Some(theirs) = offer.terms.first() {
-                (secondary_button_to(choose.with_param("terms", theirs), named("wishes-page-see-terms")))
-            }
-            @if offer.via == OfferSource::Market {
-                @let block = Url::new("/buy/sources/block")
-                    .with_param("domain", seller(offer))
-                    .with_param("then", home().as_str());
-                a.small href=(block.as_str()) { (named("wishes-page-block")) }
-            }
-        }
+fn render_actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Markup {
+    if !wish.is_open() {
+        return Markup::default();
     }
+
+    let path = |action| wish_path(&wish.intent).literal_segment(action);
+    let named = |text| with_screen_reader_text(text, bdi(&offer_title(offer)));
+    let choose_path = path("choose").with_param("offer", &offer.offer);
+    let button = if !offer.eligible || offer.current {
+        Markup::default()
+    } else if !offer.is_against_terms() {
+        secondary_button_to(choose_path, named("label-choose"))
+    } else if let Some(theirs) = offer.terms.first() {
+        secondary_button_to(
+            choose_path.with_param("terms", theirs),
+            named("wishes-page-see-terms"),
+        )
+    } else {
+        Markup::default()
+    };
+
+    let mut menu = Menu::new(bdi(&offer_title(offer)));
+    if offer.is_typed() {
+        if fits_the_form(offer) {
+            menu = menu.link(
+                path("tariff").with_param("offer", &offer.offer),
+                "page-change",
+            );
+        }
+        let remove = html! { button name="offer" value=(offer.offer) { (say("page-remove")) } };
+        menu = menu.item(context.post_form(path("remove"), remove));
+    } else if offer.via == OfferSource::Market {
+        let block_path = Url::new("/buy/sources/block")
+            .with_param("domain", seller(offer))
+            .with_param("then", wish_path(&wish.intent).as_str());
+        menu = menu.link(block_path, "wishes-page-block");
+    }
+    html! { (button) (menu) }
 }

@@ -1,30 +1,26 @@
-//! What the screens for buying share: their addresses, the names of sellers, and forms with their
-//! errors.
+//! What the screens for buying share: their addresses, the state of a wish, and the names of
+//! sellers.
 
 use allod_api::{
     ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson,
     OfferSource, Text, Url, WishJson,
 };
 use allod_formats::text::registered_domain;
-use allod_messages::{buying, plain};
-use itertools::chain;
+use allod_messages::{Message, buying, plain};
 use maud::{Markup, html};
 
 use crate::{
-    computer::offer_form::{Mistake, select},
-    framework::{
-        Field, FormData, PageContext, PageError, as_strs, call_with_index, parts::*,
-        say_about_peers, warning_span,
-    },
+    computer::offer_form::{Mistake, capitalised_tag},
+    framework::{FormData, PageContext, PageError, call_with_index, parts::*},
 };
 
 /// The screen of a wish.
-pub fn path(id: &str) -> Url {
+pub fn wish_path(id: &str) -> Url {
     Url::new("/buy").segment(id)
 }
 
-/// The offers that are here already. It contacts no market.
-pub async fn offers_here(context: &PageContext, id: &str) -> Result<ComparisonJson, PageError> {
+/// Loads the offers that are here already. It contacts no market.
+pub async fn load_offers(context: &PageContext, id: &str) -> Result<ComparisonJson, PageError> {
     call_with_index(context, CompareOffers::new(id).offline(true)).await
 }
 
@@ -33,43 +29,57 @@ pub fn card_id(offer: &ComparedJson) -> String {
     offer.same_as.as_ref().unwrap_or(&offer.offer).clone()
 }
 
-/// The wish's category, and its last day while it is open.
-pub fn category_and_end(wish: &WishJson) -> Markup {
+/// The wish's last choice, if it failed and the user did not cancel it.
+pub fn failed_choice(wish: &WishJson) -> Option<&ChoiceJson> {
+    let choice = wish.choice.as_ref();
+    choice.filter(|choice| choice.state == ChoiceState::Failed && !choice.is_cancelled())
+}
+
+/// A tag that says how far the wish has gone, or how it ended.
+pub fn state_tag(wish: &WishJson) -> Markup {
+    let (tone, id) = if wish.is_waiting() {
+        (Tone::Ask, "label-waiting")
+    } else if wish.chosen().is_some() {
+        (Tone::Good, "wishes-state-chosen")
+    } else if !wish.is_open() {
+        (Tone::Plain, "wishes-state-closed")
+    } else if failed_choice(wish).is_some() {
+        (Tone::Bad, "wishes-page-state-failed")
+    } else if !wish.markets.is_empty() {
+        (Tone::Ask, "wishes-state-published")
+    } else if !wish.waits_for.is_empty() {
+        (Tone::Ask, "label-waiting")
+    } else if !wish.sent_to.is_empty() {
+        (Tone::Ask, "wishes-page-state-sent")
+    } else {
+        (Tone::Plain, "wishes-state-private")
+    };
+    capitalised_tag(tone, id)
+}
+
+/// The companies that the wish was sent to, and the markets that list it while it is open.
+pub fn render_recipients(wish: &WishJson) -> Markup {
     html! {
-        (buying::category(lang(), wish.category.as_str()))
-        @if wish.is_open() { ", " (locale().until(wish.until.known())) }
+        @if !wish.sent_to.is_empty() { p { (join_short_names(&wish.sent_to)) } }
+        @if wish.is_open() && !wish.markets.is_empty() {
+            p { (msg!("wishes-page-public", markets = join_markets(&wish.markets))) }
+        }
     }
 }
 
-/// Says who has the wish, or how it ended.
-pub fn standing(wish: &WishJson) -> Markup {
-    let markets = markets(&wish.markets);
-    html! {
-        @if let Some(choice) = &wish.choice {
-            @let parts = facts!(from = &choice.from, name = &choice.name);
-            @if !choice.is_cancelled() {
-                @let state = msg!(format!("wishes-chose-{}", choice.state), ..parts);
-                span.late[choice.state == ChoiceState::Failed] { (state) } " "
-            }
-            @if let Some(why) = &choice.because { (msg!(format!("wishes-choice-{why}"), ..parts)) " " }
-        }
-        @if !wish.is_open() {
-            @if wish.chosen().is_none() { (say("wishes-closed")) " " }
-            @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", markets)) }
-        } @else {
-            @if !wish.sent_to.is_empty() { (say_about_peers("wishes-page-asked", &as_strs(&wish.sent_to))) " " }
-            @if !wish.markets.is_empty() {
-                (msg!("wishes-page-public", markets))
-            } @else if !wish.waits_for.is_empty() {
-                (say("wishes-queued"))
-            } @else if wish.sent_to.is_empty() && wish.choice.is_none() {
-                (say("wishes-page-private"))
-            }
-        }
+/// Says which markets may still list a wish that has ended.
+pub fn still_listed_message(wish: &WishJson) -> Option<Message> {
+    if wish.is_open() || wish.is_waiting() || wish.markets.is_empty() {
+        return None;
     }
+    Some(msg!(
+        "wishes-closing",
+        markets = join_markets(&wish.markets)
+    ))
 }
 
-pub fn markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
+/// Lists markets by their hosts.
+pub fn join_markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
     join_all_names(
         urls.into_iter()
             .map(|url| url.trim_start_matches("https://")),
@@ -77,15 +87,21 @@ pub fn markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
 }
 
 /// One sentence for each market that has a problem.
-pub fn problems(all: &[MarketUseJson]) -> Markup {
-    html! {
-        @for one in all {
-            @if let Some(problem) = &one.problem {
-                @let id = format!("wishes-market-{}", problem.replace('_', "-"));
-                p { (msg!(id, market = markets([&one.market]), peer = one.peer.as_text())) }
-            }
-        }
-    }
+pub fn market_problems(markets: &[MarketUseJson]) -> Vec<Message> {
+    let describe = |usage: &MarketUseJson| {
+        let id = buying::market_problem_id(usage)?;
+        Some(msg!(
+            id,
+            market = join_markets([&usage.market]),
+            peer = usage.peer.as_text()
+        ))
+    };
+    markets.iter().filter_map(describe).collect()
+}
+
+/// Joins sentences into one line.
+pub fn join_sentences(sentences: &[Message]) -> Markup {
+    html! { @for (index, sentence) in sentences.iter().enumerate() { @if index > 0 { " " } (sentence) } }
 }
 
 /// The name of an offer's company. A stranger is called by its registered domain, so that
@@ -110,7 +126,7 @@ pub fn chosen_seller(choice: &ChoiceJson) -> &str {
 }
 
 /// Tells an offer from the others of its company.
-pub fn title(offer: &ComparedJson) -> String {
+pub fn offer_title(offer: &ComparedJson) -> String {
     let from = seller(offer);
     if [from, &offer.from].contains(&offer.name.as_str()) {
         plain(from)
@@ -139,62 +155,7 @@ pub fn usual_currency(area: &str) -> &'static str {
     }
 }
 
-/// A form with what was typed into it.
-pub struct Form<'f> {
-    pub typed: &'f FormData,
-    wrong: String,
-}
-
-impl<'f> Form<'f> {
-    /// The screen then begins with the mistake.
-    pub fn new(context: &mut PageContext, typed: &'f FormData, mistake: Option<Mistake>) -> Self {
-        let Some(Mistake { control, said }) = mistake else {
-            return Self {
-                typed,
-                wrong: String::new(),
-            };
-        };
-
-        context.flash = Some(warning_span(said));
-        Self {
-            typed,
-            wrong: control,
-        }
-    }
-
-    pub fn text(&self, name: &str, id: &str) -> Markup {
-        self.input("text", name, id)
-    }
-
-    pub fn input(&self, kind: &str, name: &str, id: &str) -> Markup {
-        Field {
-            input_type: kind,
-            ..Field::text(name, label_with_hint(id, "hint"), self.typed.value(name))
-        }
-        .render_invalid_if(self.wrong == name)
-    }
-
-    /// A list to choose from, of values with their labels. It begins with the empty value, whose
-    /// label is `none`.
-    pub fn select<'v>(
-        &self,
-        name: &str,
-        id: &str,
-        none: impl Title,
-        options: impl IntoIterator<Item = (&'v str, String)>,
-    ) -> Markup {
-        let options = Vec::from_iter(chain([("", none.text())], options));
-        select(
-            self.typed,
-            name,
-            label_with_hint(id, "hint"),
-            &options,
-            self.wrong == name,
-        )
-    }
-}
-
 /// Passes these values on to the next step.
-pub fn passed_on(typed: &FormData, names: &[&str]) -> Markup {
+pub fn pass_on(typed: &FormData, names: &[&str]) -> Markup {
     html! { @for name in names { @for value in typed.values(name) { (hidden_field(name, value)) } } }
 }

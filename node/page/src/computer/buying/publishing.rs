@@ -9,39 +9,45 @@ use allod_api::{
     WishPreviewJson, company_letter_stem, to_texts,
 };
 use allod_client::ClientError;
-use allod_messages::{buying, letter_format, plain};
+use allod_messages::{Message, buying, letter_format, plain};
 use allod_protocol::{model::limits::WISH_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
-use itertools::Itertools;
-use maud::{Markup, html};
+use itertools::{Itertools, chain};
+use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::parts::{self, Form, offers_here, passed_on, path, problems};
+use super::parts::{
+    join_markets, join_sentences, load_offers, market_problems, pass_on, wish_path,
+};
 use crate::{
-    computer::{companies, insights::amounts::date, offer_form::Mistake},
-    framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, lent_row, marked, parts::*},
+    computer::{
+        companies,
+        insights::amounts::date,
+        offer_form::{FilledForm, Mistake},
+    },
+    framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, marked, parts::*, redirect},
     terms::numbered,
 };
 
 /// The controls of the first step, which the second passes on.
 const PASSED_ON: [&str; 5] = ["public", "who", "other", "tell", "say"];
 
-pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageResult {
+pub async fn show_form(context: PageContext, id: String, wanted: FormData) -> PageResult {
     // An address must not tick anything.
     let typed = FormData::from_pairs(&[
         ("public", wanted.value("public")),
         ("who", wanted.value("who")),
     ]);
-    first_step(context, &id, &typed, None).await
+    render_first_step(context, &id, &typed, None).await
 }
 
-async fn first_step(
+async fn render_first_step(
     mut context: PageContext,
     id: &str,
     typed: &FormData,
     mistake: Option<Mistake>,
 ) -> PageResult {
-    let comparison = offers_here(&context, id).await?;
+    let comparison = load_offers(&context, id).await?;
     let is_public = typed.has("public");
     let mut answers = context.list_first_page(ListComputedAnswers::new()).await?;
     answers.retain(|answer| answer.value.is_some() && !answer.delicate);
@@ -50,39 +56,47 @@ async fn first_step(
     } else {
         context.list_first_page(ListCompanies::new()).await?
     };
-    let form = Form::new(&mut context, typed, mistake);
-    let home = path(id);
-    let title = if is_public {
-        "wishes-page-publish-title"
+    let form = FilledForm::new(&mut context, typed, mistake);
+    let (title, line) = if is_public {
+        ("wishes-page-publish-title", "wishes-page-without-name")
     } else {
-        "wishes-page-ask-title"
+        ("wishes-page-ask-title", "wishes-page-in-your-name")
     };
 
-    context.question_screen(Tab::Buy, title).show(html! {
-        (back_link(&home, bdi(&comparison.wish.text)))
-        (heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
-        @if is_public && comparison.markets.iter().all(|market| market.problem.is_some()) {
-            div.part {
-                (problems(&comparison.markets))
-                p { (bold("wishes-page-no-market")) " " (say("wishes-page-market-how")) }
-                (action_row_to("/settings/markets", "wishes-page-market-add"))
-            }
-        } @else {
-            (context.form(path(id).literal_segment("tell"), html! {
-                (passed_on(typed, &["public"]))
-                @if !is_public { (whom(&form, &companies)) }
-                (what(&form, &answers))
-                (form.text("say", "wishes-page-say"))
-                div.actions {
-                    button name="step" value="look" { (say("wishes-page-look")) }
-                    (link_to(&home, "page-not-now"))
-                }
-            }))
-        }
+    if is_public
+        && comparison
+            .markets
+            .iter()
+            .all(|market| market.problem.is_some())
+    {
+        let problems = market_problems(&comparison.markets);
+        let text = html! { (say("wishes-page-no-market")) " " (join_sentences(&problems)) };
+        return context.sheet(title).show(html! {
+            (back_link(wish_path(id), bdi(&comparison.wish.text)))
+            (headline(title))
+            (card(empty_state(Icon::Shop, text, button_to("/settings/markets", "page-markets-add"))))
+        });
+    }
+
+    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let yes = html! { button name="step" value="look" { (say("page-go-on")) } };
+    context.sheet(title).show(html! {
+        (heading(title, line))
+        (context.form(wish_path(id).literal_segment("tell"), html! {
+            (pass_on(typed, &["public"]))
+            @if !is_public { (render_company_fields(&form, &companies)) }
+            (render_answer_choices(typed, &answers))
+            (form.text("say", "page-request-text"))
+            (decision("wishes-page-look", no, yes))
+        }))
     })
 }
 
-fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
+fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Markup {
+    if companies.is_empty() {
+        return form.text("other", "wishes-column-company");
+    }
+
     let options = companies
         .iter()
         .map(|company| &company.who)
@@ -98,39 +112,37 @@ fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
                 say_text(msg!(id, peer = plain(&who.company))),
             )
         });
+    let options = chain([("", say_text("wishes-page-category-none"))], options);
     html! {
-        div.part {
-            @if !companies.is_empty() { (form.select("who", "wishes-page-who", "wishes-page-who-none", options)) }
-            (form.text("other", if companies.is_empty() { "wishes-page-from" } else { "wishes-page-who-other" }))
+        div.fields {
+            (form.select("who", "wishes-column-company", options))
+            (form.text("other", "wishes-page-who-other"))
         }
     }
 }
 
-fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
+fn render_answer_choices(typed: &FormData, answers: &[ComputedAnswerJson]) -> Markup {
+    if answers.is_empty() {
+        return Markup::default();
+    }
+
+    let choice = |index: usize, ComputedAnswerJson { path, value, .. }: &ComputedAnswerJson| {
+        let (label, value) =
+            buying::describe_answer(lang(), path, value.as_ref().unwrap_or(&Value::Null));
+        Choice::checkbox("tell", &format!("tell{index}"), path)
+            .checked(typed.values("tell").contains(&path.as_str()))
+            .detail(label, marked(value))
+    };
     html! {
-        fieldset.part {
-            (legend("wishes-page-tell"))
-            @if answers.is_empty() {
-                (paragraph("wishes-page-tell-none"))
-            } @else {
-                p { (msg!("wishes-page-tell-how", count = WISH_ANSWERS_MAX)) }
-                div.asked {
-                    @for (place, ComputedAnswerJson { path, value, .. }) in answers.iter().enumerate() {
-                        @let (label, value) = buying::describe_answer(
-                            lang(), path, value.as_ref().unwrap_or(&Value::Null)
-                        );
-                        @let is_ticked = form.typed.values("tell").contains(&path.as_str());
-                        (Choice::checkbox("tell", &format!("tell{place}"), path).checked(is_ticked)
-                            .lendable_item(label, marked(value), "page-ask-stays"))
-                    }
-                }
-            }
+        fieldset {
+            (legend(msg!("wishes-page-tell", count = WISH_ANSWERS_MAX)))
+            div.card.asked { @for (index, answer) in answers.iter().enumerate() { (choice(index, answer)) } }
         }
     }
 }
 
 /// Takes the form of either step. `step` says which button was pressed.
-pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn submit_step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let is_public = sent.has("public");
     let other = if is_public {
         None
@@ -154,7 +166,10 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
                 && let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await
             {
                 context
-                    .call_or_redirect(AddCompany::new(name), path(&id).literal_segment("tell"))
+                    .call_or_redirect(
+                        AddCompany::new(name),
+                        wish_path(&id).literal_segment("tell"),
+                    )
                     .await?;
             }
             match send(&context, &id, &sent, who).await {
@@ -163,7 +178,7 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
             }
         }
     };
-    first_step(context, &id, &sent, mistake).await
+    render_first_step(context, &id, &sent, mistake).await
 }
 
 /// Shows what would leave, sends the wish, or returns its letter in the format that the form's
@@ -174,7 +189,7 @@ async fn send(
     sent: &FormData,
     who: Option<&str>,
 ) -> Result<Response, ClientError> {
-    let home = path(id);
+    let home = wish_path(id);
     let step = sent.value("step");
     let body = TellRequest {
         tell: to_texts(sent.values("tell")),
@@ -185,18 +200,19 @@ async fn send(
     };
     if step == "look" {
         let preview = context.try_call(PreviewWish::new(id, body)).await?;
-        return Ok(second_step(context, id, sent, &preview).await);
+        return Ok(render_preview(context, id, sent, &preview).await);
     }
 
     let Some(who) = who else {
         let wish = context.try_call(PublishWish::new(id, body)).await?;
-        return Ok(match wish.markets.is_empty() {
-            true => context.redirect_with_message(&home, "wishes-queued"),
-            false => context.redirect_with_success(
-                &home,
-                msg!("wishes-published", markets = parts::markets(&wish.markets)),
-            ),
-        });
+        if wish.markets.is_empty() {
+            return Ok(redirect(&home));
+        }
+        let published = msg!(
+            "wishes-page-published",
+            markets = join_markets(&wish.markets)
+        );
+        return Ok(context.redirect_with_success(&home, published));
     };
 
     let sent = context.try_call(SendWish::new(id, body)).await?;
@@ -217,90 +233,116 @@ async fn send(
     })
 }
 
-async fn second_step(
+/// Renders the second step, which shows all that would leave.
+async fn render_preview(
     context: &PageContext,
     id: &str,
     sent: &FormData,
     preview: &WishPreviewJson,
 ) -> Response {
     let to = preview.to.as_text();
-    let who = sent.value_or("other", sent.value("who"));
-    let is_guessed = preview.letter.is_some()
-        && companies::read(context, who)
-            .await
-            .is_ok_and(|one| one.who.guessed);
-    let title = format!("wishes-page-leaves-{}", preview.via);
-    let button = |step: &str, id: &str, is_second: bool| {
-        html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
+    let form = |content: Markup| {
+        context.form(
+            wish_path(id).literal_segment("tell"),
+            html! {
+                (no_default_button())
+                (pass_on(sent, &PASSED_ON))
+                (hidden_field("digest", &preview.digest))
+                (content)
+            },
+        )
     };
 
-    context.question_screen(Tab::Buy, msg!(title, peer = to)).response(html! {
-        (back_link(path(id), "wishes-page-back"))
-        (headline(say_about(&title, to)))
-        @if let Some(letter) = &preview.letter {
-            (lead_line("wishes-page-letter-lead"))
+    if let Some(letter) = &preview.letter {
+        let who = sent.value_or("other", sent.value("who"));
+        let is_guessed = companies::read(context, who)
+            .await
+            .is_ok_and(|company| company.who.guessed);
+        let title = msg!("wishes-page-leaves-letter", peer = to);
+        return context.screen(Tab::Contracts, &title).response(html! {
+            (back_link(wish_path(id), "wishes-column-offers"))
+            (heading(title, "wishes-page-letter-lead"))
+            @if is_guessed { (Notice::new(Icon::Warning, say_about("letter-guessed", to))) }
             (letter_format::markup(letter))
-            @if is_guessed { p.note { (say_about("letter-guessed", to)) } }
-        } @else {
-            (leaving(preview))
-        }
-        (context.actions_form(path(id).literal_segment("tell"), html! {
-            (passed_on(sent, &PASSED_ON))
-            (hidden_field("digest", &preview.digest))
-            @match preview.via.known() {
-                Some(WishChannel::Letter) => {
-                    (button("eml", "terms-page-letter-mail", false)) (button("pdf", "terms-page-letter-print", true))
-                },
-                Some(WishChannel::Market) => (button("send", "wishes-page-publish", false)),
-                _ => (button("send", "wishes-page-send", false)),
-            }
-            (button("change", "wishes-page-change", true))
-            (link_to(path(id), "wishes-page-back"))
-        }))
+            (form(html! {
+                div.actions {
+                    button name="step" value="eml" { (say("letter-as-eml")) }
+                    (value_button("step", "pdf", "letter-as-pdf"))
+                    (value_button("step", "change", "page-change"))
+                }
+            }))
+        });
+    }
+
+    let (title, button) = if preview.via == WishChannel::Market {
+        (Message::from("wishes-ask-publish"), "wishes-page-publish")
+    } else {
+        (msg!("wishes-ask-send", peer = to), "label-send")
+    };
+    let no = secondary_button_to(wish_path(id), "page-not-now");
+    let yes = html! { button name="step" value="send" { (say(button)) } };
+
+    context.sheet(&title).response(html! {
+        (heading(title, describe_readers(preview)))
+        (form(html! { (sent_values_card(preview)) (decision(describe_risks(preview), no, yes)) }))
     })
 }
 
-/// All that leaves, where it goes, and what stays.
-fn leaving(preview: &WishPreviewJson) -> Markup {
-    let row = |id: &str, value: &str| lent_row(&say_text(id), value);
+/// Says who can read the wish.
+fn describe_readers(preview: &WishPreviewJson) -> Markup {
+    if preview.to.is_some() {
+        return say("wishes-page-in-your-name");
+    }
+
     let usable = preview
         .markets
         .iter()
-        .filter(|one| one.problem.is_none())
-        .map(|one| &one.market);
+        .filter(|usage| usage.problem.is_none());
+    say(msg!(
+        "wishes-page-readers",
+        markets = join_markets(usable.map(|usage| &usage.market))
+    ))
+}
+
+/// All that leaves with the wish.
+fn sent_values_card(preview: &WishPreviewJson) -> Card {
+    let values = facts(html! {
+        (fact("wishes-column-category", marked(buying::category(lang(), &preview.category))))
+        (fact("wishes-letter-area", marked(&preview.area)))
+        (fact("wishes-last-day", marked(date(&preview.last_day))))
+        @for (path, value) in &preview.tells {
+            @let (label, value) = buying::describe_answer(lang(), path, value);
+            (fact(label.render(), marked(value)))
+        }
+        @if let Some(says) = &preview.says { (fact("wishes-sentence", marked(says))) }
+    });
+    let problems = market_problems(&preview.markets);
+    let what_stays = if preview.to.is_some() {
+        "wishes-stays-peer"
+    } else {
+        "wishes-stays-market"
+    };
+
+    Card::untitled()
+        .part(values)
+        .part(html! { @if !preview.clauses.is_empty() { (fold("terms-page", numbered(&preview.clauses))) } })
+        .padded(html! { @if !problems.is_empty() { (footnote(join_sentences(&problems))) } })
+        .footer(html! {
+            span.hint { (say(what_stays)) }
+            button.quiet name="step" value="change" { (say("page-change")) }
+        })
+}
+
+/// What can't be undone once the wish has left.
+fn describe_risks(preview: &WishPreviewJson) -> Markup {
     html! {
-        section.part {
-            @match &preview.to {
-                Some(peer) => (lead_line(say_about("wishes-leaves-peer", peer))),
-                None => (lead_line(msg!("wishes-leaves-market", markets = parts::markets(usable)))),
+        @if let Some(peer) = preview.to.as_deref() {
+            @if !preview.published_at.is_empty() {
+                (msg!("wishes-also-published", peer, markets = join_markets(&preview.published_at))) " "
             }
-            dl.record {
-                (row("wishes-column-category", &buying::category(lang(), &preview.category)))
-                (row("wishes-letter-area", &preview.area))
-                (row("wishes-last-day", &date(&preview.last_day)))
-                @for (path, value) in &preview.tells {
-                    @let (label, value) = buying::describe_answer(lang(), path, value);
-                    (lent_row(&label, &value))
-                }
-                @if let Some(says) = &preview.says { (row("wishes-sentence", says)) }
-            }
-            (paragraph(if preview.to.is_some() { "wishes-stays-peer" } else { "wishes-stays-market" }))
-            (problems(&preview.markets))
+        } @else {
+            (say("wishes-market-sees")) " "
         }
-        @if !preview.clauses.is_empty() {
-            section.part { (subheading("wishes-page-row-terms")) (numbered(&preview.clauses)) }
-        }
-        section.note {
-            (subheading("page-ask-cannot-undo"))
-            @if let Some(to) = preview.to.as_deref() {
-                @if !preview.published_at.is_empty() {
-                    @let markets = preview.published_at.join(", ");
-                    p { (msg!("wishes-also-published", peer = to, markets = &markets)) }
-                }
-            } @else {
-                (paragraph("wishes-market-sees"))
-            }
-            (paragraph("wishes-page-stays-read"))
-        }
+        (say("wishes-page-stays-read"))
     }
 }

@@ -2,24 +2,23 @@
 
 use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights,
-    SwitchStage, Text, WishJson, Word, addressee_id,
+    SwitchStage, Text, Url, WishJson, Word, addressee_id,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
 use allod_protocol::model::market::Category;
-use itertools::Itertools;
-use itertools::chain;
-use maud::{Markup, html};
+use itertools::{Itertools, chain};
+use maud::{Markup, Render, html};
 
-use super::parts::{chosen_seller, path};
+use super::parts::{chosen_seller, wish_path};
 use crate::{
-    computer::{insights::amounts::money, offer_form::select, tabs::payee_link},
-    framework::{FormData, PageContext, PageError, PageResult, bdi, parts::*},
+    computer::{insights::amounts::money, tabs::payee_link},
+    framework::{FormData, PageContext, PageError, PageResult, Select, bdi, parts::*},
     rights::new_request::request_path,
 };
 
 /// The steps on a wish's screen. There are none until a choice has gone through.
-pub async fn section(
+pub async fn load_card(
     context: &PageContext,
     comparison: &ComparisonJson,
 ) -> Result<Markup, PageError> {
@@ -31,104 +30,145 @@ pub async fn section(
         return Ok(Markup::default());
     };
 
-    let contracts = context.call(ShowInsights::new()).await?.contracts;
-    let stage = switch.stage.known().unwrap_or(SwitchStage::Done);
-    let old = switch.replaces.as_ref();
-    let peer = chosen_seller(choice);
-    let is_cancelled = old.is_some_and(|old| old.cancellation.is_some());
-    let buttons =
-        |content| context.actions_form(path(&wish.intent).literal_segment("switch"), content);
-    let button = |to: SwitchStage, id: &str| value_button("stage", to.as_str(), say(id));
-    let undo = html! { button.plain name="stage" value=(SwitchStage::Chosen.as_str()) { (say("wishes-switch-undo")) } };
-    let which = html! { (old_contract(old)) (correction(context, comparison, &contracts, old)) };
-
-    Ok(html! {
-        section.part #next {
-            @match stage {
-                SwitchStage::Dropped => { (subheading("wishes-switch-dropped")) (buttons(undo)) },
-                SwitchStage::Done => {
-                    (subheading("wishes-switch-done"))
-                    (which)
-                    @if !is_cancelled { (buttons(undo)) }
-                },
-                SwitchStage::Chosen | SwitchStage::Confirmed => {
-                    @let is_confirmed = stage == SwitchStage::Confirmed;
-                    (subheading("wishes-switch-title"))
-                    ol.way {
-                        li.now[is_confirmed].ahead[!is_confirmed] {
-                            div.tight {
-                                @if is_confirmed {
-                                    (bold_line(say_about("wishes-switch-confirmed", peer)))
-                                    (buttons(undo))
-                                } @else {
-                                    (bold_line(say_about("wishes-switch-confirm", peer)))
-                                    (paragraph(say_about(buying::next_step_id(choice), peer)))
-                                    (buttons(html! {
-                                        (button(SwitchStage::Confirmed, "wishes-switch-is-confirmed"))
-                                        (button(SwitchStage::Dropped, "wishes-switch-drop"))
-                                    }))
-                                }
-                            }
-                        }
-                        @if let Some(old) = old {
-                            li.ahead {
-                                div.tight {
-                                    (bold_line("wishes-switch-end-old"))
-                                    (which)
-                                    @if !is_cancelled {
-                                        p {
-                                            @if !is_confirmed { (say("wishes-switch-wait")) " " }
-                                            (say(how_it_ends(wish, choice, old)))
-                                        }
-                                        (buttons(html! {
-                                            @if is_confirmed { (button(SwitchStage::Done, "wishes-switch-is-done")) }
-                                            (cancel(old, is_confirmed))
-                                        }))
-                                    }
-                                }
-                            }
-                        }
-                    }
-                    @if old.is_none() { (which) }
-                },
-            }
-        }
-    })
+    let steps = Steps {
+        context,
+        wish,
+        choice,
+        stage: switch.stage.known().unwrap_or(SwitchStage::Done),
+        old: switch.replaces.as_ref(),
+    };
+    let mut card = Card::new("wishes-switch-title")
+        .id("next")
+        .part(rows(steps.rows()));
+    if steps.stage != SwitchStage::Dropped {
+        let contracts = context.call(ShowInsights::new()).await?.contracts;
+        card = card.part(render_correction(
+            context,
+            comparison,
+            &contracts,
+            switch.replaces.as_ref(),
+        ));
+    }
+    Ok(card.render())
 }
 
-/// The message that says who usually ends the old contract.
-pub fn how_it_ends(wish: &WishJson, choice: &ChoiceJson, old: &OldContractJson) -> &'static str {
-    match wish.category.known() {
-        _ if key(chosen_seller(choice)) == key(&old.company) => "wishes-switch-ends-same",
-        Some(Category::Energy) => "wishes-switch-ends-energy",
-        Some(Category::Phone) => "wishes-switch-ends-phone",
-        Some(Category::Insurance) => "wishes-switch-ends-insurance",
-        _ => "wishes-switch-ends-other",
+/// A switch to the chosen offer, and how far it has come.
+struct Steps<'s> {
+    context: &'s PageContext,
+    wish: &'s WishJson,
+    choice: &'s ChoiceJson,
+    stage: SwitchStage,
+    old: Option<&'s OldContractJson>,
+}
+
+impl Steps<'_> {
+    fn rows(&self) -> Vec<Row> {
+        let row = match self.stage {
+            SwitchStage::Dropped => Row::new("wishes-switch-dropped").action(self.undo_button()),
+            SwitchStage::Done => self.done_row(),
+            SwitchStage::Chosen | SwitchStage::Confirmed => {
+                let ending = self.old.map(|old| self.old_contract_row(old));
+                return chain([self.confirmation_row()], ending).collect();
+            }
+        };
+        vec![row]
+    }
+
+    fn done_row(&self) -> Row {
+        let row = Row::new("wishes-switch-done")
+            .badge(icon_badge(Tone::Good, Icon::Check))
+            .line(self.old.map(describe_old_contract).unwrap_or_default());
+        row.action(
+            self.old
+                .and_then(cancellation_link)
+                .unwrap_or_else(|| self.undo_button()),
+        )
+    }
+
+    fn confirmation_row(&self) -> Row {
+        let seller = chosen_seller(self.choice);
+        if self.stage == SwitchStage::Confirmed {
+            return Row::new(say_about("wishes-switch-confirmed", seller))
+                .badge(icon_badge(Tone::Good, Icon::Check))
+                .action(self.undo_button());
+        }
+
+        let give_up = self.stage_form(SwitchStage::Dropped, main_button("wishes-switch-drop"));
+        Row::new(say_about("wishes-switch-confirm", seller))
+            .badge(icon_badge(Tone::Ask, Icon::Clock))
+            .line(say_about(buying::next_step_id(self.choice), seller))
+            .action(self.stage_button(SwitchStage::Confirmed, "wishes-switch-is-confirmed"))
+            .menu(Menu::new(bdi(seller)).item(give_up))
+    }
+
+    fn old_contract_row(&self, old: &OldContractJson) -> Row {
+        let mut row = Row::new("wishes-switch-end-old")
+            .badge(icon_badge(Tone::Plain, Icon::Contract))
+            .line(describe_old_contract(old));
+        if let Some(link) = cancellation_link(old) {
+            return row.action(link);
+        }
+
+        if self.stage == SwitchStage::Confirmed {
+            row = row.action(self.stage_button(SwitchStage::Done, "wishes-switch-is-done"));
+        } else {
+            row = row.line(bold("wishes-switch-wait"));
+        }
+        row.line(self.who_ends_it_id(old)).menu(
+            Menu::new(bdi(&old.company))
+                .link(cancellation_letter_path(old), "wishes-switch-cancel"),
+        )
+    }
+
+    /// The message that says who usually ends the old contract.
+    fn who_ends_it_id(&self, old: &OldContractJson) -> &'static str {
+        match self.wish.category.known() {
+            _ if key(chosen_seller(self.choice)) == key(&old.company) => "wishes-switch-ends-same",
+            Some(Category::Energy) => "wishes-switch-ends-energy",
+            Some(Category::Phone) => "wishes-switch-ends-phone",
+            Some(Category::Insurance) => "wishes-switch-ends-insurance",
+            _ => "wishes-switch-ends-other",
+        }
+    }
+
+    fn undo_button(&self) -> Markup {
+        self.stage_button(SwitchStage::Chosen, "wishes-switch-undo")
+    }
+
+    fn stage_button(&self, stage: SwitchStage, text: &'static str) -> Markup {
+        self.stage_form(stage, html! { button.quiet { (say(text)) } })
+    }
+
+    fn stage_form(&self, stage: SwitchStage, button: Markup) -> Markup {
+        let action = wish_path(&self.wish.intent).literal_segment("switch");
+        self.context.post_form(
+            action,
+            html! { (hidden_field("stage", stage.as_str())) (button) },
+        )
     }
 }
 
-/// Leads to the cancellation letter. It becomes a button only once the new contract is confirmed.
-fn cancel(old: &OldContractJson, is_confirmed: bool) -> Markup {
+fn cancellation_letter_path(old: &OldContractJson) -> Url {
     // A peer may have taken the payee's name, so the payee is named by its id.
     let who = if old.record.is_some() {
         addressee_id("", &old.company)
     } else {
         old.company.clone()
     };
-    let letter = request_path(&who, "cancel").with_optional_param("price", old.price.as_deref());
-    let text = "wishes-switch-cancel";
-    if is_confirmed {
-        secondary_button_to(letter, text)
-    } else {
-        link_to(letter, text)
-    }
+    request_path(&who, "cancel").with_optional_param("price", old.price.as_deref())
 }
 
-fn old_contract(old: Option<&OldContractJson>) -> Markup {
-    let Some(old) = old else {
-        return Markup::default();
-    };
+/// The link to the cancellation, if the user has written one.
+fn cancellation_link(old: &OldContractJson) -> Option<Markup> {
+    let request = old.cancellation.as_ref()?;
+    Some(row_link(
+        rights::path(request),
+        "wishes-switch-cancellation",
+        bdi(&old.company),
+    ))
+}
 
+fn describe_old_contract(old: &OldContractJson) -> Markup {
     let contract = html! {
         @if let Some(price) = &old.price {
             (payee_link(&old.company)) " (" (money(price, old.currency.as_text())) ")"
@@ -137,64 +177,59 @@ fn old_contract(old: Option<&OldContractJson>) -> Markup {
         }
     };
     let is_guess = old.guessed && old.cancellation.is_none();
-    html! {
-        p { (msg!(if is_guess { "wishes-switch-old-guessed" } else { "wishes-switch-old" }, contract)) }
-        @if let Some(request) = &old.cancellation { (link_line(rights::path(request), "wishes-switch-cancellation")) }
-    }
+    say(msg!(
+        if is_guess {
+            "wishes-switch-old-guessed"
+        } else {
+            "wishes-switch-old"
+        },
+        contract
+    ))
 }
 
 /// The form that says which contract is replaced. It is empty if there is none to pick.
-fn correction(
+fn render_correction(
     context: &PageContext,
     ComparisonJson { items, wish, .. }: &ComparisonJson,
     contracts: &[ContractJson],
     old: Option<&OldContractJson>,
 ) -> Markup {
-    let now = old.map_or(OldContractJson::NONE, |old| {
+    let selected = old.map_or(OldContractJson::NONE, |old| {
         old.record.as_deref().unwrap_or(OldContractJson::CURRENT)
     });
     let is_paid = |name: &str| {
-        now != OldContractJson::CURRENT && contracts.iter().any(|one| key(&one.group) == key(name))
+        selected != OldContractJson::CURRENT
+            && contracts
+                .iter()
+                .any(|contract| key(&contract.group) == key(name))
     };
     let current = items
         .iter()
         .find(|offer| offer.current && !is_paid(&offer.from));
+    if current.is_none() && contracts.is_empty() {
+        return Markup::default();
+    }
+
     let paid = contracts
         .iter()
-        .sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
-
-    let named = |one: &ContractJson| {
-        format!(
-            "{}, {}",
-            full_name(&locale(), one),
-            money(&one.value, &one.unit)
-        )
+        .sorted_by_key(|contract| (contract.category != wish.category.as_str(), &contract.group));
+    let describe = |contract: &ContractJson| {
+        html! { (full_name(&locale(), contract)) ", " (money(&contract.value, &contract.unit)) }
     };
-    let options = Vec::from_iter(chain!(
-        [(OldContractJson::NONE, say_text("wishes-switch-none"))],
-        current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from))),
-        paid.map(|one| (one.record.as_str(), named(one))),
-    ));
+    let select = Select::new("replaces", "wishes-switch-which")
+        .option(OldContractJson::NONE, "wishes-switch-none")
+        .options(current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from).render())))
+        .options(paid.map(|contract| (&contract.record, describe(contract))))
+        .selected(selected);
 
-    let form = context.unfolded_form(
-        path(&wish.intent).literal_segment("switch"),
-        html! {
-            (select(&FormData::from_pairs(&[("replaces", now)]), "replaces", say("wishes-switch-which"), &options, false))
-            (secondary_submit("page-save"))
-        },
-    );
-    let summary = if old.is_some() {
-        "wishes-switch-correct"
-    } else {
-        "wishes-switch-pick"
-    };
-    html! { @if options.len() > 1 { details { (summary_line(summary)) (form) } } }
+    let action = wish_path(&wish.intent).literal_segment("switch");
+    context.folded_form("wishes-switch-pick", action, "page-save", select.render())
 }
 
-pub async fn note(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn save(context: PageContext, id: String, sent: FormData) -> PageResult {
     let request = NoteSwitch::new(&id)
         .stage(sent.non_empty("stage").map(Word::parse))
         .replaces(sent.non_empty("replaces"));
-    context.call_or_redirect(request, path(&id)).await?;
-    Ok(context.redirect_with_success(path(&id), "page-saved"))
+    context.call_or_redirect(request, wish_path(&id)).await?;
+    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
 }

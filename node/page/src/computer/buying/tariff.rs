@@ -1,25 +1,21 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
-use allod_api::{
-    ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, Text, TypeOffer,
-};
-use allod_formats::{offer::HourRange, time_text};
+use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, ShowWish, TypeOffer};
+use allod_formats::time_text;
 use allod_messages::buying;
 use allod_protocol::model::market::Category;
 use itertools::Itertools;
 use jiff::tz::TimeZone;
-use maud::{Markup, html};
+use maud::html;
 
-use super::parts::{Form, offers_here, passed_on, path, typed_currency, usual_currency};
+use super::parts::{load_offers, pass_on, typed_currency, usual_currency, wish_path};
 use crate::{
     computer::{
         offer_file::{OfferFile, Price, Rate},
-        offer_form::{Mistake, typed_price},
+        offer_form::{FilledForm, Mistake, typed_price},
     },
-    framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, parts::*},
+    framework::{Choice, FormData, PageContext, PageResult, parts::*},
 };
-
-const OFF_PEAK: &str = "preference/energy/off_peak";
 
 /// Whether the form can show all of an offer's price and criteria. One from a file may hold more.
 pub fn fits_the_form(offer: &ComparedJson) -> bool {
@@ -32,126 +28,123 @@ pub fn fits_the_form(offer: &ComparedJson) -> bool {
         && (rates.len() < 2 || rates.iter().all(|rate| !rate.is_by_meter()))
 }
 
-pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageResult {
-    let comparison = offers_here(&context, &id).await?;
-    let system = TimeZone::system();
-    let zone = system.iana_name().unwrap_or_default();
-    let figure = |number| buying::format_number(lang(), number);
-    let shown = |number: OfferNumber| {
+pub async fn show_form(context: PageContext, id: String, wanted: FormData) -> PageResult {
+    let comparison = load_offers(&context, &id).await?;
+    let system_zone = TimeZone::system();
+    let zone = system_zone.iana_name().unwrap_or_default();
+
+    let changed = comparison
+        .items
+        .iter()
+        .find(|offer| offer.offer == wanted.value("offer"));
+    let typed = if let Some(offer) = changed {
+        fill_form(offer, zone)
+    } else {
+        let currency = comparison
+            .currency
+            .as_deref()
+            .unwrap_or(usual_currency(&comparison.wish.area));
+        FormData::from_pairs(&[
+            ("from", wanted.value("from")),
+            ("current", wanted.value("current")),
+            ("currency", wanted.value_or("currency", currency)),
+            ("zone", zone),
+        ])
+    };
+    render_form(context, &id, &typed, None).await
+}
+
+/// The form as it is filled in for an offer that was typed before.
+fn fill_form(offer: &ComparedJson, own_zone: &str) -> FormData {
+    let tariff = &offer.tariff;
+    let figure = |number: OfferNumber| buying::format_number(lang(), number);
+    let unless_zero = |number: OfferNumber| {
         if number.is_zero() {
             String::new()
         } else {
             figure(number)
         }
     };
-
-    let typed = match comparison
-        .items
+    let off_peak = tariff.rates.first().map(|rate| figure(rate.kwh));
+    let hours = tariff
+        .rates
         .iter()
-        .find(|offer| offer.offer == wanted.value("offer"))
-    {
-        Some(ComparedJson {
-            offer,
-            from,
-            name,
-            current,
-            tariff,
-            ..
-        }) => {
-            let hours = tariff
-                .rates
-                .iter()
-                .filter(|rate| !rate.is_by_meter())
-                .map(|rate| &rate.hours)
-                .join(", ");
-            FormData::from_pairs(&[
-                ("offer", offer),
-                ("from", from),
-                ("name", if name == from { "" } else { name }),
-                ("current", if *current { "yes" } else { "" }),
-                ("currency", &tariff.currency),
-                ("once", &shown(tariff.once)),
-                ("monthly", &shown(tariff.monthly)),
-                ("kwh", &tariff.kwh.map(figure).unwrap_or_default()),
-                (
-                    "off_peak",
-                    &tariff
-                        .rates
-                        .first()
-                        .map(|rate| figure(rate.kwh))
-                        .unwrap_or_default(),
-                ),
-                ("hours", &hours),
-                ("zone", tariff.zone.as_deref().unwrap_or(zone)),
-            ])
-        }
-        None => {
-            let usual = comparison
-                .currency
-                .as_deref()
-                .unwrap_or(usual_currency(&comparison.wish.area));
-            let [from, current] = ["from", "current"].map(|name| (name, wanted.value(name)));
-            FormData::from_pairs(&[
-                from,
-                current,
-                ("currency", wanted.value_or("currency", usual)),
-                ("zone", zone),
-            ])
-        }
-    };
-    screen(context, &id, &typed, None).await
+        .filter(|rate| !rate.is_by_meter())
+        .map(|rate| &rate.hours)
+        .join(", ");
+
+    FormData::from_pairs(&[
+        ("offer", &offer.offer),
+        ("from", &offer.from),
+        (
+            "name",
+            if offer.name == offer.from {
+                ""
+            } else {
+                &offer.name
+            },
+        ),
+        ("current", if offer.current { "yes" } else { "" }),
+        ("currency", &tariff.currency),
+        ("once", &unless_zero(tariff.once)),
+        ("monthly", &unless_zero(tariff.monthly)),
+        ("kwh", &tariff.kwh.map(figure).unwrap_or_default()),
+        ("off_peak", &off_peak.unwrap_or_default()),
+        ("hours", &hours),
+        ("zone", tariff.zone.as_deref().unwrap_or(own_zone)),
+    ])
 }
 
-async fn screen(
+async fn render_form(
     mut context: PageContext,
     id: &str,
     typed: &FormData,
     mistake: Option<Mistake>,
 ) -> PageResult {
     let wish = context.call(ShowWish::new(id)).await?;
-    let form = Form::new(&mut context, typed, mistake);
-    let home = path(id);
+    let form = FilledForm::new(&mut context, typed, mistake);
     let is_current = typed.has("current");
     let title = if is_current {
-        "wishes-page-current-title"
+        "wishes-page-way-current"
     } else {
         "wishes-page-type-title"
     };
+    let is_energy = wish.category == Category::Energy || typed.has("kwh");
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
 
-    context.question_screen(Tab::Buy, title).show(html! {
-        (back_link(&home, bdi(&wish.text)))
+    context.sheet(title).show(html! {
         (heading(title, "wishes-page-type-lead"))
-        (context.form(path(id).literal_segment("tariff"), html! {
-            (passed_on(typed, &["offer"]))
-            div.part {
-                (form.text("from", "wishes-page-from"))
+        (context.form(wish_path(id).literal_segment("tariff"), html! {
+            (pass_on(typed, &["offer"]))
+            div.fields {
+                (form.text("from", "wishes-column-company"))
                 (form.text("name", "wishes-page-name"))
-                (form.text("monthly", "wishes-page-monthly"))
-                @if wish.category == Category::Energy || typed.has("kwh") {
-                    (form.text("kwh", "wishes-page-kwh"))
-                    details open[has_off_peak] {
-                        (summary_line("wishes-page-has-off-peak"))
-                        div.opened {
-                            (form.text("off_peak", "wishes-page-off-peak"))
-                            (form.text("hours", "wishes-page-hours"))
-                            (form.text("zone", "wishes-page-zone"))
-                        }
-                    }
-                }
-                (form.text("once", "wishes-page-once"))
-                (form.text("currency", "wishes-page-currency"))
-                (Choice::checkbox("current", "current", "yes")
-                    .checked(is_current)
-                    .label(label_with_hint("wishes-page-is-current", "hint")))
             }
-            (submit_or("wishes-page-compare", &home, "page-not-now"))
+            div.fields {
+                (form.number("monthly", "wishes-page-monthly"))
+                @if is_energy { (form.number("kwh", with_hint("offers-form-price-kwh", "wishes-page-kwh-hint"))) }
+                div.pair {
+                    (form.text("currency", "label-currency"))
+                    (form.number("once", "offers-form-price-once"))
+                }
+            }
+            @if is_energy {
+                (fold_open_if("wishes-page-hours", has_off_peak, html! {
+                    div.fields {
+                        (form.number("off_peak", "offers-form-price-rates"))
+                        (form.text("hours", with_hint("wishes-page-hours", "wishes-page-hours-hint")))
+                        (form.text("zone", "wishes-page-zone"))
+                    }
+                }))
+            }
+            (Choice::checkbox("current", "current", "yes").checked(is_current).label("wishes-page-is-current"))
+            (submit_or("page-save", wish_path(id), "page-not-now"))
         }))
     })
 }
 
 /// The form as an offer's file.
-fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
+fn read_offer_file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let price = |name, decimals, id: &'static str| {
         sent.non_empty(name)
             .map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::at(name, id)))
@@ -201,13 +194,13 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     })
 }
 
-/// Keeps the offer. One that is changed is removed only when its new form is there.
-pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let mut file = match file(&sent) {
+/// Saves the offer. One that is changed is removed only when its new form is there.
+pub async fn save(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let mut file = match read_offer_file(&sent) {
         Ok(file) => file,
-        Err(mistake) => return screen(context, &id, &sent, Some(mistake)).await,
+        Err(mistake) => return render_form(context, &id, &sent, Some(mistake)).await,
     };
-    let before = offers_here(&context, &id)
+    let before = load_offers(&context, &id)
         .await?
         .items
         .into_iter()
@@ -224,12 +217,12 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
         Ok(kept) => kept,
         Err(error) => {
             let mistake = Mistake::refused(&context, &error)?;
-            return screen(context, &id, &sent, Some(mistake)).await;
+            return render_form(context, &id, &sent, Some(mistake)).await;
         }
     };
 
     if let Some(before) = before.filter(|before| before.offer != kept.offer)
-        && offers_here(&context, &id)
+        && load_offers(&context, &id)
             .await?
             .items
             .iter()
@@ -237,55 +230,12 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
     {
         context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
-    Ok(context.redirect_with_success(path(&id), "page-saved"))
+    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
 }
 
 pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageResult {
     context
         .call(RemoveTypedOffer::new(sent.value("offer")))
         .await?;
-    Ok(context.redirect_with_success(path(&id), "wishes-removed"))
-}
-
-/// The form for the off-peak hours of the user's meter. It is open while an offer has no price
-/// without them.
-pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool) -> Markup {
-    html! {
-        details open[is_needed] {
-            summary {
-                @if is_needed {
-                    (say("wishes-page-meter-needed"))
-                } @else {
-                    span { (msg!("wishes-page-meter-known", hours)) }
-                }
-            }
-            (context.unfolded_form(path(id).literal_segment("hours"), html! {
-                (Field::text("hours", with_hint("wishes-page-meter-hours", "wishes-page-meter-hours-hint"), hours))
-                (secondary_submit("page-save"))
-            }))
-        }
-    }
-}
-
-pub async fn hours(context: &PageContext) -> Result<String, PageError> {
-    let fields = context.load_fields_or_empty(OFF_PEAK).await?;
-    Ok(fields
-        .first()
-        .map_or("", |field| field.value.as_text())
-        .to_owned())
-}
-
-pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let Some(ranges) = HourRange::parse_all(sent.value("hours")) else {
-        return Ok(
-            context.redirect_with_message(path(&id), failure_text("wishes-page-hours-wrong"))
-        );
-    };
-    context
-        .call(SetFields::new(vec![SetItemJson::new(
-            OFF_PEAK,
-            ranges.iter().join(", "),
-        )]))
-        .await?;
-    Ok(context.redirect_with_success(path(&id), "page-saved"))
+    Ok(context.redirect_with_success(wish_path(&id), "wishes-removed"))
 }

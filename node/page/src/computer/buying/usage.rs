@@ -1,53 +1,160 @@
-//! The form for the yearly kWh, which stand in for meter readings.
+//! What prices per kWh are based on: meter readings or a typed yearly usage, and the meter's
+//! off-peak hours.
 
-use allod_api::{ComparisonJson, READING_DAYS_ENOUGH, YEARLY_KWH_RANGE};
-use allod_messages::insights::figures::format_quantity;
-use maud::{Markup, html};
+use allod_api::{
+    ComparisonJson, READING_DAYS_ENOUGH, SetFields, SetItemJson, TariffRateJson, Text,
+    YEARLY_KWH_RANGE,
+};
+use allod_formats::offer::HourRange;
+use allod_messages::insights::figures::{format_month, format_quantity, parse_day};
+use itertools::Itertools;
+use maud::{Markup, Render, html};
 
-use super::parts::path;
-use crate::framework::{Field, PageContext, parts::*};
+use super::parts::wish_path;
+use crate::framework::{Field, FormData, PageContext, PageError, PageResult, parts::*};
 
-/// Renders the form while a price per kWh lacks readings. `wrong` is what was typed and could not
-/// be read.
-pub fn form(context: &PageContext, comparison: &ComparisonJson, wrong: Option<&str>) -> Markup {
-    let ComparisonJson {
-        items,
-        wish,
-        usage,
-        typed_kwh,
-        ..
-    } = comparison;
+const OFF_PEAK_HOURS: &str = "preference/energy/off_peak";
+
+/// The forms for the yearly usage and the off-peak hours.
+#[derive(Default)]
+pub struct UsageForms {
+    /// Cards that ask for what a price still needs.
+    pub questions: Markup,
+    /// Folds that change what is known.
+    pub corrections: Markup,
+}
+
+/// Renders the forms that these offers need. `wrong_kwh` was typed and could not be read.
+pub async fn load_forms(
+    context: &PageContext,
+    comparison: &ComparisonJson,
+    wrong_kwh: Option<&str>,
+) -> Result<UsageForms, PageError> {
+    let mut forms = UsageForms::default();
+    if needs_yearly_kwh(comparison) {
+        forms.add_yearly_kwh(context, comparison, wrong_kwh);
+    }
+
+    let mut rates = comparison
+        .items
+        .iter()
+        .flat_map(|offer| &offer.tariff.rates);
+    let uses_meter = rates.any(TariffRateJson::is_by_meter);
+    if uses_meter {
+        let fields = context.load_fields_or_empty(OFF_PEAK_HOURS).await?;
+        let hours = fields.first().map_or("", |field| field.value.as_text());
+        forms.add_off_peak_hours(context, comparison, hours);
+    }
+    Ok(forms)
+}
+
+/// Whether a price per kWh lacks readings.
+fn needs_yearly_kwh(
+    ComparisonJson {
+        items, wish, usage, ..
+    }: &ComparisonJson,
+) -> bool {
     let has_readings = usage
         .as_ref()
         .is_some_and(|usage| usage.days >= u64::from(READING_DAYS_ENOUGH));
-    if has_readings || !wish.is_open() || items.iter().all(|offer| offer.tariff.kwh.is_none()) {
-        return Markup::default();
+    !has_readings && wish.is_open() && items.iter().any(|offer| offer.tariff.kwh.is_some())
+}
+
+impl UsageForms {
+    fn add_yearly_kwh(
+        &mut self,
+        context: &PageContext,
+        comparison: &ComparisonJson,
+        wrong: Option<&str>,
+    ) {
+        let known = comparison
+            .typed_kwh
+            .map(|kwh| kwh.to_string())
+            .unwrap_or_default();
+        let field = Field::text("kwh", "wishes-page-yearly", wrong.unwrap_or(&known));
+        let form = context.part_form(
+            wish_path(&comparison.wish.intent).literal_segment("usage"),
+            html! {
+                div.inline {
+                    (field.render_invalid_if(wrong.is_some()))
+                    (secondary_button("page-save"))
+                    (link_to("/import", "wishes-page-yearly-import"))
+                }
+            },
+        );
+
+        match comparison.typed_kwh {
+            Some(kwh) if wrong.is_none() => {
+                let kwh = format_quantity(&locale(), kwh.into(), "kWh");
+                self.add_correction(msg!("wishes-page-yearly-known", kwh), form);
+            }
+            _ => self.add_question("wishes-page-yearly-needed", form),
+        }
     }
 
-    let known = typed_kwh.map(|kwh| kwh.to_string()).unwrap_or_default();
-    let field = Field::text(
-        "kwh",
-        label_with_hint("wishes-page-yearly", "hint"),
-        wrong.unwrap_or(&known),
-    );
-    html! {
-        details open[typed_kwh.is_none() || wrong.is_some()] {
-            summary {
-                @match typed_kwh.map(|kwh| format_quantity(&locale(), kwh.into(), "kWh")) {
-                    Some(kwh) => span { (msg!("wishes-page-yearly-known", kwh)) },
-                    None => (say("wishes-page-yearly-needed")),
-                }
-            }
-            (context.unfolded_form(path(&wish.intent).literal_segment("usage"), html! {
-                (field.render_invalid_if(wrong.is_some()))
-                (submit_or("page-save", "/import", "wishes-page-yearly-import"))
-            }))
+    fn add_off_peak_hours(
+        &mut self,
+        context: &PageContext,
+        comparison: &ComparisonJson,
+        hours: &str,
+    ) {
+        let label = with_hint("wishes-page-hours", "wishes-page-hours-example");
+        let form = context.part_form(
+            wish_path(&comparison.wish.intent).literal_segment("hours"),
+            html! {
+                div.inline { (Field::text("hours", label, hours)) (secondary_button("page-save")) }
+            },
+        );
+
+        let mut reasons = comparison
+            .items
+            .iter()
+            .map(|offer| offer.unpriced_because.as_deref());
+        if hours.is_empty() || reasons.contains(&Some("no_off_peak")) {
+            self.add_question("wishes-page-meter-needed", form);
+        } else {
+            self.add_correction(msg!("wishes-page-meter-known", hours), form);
         }
+    }
+
+    fn add_correction(&mut self, summary: impl Phrase, form: Markup) {
+        let summary = html! { span { (summary.markup()) } };
+        fold(summary, form).render_to(&mut self.corrections.0);
+    }
+
+    fn add_question(&mut self, title: &'static str, form: Markup) {
+        let card = Card::new(title).hint("wishes-page-on-your-bill").part(form);
+        card.render_to(&mut self.questions.0);
     }
 }
 
+/// The readings that the prices are based on, if there are any.
+pub fn readings_fact(comparison: &ComparisonJson) -> Markup {
+    let Some(usage) = &comparison.usage else {
+        return Markup::default();
+    };
+
+    let month = |written: &str| format_month(&locale(), parse_day(&format!("{written}-01")));
+    let kwh = format_quantity(&locale(), usage.kwh.0, "kWh");
+    let used = msg!("wishes-page-usage", kwh, days = usage.days);
+    let period = html! { (month(&usage.from)) " – " (month(&usage.to)) };
+    fact("wishes-page-readings", with_hint(used, period))
+}
+
+pub async fn save_off_peak_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let Some(ranges) = HourRange::parse_all(sent.value("hours")) else {
+        return Ok(
+            context.redirect_with_message(wish_path(&id), failure_text("wishes-page-hours-wrong"))
+        );
+    };
+
+    let item = SetItemJson::new(OFF_PEAK_HOURS, ranges.iter().join(", "));
+    context.call(SetFields::new(vec![item])).await?;
+    Ok(context.redirect_with_success(wish_path(&id), "page-saved"))
+}
+
 /// Reads a whole number as a bill prints it, with or without its unit.
-pub fn read(text: &str) -> Option<u32> {
+pub fn parse_kwh(text: &str) -> Option<u32> {
     let text = text.to_lowercase();
     let digits = text.trim().trim_end_matches("kwh").trim_end();
     let groups =
@@ -67,11 +174,11 @@ mod tests {
     #[test]
     fn thousands_may_be_set_apart_and_decimals_are_not_taken_for_them() {
         assert_eq!(
-            ["3500", "3,500", "3.500", "3\u{202f}500 kWh"].map(read),
+            ["3500", "3,500", "3.500", "3\u{202f}500 kWh"].map(parse_kwh),
             [Some(3_500); 4]
         );
         assert_eq!(
-            ["", "0", "-3500", "3500,5", "0.201", "3500,500", "lots"].map(read),
+            ["", "0", "-3500", "3500,5", "0.201", "3500,500", "lots"].map(parse_kwh),
             [None; 7]
         );
     }

@@ -1,14 +1,14 @@
-//! A company's page. A connected company has the same sections, around its loans.
+//! A company's page. A connected company has the same cards, around its loans.
 
 use allod_api::{
-    CompanyJson, ID_PREFIX, KnownBy, ListContracts, ListRights, RequestDirection, RequestJson,
-    ShowCompany, Url,
+    CompanyJson, ID_PREFIX, KnownBy, ListContracts, ListDocuments, ListRights, RequestDirection,
+    RequestJson, ShowCompany, Url,
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{
-    correction_forms, disambiguation, holdings::holdings, merging, move_status::Told, newsletters,
-    offers, sure_count, went_to, yearly_payments,
+    awaits_answer, correction_forms, disambiguation, holdings::load_holdings_card, load_payee,
+    merging, move_status::MoveNotices, newsletters, offers, went_to, yearly_payments,
 };
 use crate::{
     computer::{bills, insights::contracts, tabs::back_to_companies},
@@ -16,144 +16,154 @@ use crate::{
         PageContext, PageError, PageResult, Tab, bdi, company_path, features::CompanySections,
         parts::*,
     },
-    rights,
+    rights::{self, new_request::request_path},
 };
 
-/// What the page shows of any company. All of it is found by the company's ids, and never by a
-/// peer's name.
-async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySections, PageError> {
+/// Loads what the page shows of any company. All of it is found by the company's ids, and never by
+/// a peer's name.
+async fn load_sections(
+    context: &PageContext,
+    company: &CompanyJson,
+) -> Result<CompanySections, PageError> {
     let mut running = Vec::new();
-    let mut requests = Vec::new();
-    if one.bank.is_some() {
+    if company.bank.is_some() {
         running = context.list_optional(ListContracts::new()).await?;
-        running.retain(|contract| one.is_called(&contract.group));
+        running.retain(|contract| company.is_called(&contract.group));
     }
 
-    if one.requests > 0 {
+    let mut requests = Vec::new();
+    if company.requests > 0 {
         requests = context
             .list_all(ListRights::new().direction(RequestDirection::Out))
             .await?;
-        requests.retain(|request| went_to(request, one));
+        requests.retain(|request| went_to(request, company));
     }
 
+    let id = &company.who.id;
+    let can_be_paid = id.starts_with(ID_PREFIX);
     Ok(CompanySections {
-        notes: merging::namesakes(one),
-        above_grants: contracts::section(context, &running),
-        below_grants: bills::of_company(context, &one.who.id).await?,
-        requests,
-        below_requests: html! {
-            @if one.who.id.starts_with(ID_PREFIX) { (yearly_payments::section(context, one, &running).await?) }
-            (offers::section(context, one).await?)
+        notice: merging::namesake_notice(company),
+        menu_items: html! {
+            @if can_be_paid { (menu_link(correction_forms::edit_path(id), "label-edit")) }
+            (merging::menu_items(context, company))
         },
-        below_events: html! { (correction_forms::section(context, one)) (merging::section(context, one)) },
+        main_cards: html! {
+            (bills::of_company(context, id).await?)
+            @if can_be_paid { (yearly_payments::load_card(context, company).await?) }
+        },
+        side_cards: html! { (contracts::section(context, &running)) (offers::load_card(context, company).await?) },
+        folds: merging::merged_fold(company),
+        requests,
     })
 }
 
-/// The sections of a connected company, with what it has besides its loans.
-pub async fn connected(
+/// Loads the sections of a connected company, with what it has besides its loans.
+pub async fn load_connected_sections(
     context: &PageContext,
-    mut one: CompanyJson,
+    mut company: CompanyJson,
 ) -> Result<CompanySections, PageError> {
-    let mut sections = sections(context, &one).await?;
-    one.holds.retain(|hold| hold.by != KnownBy::Peer);
-    if !one.holds.is_empty() {
-        let told = Told::read(context).await?;
-        told.update(&mut one);
-        sections.below_grants = html! {
-            section.part { (subheading("page-register-besides")) (holdings(context, &one, &told).await?) }
-            (sections.below_grants)
-            (newsletters::section(context, &one).await?)
-        };
+    let mut sections = load_sections(context, &company).await?;
+    company.holds.retain(|hold| hold.by != KnownBy::Peer);
+    if company.holds.is_empty() {
+        return Ok(sections);
     }
+
+    let move_notices = MoveNotices::load(context).await?;
+    move_notices.apply_to(&mut company);
+    let holdings =
+        load_holdings_card(context, "page-register-besides", &company, &move_notices).await?;
+    sections.main_cards = html! { (holdings) (sections.main_cards) };
+    sections.folds = html! { (newsletters::load_fold(context, &company).await?) (sections.folds) };
     Ok(sections)
 }
 
-/// The page of a company without Allod, or of any other payee.
-pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
-    // What the user took off the list keeps its payments and corrections, but takes no notes and
-    // gets no letters.
-    let (mut one, is_aside) = match context.try_call_or_none(ShowCompany::new(name)).await {
-        Ok(Some(one)) => (one, false),
-        Ok(None) => (context.call(ShowCompany::new(name).all(true)).await?, true),
+/// Shows the page of a company without Allod, or of any other payee.
+pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult {
+    let (mut company, is_removed) = match context.try_call_or_none(ShowCompany::new(name)).await {
+        Ok(Some(company)) => (company, false),
+        Ok(None) => (load_payee(context, name).await?, true),
         Err(error) => return disambiguation::which(context, &error, company_path).await,
     };
-    if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
+    if let Some(peer) = company.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(context.redirect_keeping_message(company_path(peer)));
     }
 
-    let told = Told::read(context).await?;
-    told.update(&mut one);
-    let sections = sections(context, &one).await?;
-    context.screen(Tab::Companies, &one.who.company).show(html! {
-        (back_to_companies())
-        div.top { h1 { (title(&one)) } (sections.notes) }
-        (sections.above_grants)
-        @if !is_aside {
-            section.part {
-                (subheading("company-page-has"))
-                @if !one.unlisted {
-                    (muted_paragraph(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" }))
-                }
-                (holdings(context, &one, &told).await?)
-            }
-        }
-        (sections.below_grants)
-        (rights::sent(&sections.requests))
-        @if !is_aside { (write(&one, &sections.requests)) }
-        (sections.below_requests)
-        @if !is_aside { (newsletters::section(context, &one).await?) (disambiguation::recipient(context, &one.who)) }
-        (sections.below_events)
-        @if !one.unlisted { (removal(context, &one)) }
-    })
+    let move_notices = MoveNotices::load(context).await?;
+    move_notices.apply_to(&mut company);
+    let mut sections = load_sections(context, &company).await?;
+    let its_documents = ListDocuments::new().company(company.who.id.as_str());
+    let suspects = bills::SuspectCompanies::load(context, its_documents).await?;
+    let mut header = unconnected_header(&company, suspects.contains(&company));
+    let mut menu = Menu::new(bdi(&company.who.company));
+    let mut holdings = Markup::default();
+
+    // What the user took off the list keeps its payments and corrections, but takes no notes and
+    // gets no letters.
+    if !is_removed {
+        let new_letter = Url::new("/requests/new").with_param("who", &company.who.handle);
+        header = header.action(secondary_button_to(new_letter, "page-register-write"));
+        menu = menu.item(letter_links(&company, &sections.requests));
+        holdings = load_holdings_card(context, "company-page-has", &company, &move_notices)
+            .await?
+            .render();
+        sections.side_cards =
+            html! { (sections.side_cards) (disambiguation::recipient_card(context, &company.who)) };
+        sections.folds =
+            html! { (newsletters::load_fold(context, &company).await?) (sections.folds) };
+    }
+    menu = menu.item(sections.menu_items);
+    if !company.unlisted {
+        menu = menu.link(
+            correction_forms::removal_path(&company),
+            "page-register-remove",
+        );
+    }
+
+    let main = html! { (holdings) (sections.main_cards) (rights::sent(&sections.requests)) (card(sections.folds)) };
+    context
+        .screen(Tab::Companies, &company.who.company)
+        .show(html! {
+            (back_to_companies())
+            (header.menu(menu))
+            (sections.notice)
+            (sides(main, sections.side_cards))
+        })
 }
 
-fn title(one: &CompanyJson) -> Markup {
-    let name = &one.who.company;
-    let sure = sure_count(one);
-    let id = match sure {
-        // It may be a friend, or the user's own account.
-        _ if one.unlisted => return bdi(name),
-        0 if one.shop => "page-register-one-shop",
-        0 => "page-register-one-unknown",
-        _ if one.known_by == [KnownBy::Typed] => "page-register-one-noted",
-        _ => "page-register-one",
+fn unconnected_header(company: &CompanyJson, is_suspect: bool) -> PageHeader {
+    let header = PageHeader::new(bdi(&company.who.company));
+    if is_suspect {
+        return header
+            .badge(icon_badge(Tone::Danger, Icon::Warning))
+            .line(tag(Tone::Danger, "documents-tag-scam"));
+    }
+
+    let state = if company.unlisted {
+        "corrections-not-listed"
+    } else {
+        "page-register-title"
     };
-    say(msg!(id, name, count = sure, more = one.holds.len() - sure))
+    header
+        .badge(letter_badge(&company.who.company))
+        .line(tag(Tone::Plain, state))
 }
 
-/// Renders links to the usual letters, apart from those that still wait for an answer.
-fn write(one: &CompanyJson, requests: &[RequestJson]) -> Markup {
-    let new = Url::new("/requests/new").with_param("who", &one.who.handle);
-    let is_new = |right: &&str| {
+/// Renders menu items for the usual letters, apart from those that still wait for an answer.
+fn letter_links(company: &CompanyJson, requests: &[RequestJson]) -> Markup {
+    let letters = [
+        ("access", "page-lend-see"),
+        ("rectify", "page-lend-correct"),
+        ("erase", "page-lend-erase"),
+    ];
+    let is_waiting = |right| {
         requests
             .iter()
-            .all(|sent| !super::is_open(sent) || sent.right.word() != *right)
+            .any(|sent| awaits_answer(sent) && sent.right.word() == right)
     };
-    html! {
-        section.part {
-            h2 { (msg!("page-register-write", name = &one.who.company)) }
-            ul.ledger.short {
-                @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
-                    li {
-                        (link_to(new.clone().with_param("right", right), say(format!("page-register-{right}"))))
-                        (muted_text(say(format!("page-register-{right}-how"))))
-                    }
-                }
-                li { (link_to(new, "page-register-other")) }
-            }
-        }
-    }
-}
 
-fn removal(context: &PageContext, one: &CompanyJson) -> Markup {
-    let is_typed = one.known_by == [KnownBy::Typed];
     html! {
-        details #remove {
-            (summary_line("page-register-not-mine"))
-            (context.unfolded_form(format!("{}/remove", company_path(&one.who.handle)), html! {
-                (paragraph(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" }))
-                (secondary_submit("page-register-remove"))
-            }))
+        @for (right, text) in letters {
+            @if !is_waiting(right) { (menu_link(request_path(&company.who.handle, right), text)) }
         }
     }
 }

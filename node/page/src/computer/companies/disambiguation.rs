@@ -3,37 +3,43 @@
 use allod_api::{AddCompany, CompanyJson, KnownBy, ShowDirectoryLists, Text, Url, Who};
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
-use super::{read, summary};
+use super::{describe_sources, read};
 use crate::{
     computer::tabs::back_to_companies,
     domain::identity,
     framework::{
         Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank,
-        Tab, bdi, company_path, parts::*, redirect, set_own_detail_request,
+        bdi, company_path, parts::*, redirect, set_own_detail_request,
     },
 };
 
-/// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its
-/// peers call themselves.
-pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    Ok(html! {
-        @for peer in &one.peers {
-            @let peer = context.load_peer(peer).await?;
-            @let id = if peer.state == PeerState::Closed { "page-same-was-connected" } else { "page-same-connected" };
-            p { (msg!(id, day = locale().day(&peer.since))) " " (identity(&peer)) }
-        }
-        @if one.known_by != [KnownBy::Peer] {
-            p {
-                @if one.known_by.contains(&KnownBy::Typed.into()) { (say("page-same-typed")) " " }
-                (summary(one))
-                @if !one.mail.is_empty() {
-                    (msg!("page-same-senders", senders = join_short_names(one.mail.iter().map(|mail| &mail.sender))))
-                }
-            }
-        }
-    })
+/// Loads a row with what distinguishes a company from a namesake: its evidence, its senders, and
+/// whether its peers are verified.
+pub(super) async fn load_portrait(
+    context: &PageContext,
+    company: &CompanyJson,
+    link: &str,
+) -> Result<Row, PageError> {
+    let mut row = Row::new(name_link(link, &company.who.company));
+    for peer in &company.peers {
+        let peer = context.load_peer(peer).await?;
+        let connection = if peer.state == PeerState::Closed {
+            "page-same-was-connected"
+        } else {
+            "page-same-connected"
+        };
+        row = row
+            .line(msg!(connection, day = locale().day(&peer.since)))
+            .line(identity(&peer));
+    }
+
+    if company.known_by.contains(&KnownBy::Typed.into()) {
+        row = row.line("page-same-typed");
+    }
+    let senders = join_short_names(company.mail.iter().map(|mail| &mail.sender));
+    Ok(row.line(describe_sources(company)).line(senders))
 }
 
 /// Asks which company is meant, if `error` says that several fit. `path` returns the screen for an
@@ -47,50 +53,70 @@ pub async fn which<P: AsRef<str>>(
         ClientError::Rejected(error) if error.id == "node-several-companies" => error,
         other => return Err(context.error_screen(other)),
     };
-    let title = say_text(msg!("page-which-title", name = several.fact("name")));
-    context.question_screen(Tab::Companies, &title).show(html! {
+
+    let mut portraits = Vec::new();
+    for id in several.fact("fits").split(", ") {
+        let link = path(id).as_ref().to_owned();
+        let company = read(context, id).await?;
+        portraits.push(load_portrait(context, &company, &link).await?);
+    }
+
+    let title = msg!("page-which-title", name = several.fact("name"));
+    context.sheet(&title).show(html! {
         (back_to_companies())
-        (heading(title.render(), "page-which-lead"))
-        ul.ledger {
-            @for id in several.fact("fits").split(", ") {
-                @let one = read(context, id).await?;
-                li { h2.name { (name_link(path(id), &one.who.company)) } (portrait(context, &one).await?) }
-            }
-        }
+        (heading(title.clone(), "page-which-lead"))
+        (card(rows(portraits)))
     })
+}
+
+/// A recipient that Allod has guessed.
+struct Guess<'w> {
+    email: &'w str,
+    address: &'w str,
+    source: Markup,
+}
+
+fn guessed_recipients(who: &Who) -> Vec<Guess<'_>> {
+    let mut guesses = Vec::new();
+    if who.guessed && (who.email.is_some() || who.address.is_some()) {
+        let source = match &who.legal_name {
+            Some(name) => say(msg!("page-guess-listed", name)),
+            None => say("page-guess-mail"),
+        };
+        guesses.push(Guess {
+            email: who.email.as_text(),
+            address: who.address.as_text(),
+            source,
+        });
+    }
+
+    for email in who.claims.iter().filter_map(|claim| claim.email.as_deref()) {
+        guesses.push(Guess {
+            email,
+            address: "",
+            source: say("page-guess-mail"),
+        });
+    }
+    guesses
 }
 
 /// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a
 /// postal address.
 pub fn guesses(who: &Who) -> Markup {
-    let mut all = Vec::new();
-    if who.guessed && (who.email.is_some() || who.address.is_some()) {
-        let from = if who.legal_name.is_some() {
-            "page-guess-listed"
-        } else {
-            "page-guess-mail"
-        };
-        let from = say(msg!(from, name = who.legal_name.as_text()));
-        all.push((who.email.as_text(), who.address.as_text(), from));
-    }
-
-    for email in who.claims.iter().filter_map(|claim| claim.email.as_deref()) {
-        all.push((email, "", say("page-guess-mail")));
-    }
-
+    let guesses = guessed_recipients(who);
     html! {
         @if !who.claims.is_empty() {
             @let senders = join_all_names(who.claims.iter().map(|claim| &claim.sender));
-            p { (msg!("page-guess-claims", name = &who.company, senders)) }
+            p.small { (msg!("page-guess-claims", name = &who.company, senders)) }
         }
-        @if !all.is_empty() {
-            p { (msg!("page-guess-check", name = &who.company)) }
+        @if !guesses.is_empty() {
+            (footnote("page-guess-check"))
             div.choices {
-                @for (place, (email, address, from)) in all.into_iter().enumerate() {
-                    @let between = if email.is_empty() || address.is_empty() { "" } else { " · " };
-                    @let shown = bdi(&format!("{email}{between}{}", address.replace('\n', ", ")));
-                    (Choice::radio("guess", &format!("guess{place}"), &format!("{email} {address}"))
-                        .label_with_title(shown, from))
+                @for (index, Guess { email, address, source }) in guesses.into_iter().enumerate() {
+                    @let separator = if email.is_empty() || address.is_empty() { "" } else { " · " };
+                    @let shown = bdi(&format!("{email}{separator}{}", address.replace('\n', ", ")));
+                    (Choice::radio("guess", &format!("guess{index}"), &format!("{email} {address}"))
+                        .label_with_title(shown, source))
                 }
             }
         }
@@ -107,79 +133,90 @@ pub async fn confirm(
     let Some((email, address)) = sent.untrimmed("guess").split_once(' ') else {
         return Ok(false);
     };
-    context
-        .try_call(
-            AddCompany::new(id)
-                .email(email)
-                .address(address.replace('\r', "")),
-        )
-        .await
-        .map(|_| true)
+    let request = AddCompany::new(id)
+        .email(email)
+        .address(address.replace('\r', ""));
+    context.try_call(request).await?;
+    Ok(true)
 }
 
 /// Renders where a company's letters go, and the forms that change this.
-pub fn recipient(context: &PageContext, who: &Who) -> Markup {
+pub(super) fn recipient_card(context: &PageContext, who: &Who) -> Card {
     let here = company_path(&who.id);
-    let guesses = guesses(who);
+    let edit = Url::new("/companies/add").with_param("name", &who.handle);
+    let mut card = Card::new("page-register-where")
+        .id("recipient")
+        .link(edit, "label-edit")
+        .part(recipient_rows(who));
+
+    if guessed_recipients(who).is_empty() {
+        // Several senders may use its name without offering an address.
+        card = card.padded(guesses(who));
+    } else {
+        let action = format!("{here}/recipient");
+        card = card.part(context.folded_form(
+            "page-register-confirm",
+            action,
+            "label-use-this-address",
+            guesses(who),
+        ));
+    }
+    if who.needs_country {
+        let fields = html! { (footnote("page-register-country-why")) (Field::country("page-register-country")) };
+        let action = format!("{here}/country");
+        card = card.part(context.folded_form(
+            "page-register-country-link",
+            action,
+            "page-save",
+            fields,
+        ));
+    }
+
     let search = Url::new("/companies/search")
         .with_param("q", &who.company)
         .with_param("name", &who.handle);
-    let for_contracts = [
-        ("companies-contract-email", &who.contract_email),
-        ("companies-contract-address", &who.contract_address),
-        ("companies-number", &who.number),
-    ];
-
-    html! {
-        section.part {
-            (subheading("page-register-where"))
-            @if !guesses.0.is_empty() {
-                (context.part_form(format!("{here}/recipient"), html! {
-                    (guesses)
-                    @if who.guessed || who.claims.iter().any(|claim| claim.email.is_some()) {
-                        (secondary_submit("page-guess-do"))
-                    }
-                }))
-            } @else { p {
-                @for line in [&who.legal_name, &who.email, &who.address, &who.web].into_iter().flatten() {
-                    (bdi(&line.replace('\n', ", "))) br;
-                }
-                @if who.guessed { (bold("page-register-guessed")) }
-                @else if !who.is_reachable() && who.contract_email.is_none() && who.contract_address.is_none() {
-                    (say("page-register-nowhere"))
-                }
-            } }
-            @for (id, line) in for_contracts {
-                @if let Some(line) = line { p { (muted_text(id)) br; (bdi(&line.replace('\n', ", "))) } }
-            }
-            @if who.needs_country {
-                (context.part_form(format!("{here}/country"), html! {
-                    (paragraph("page-register-country-why"))
-                    (Field::country("page-register-country"))
-                    (secondary_submit("page-save"))
-                }))
-            }
-            p.actions {
-                @let action = if who.guessed { "page-register-confirm" } else { "page-register-say-where" };
-                (link_to(Url::new("/companies/add").with_param("name", &who.handle), action))
-                (link_to(search, "page-directory-search"))
-            }
-        }
-    }
+    card.footer(link_to(search, "page-directory-search"))
 }
 
-pub async fn choose_recipient(context: PageContext, id: String, sent: FormData) -> PageResult {
+/// Renders each known way to reach a company. A guessed one has a tag.
+fn recipient_rows(who: &Who) -> Markup {
+    let ways = [
+        ("companies-legal-name", &who.legal_name, false),
+        ("companies-thing-email", &who.email, who.guessed),
+        ("companies-thing-address", &who.address, who.guessed),
+        ("companies-web", &who.web, who.guessed),
+        ("companies-contract-email", &who.contract_email, false),
+        ("companies-contract-address", &who.contract_address, false),
+        ("companies-number", &who.number, false),
+    ];
+    rows(ways.into_iter().filter_map(|(label, value, is_guessed)| {
+        let label =
+            html! { (say(label)) @if is_guessed { " " (tag(Tone::Doubt, "label-unchecked")) } };
+        Some(Row::labelled(
+            label,
+            bdi(&value.as_ref()?.replace('\n', ", ")),
+        ))
+    }))
+}
+
+pub(super) async fn choose_recipient(
+    context: PageContext,
+    id: String,
+    sent: FormData,
+) -> PageResult {
     let here = company_path(&id);
     let is_chosen = confirm(&context, &id, &sent)
         .await
         .map_err(|error| context.redirect_with_refusal(&here, &error))?;
-    Ok(match is_chosen {
-        true => context.redirect_with_success(&here, "page-guess-done"),
-        false => context.redirect_with_message(&here, "page-guess-none"),
+
+    Ok(if is_chosen {
+        context.redirect_with_success(&here, "page-saved")
+    } else {
+        context.redirect_with_message(&here, "corrections-unchanged")
     })
 }
 
-pub async fn say_country(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub(super) async fn save_country(context: PageContext, id: String, sent: FormData) -> PageResult {
     if let Some(country) = sent.non_empty("country") {
         context
             .call(set_own_detail_request("country", country))
@@ -191,11 +228,15 @@ pub async fn say_country(context: PageContext, id: String, sent: FormData) -> Pa
 /// Returns a news item if a public list is gone, and with it the recipients that it suggested.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let lists = reader.call(ShowDirectoryLists::new()).await?;
+    if !lists.lost.contains(&true) {
+        return Ok(Vec::new());
+    }
+
     let item = NewsItem::new(
-        Rank::NewCompany,
-        "page-directory-lost",
+        Rank::Ends,
+        "page-directory-title",
         "/companies/search",
-        "page-directory-lost-why",
+        "page-directory-lost",
     );
-    Ok(Vec::from_iter(lists.lost.contains(&true).then_some(item)))
+    Ok(vec![item.icon(Icon::Shop)])
 }

@@ -7,174 +7,173 @@ use allod_api::{
 };
 use allod_formats::import::mail::name_key;
 use allod_messages::corrections::merge_consequences;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{
-    correction_forms,
-    disambiguation::{portrait, which},
-    summary, told_apart,
+    correction_forms::{newest_correction, redirect_with_undo},
+    describe_sources,
+    disambiguation::{load_portrait, which},
+    load_payee, told_apart,
 };
-use crate::{
-    computer::corrections::same_path,
-    framework::{FormData, PageContext, PageResult, Tab, bdi, company_path, parts::*, search_form},
+use crate::framework::{
+    Field, FormData, PageContext, PageError, PageResult, bdi, company_path, parts::*,
 };
 
-/// Asks for any payee, also one that is on no list.
-fn any(who: &str) -> ShowCompany {
-    ShowCompany::new(who).all(true)
+fn screen_path(company: &CompanyJson) -> String {
+    company_path(company.who.peer.as_ref().unwrap_or(&company.who.id))
 }
 
-fn screen_of(one: &CompanyJson) -> String {
-    company_path(one.who.peer.as_ref().unwrap_or(&one.who.id))
+/// The sheet that merges the company with this id into another.
+fn choice_path(id: &str) -> Url {
+    Url::new("/companies").segment(id).literal_segment("same")
 }
 
-fn with(id: &str, into: &str) -> Url {
-    Url::new("/companies")
-        .segment(id)
-        .literal_segment("same")
-        .with_param("into", into)
+fn preview_path(id: &str, into: &str) -> Url {
+    choice_path(id).with_param("into", into)
 }
 
-/// Renders a note for the top of a company's page if another entry has the same name.
-pub fn namesakes(one: &CompanyJson) -> Markup {
+/// Renders a notice if another entry has the same name.
+pub(super) fn namesake_notice(company: &CompanyJson) -> Markup {
+    let Some(other) = company.namesakes.first() else {
+        return Markup::default();
+    };
+    Notice::new(
+        Icon::Question,
+        msg!("page-same-namesake", name = &company.who.company),
+    )
+    .link(preview_path(&company.who.id, other), "label-compare")
+    .render()
+}
+
+/// Renders the menu items that merge a company with another, and that undo its merges.
+pub(super) fn menu_items(context: &PageContext, company: &CompanyJson) -> Markup {
+    let id = &company.who.id;
     html! {
-        @if let Some(other) = one.namesakes.first() { div.note {
-            p { (msg!("page-same-namesake", name = &one.who.company)) }
-            p.actions {
-                (link_to(company_path(other), "page-same-see-other"))
-                (link_to(with(&one.who.id, other), "page-same-they-are"))
-            }
-        } }
-    }
-}
-
-/// Renders what was merged into a company, with a link to merge more.
-pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
-    let parts = &one.merged;
-    html! {
-        section.part {
-            (subheading(if parts.is_empty() { "page-same-twice" } else { "page-same-one" }))
-            @if !parts.is_empty() { p { (msg!("page-same-parts", names = join_all_names(parts))) } }
-            (context.actions_form(format!("{}/reset", company_path(&one.who.id)), html! {
-                (link_to(same_path(&one.who.id), "page-same-link"))
-                @if !parts.is_empty() { button.plain { (say("page-same-part")) } }
-            }))
+        (menu_link(choice_path(id), "page-same-link"))
+        @if !company.merged.is_empty() {
+            (context.menu_button(format!("{}/reset", company_path(id)), "page-same-part"))
         }
     }
 }
 
-/// Previews a merge with `into`. Without `into`, lists the other companies, those with a similar
-/// name first.
-pub async fn choose(context: PageContext, who: String, wanted: FormData) -> PageResult {
-    let one = context.call(any(&who)).await?;
-    if let Some(into) = wanted.non_empty("into") {
-        return preview(&context, &one, into).await;
+/// Renders a disclosure with the entries that were merged into a company, if there are any.
+pub(super) fn merged_fold(company: &CompanyJson) -> Markup {
+    html! {
+        @if !company.merged.is_empty() { (fold("companies-merged-from", paragraph(join_all_names(&company.merged)))) }
+    }
+}
+
+/// Previews a merge with `into`. Without `into`, lists the other companies.
+pub(super) async fn choice_sheet(context: PageContext, who: String, query: FormData) -> PageResult {
+    let company = load_payee(&context, &who).await?;
+    if let Some(into) = query.non_empty("into") {
+        return preview_sheet(&context, &company, into).await;
     }
 
-    let id = &one.who.id;
-    let words = wanted.value("q");
-    let mut others = context.list_first_page(ListCompanies::new()).await?;
-    others.retain(|other| {
-        other.who.id != *id && name_key(&other.who.company).contains(&name_key(words))
-    });
+    let id = &company.who.id;
+    let search = query.value("q");
+    let candidates = load_candidates(&context, &company, search).await?;
+    let list = if candidates.is_empty() {
+        empty_state(Icon::Search, "page-companies-no-match", Markup::default())
+    } else {
+        rows(context.current_page(&candidates).iter().map(|other| {
+            let link = name_link(preview_path(id, &other.who.id), &told_apart(&other.who));
+            Row::new(link)
+                .badge(letter_badge(&other.who.company))
+                .line(describe_sources(other))
+        }))
+    };
+
+    let title = msg!("page-same-title", name = &company.who.company);
+    context.sheet(&title).show(html! {
+        (back_link(screen_path(&company), bdi(&company.who.company)))
+        (headline(title.clone()))
+        form.inline action=(choice_path(id).as_str()) {
+            (Field::text("q", "page-register-add-name", search))
+            (secondary_button("page-search"))
+        }
+        (card(list))
+        (context.pager(candidates.len()))
+    })
+}
+
+/// Loads the other companies whose name contains `search`, those with a similar name first.
+async fn load_candidates(
+    context: &PageContext,
+    company: &CompanyJson,
+    search: &str,
+) -> Result<Vec<CompanyJson>, PageError> {
+    let mut candidates = context.list_first_page(ListCompanies::new()).await?;
+    candidates.retain(|other| name_key(&other.who.company).contains(&name_key(search)));
 
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
-    if !words.is_empty() {
-        let is_new = |named: &CompanyJson| {
-            others
-                .iter()
-                .chain([&one])
-                .all(|other| other.who.id != named.who.id)
-        };
-        let named = context.call_optional(any(words)).await?.filter(is_new);
-        others.extend(named);
+    if !search.is_empty()
+        && let Some(named) = context
+            .call_optional(ShowCompany::new(search).all(true))
+            .await?
+        && candidates.iter().all(|other| other.who.id != named.who.id)
+    {
+        candidates.push(named);
     }
+    candidates.retain(|other| other.who.id != company.who.id);
 
-    let own = name_key(&one.who.company);
-    let shared = |name: &str| {
+    let own_key = name_key(&company.who.company);
+    let common_prefix_length = |name: &str| {
         name_key(name)
             .chars()
-            .zip(own.chars())
-            .take_while(|(one, other)| one == other)
+            .zip(own_key.chars())
+            .take_while(|(letter, own_letter)| letter == own_letter)
             .count()
     };
-    others.sort_by_cached_key(|other| Reverse(shared(&other.who.company).max(1)));
-    let title = say_text(msg!("page-same-title", name = &one.who.company));
-
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(screen_of(&one), bdi(&one.who.company)))
-        div.top {
-            h1 { (title) }
-            (lead_line("page-same-lead"))
-            (search_form(&same_path(id), ["page-companies-search"; 2], words))
-        }
-        @if others.is_empty() { (paragraph("page-same-nobody")) } @else {
-            (ledger(context.current_page(&others), |other| html! {
-                h2.name { (name_link(with(id, &other.who.id), &told_apart(&other.who))) }
-                p { (summary(other)) }
-            }))
-        }
-        (context.pager(others.len()))
-    })
+    candidates.sort_by_cached_key(|other| Reverse(common_prefix_length(&other.who.company).max(1)));
+    Ok(candidates)
 }
 
-async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageResult {
-    let id = &one.who.id;
-    let other = match context.try_call(any(into)).await {
+async fn preview_sheet(context: &PageContext, company: &CompanyJson, into: &str) -> PageResult {
+    let id = &company.who.id;
+    let other = match context.try_call(ShowCompany::new(into).all(true)).await {
         Ok(other) => other,
-        Err(error) => return which(context, &error, |into| with(id, into)).await,
+        Err(error) => return which(context, &error, |into| preview_path(id, into)).await,
     };
-    let merged = context
-        .call_or_redirect(
-            MergeCompany::new(id, &other.who.id).dry_run(true),
-            same_path(id),
-        )
-        .await?;
+    let dry_run = MergeCompany::new(id, &other.who.id).dry_run(true);
+    let merged = context.call_or_redirect(dry_run, choice_path(id)).await?;
 
-    context.question_screen(Tab::Companies, "page-same-ask").show(html! {
-        (back_link(same_path(id), "page-same-link"))
-        (headline("page-same-ask"))
-        ul.ledger {
-            @for company in [one, &other] {
-                li {
-                    h2.name { (name_link(screen_of(company), &company.who.company)) }
-                    (portrait(context, company).await?)
-                }
-            }
+    let both = [
+        load_portrait(context, company, &screen_path(company)).await?,
+        load_portrait(context, &other, &screen_path(&other)).await?,
+    ];
+    let fields = [("into", other.who.id.as_str())];
+    context.sheet("companies-merge-ask").show(html! {
+        (headline("companies-merge-ask"))
+        (card(rows(both)))
+        @for message in merge_consequences(&merged.who) {
+            p.small { (locale().terminal_line(message).unwrap_or_default()) }
         }
-        section.part {
-            (subheading("page-same-follows"))
-            @for message in merge_consequences(&merged.who) {
-                p { (locale().terminal_line(message).unwrap_or_default()) }
-            }
-            (paragraph("page-same-undo"))
-        }
-        (context.confirmation_form(same_path(id), &[("into", &other.who.id)], "page-same-do", screen_of(one), "page-same-not"))
+        (context.confirmation_form(choice_path(id), &fields, "page-same-do", screen_path(company), "page-same-not"))
     })
 }
 
-pub async fn merge(context: PageContext, who: String, sent: FormData) -> PageResult {
+pub(super) async fn merge(context: PageContext, who: String, sent: FormData) -> PageResult {
     let merged = context
         .call(MergeCompany::new(who, sent.value("into")))
         .await?;
-    Ok(correction_forms::done_for(
+    let message = msg!("companies-merged", name = &merged.who.company);
+    Ok(redirect_with_undo(
         &context,
-        &screen_of(&merged),
-        "companies-merged",
-        &merged,
+        &screen_path(&merged),
+        message,
+        newest_correction(&merged),
     ))
 }
 
 /// Undoes the merges of a company. Its other corrections stay.
-pub async fn reset(context: PageContext, who: String) -> PageResult {
-    for merge in context
-        .call(any(&who))
-        .await?
-        .corrections
-        .iter()
-        .filter(|one| one.what == CorrectionKind::Merge)
-    {
-        context.call(UndoCorrection::new(&merge.correction)).await?;
+pub(super) async fn separate(context: PageContext, who: String) -> PageResult {
+    for correction in load_payee(&context, &who).await?.corrections {
+        if correction.what == CorrectionKind::Merge {
+            context
+                .call(UndoCorrection::new(&correction.correction))
+                .await?;
+        }
     }
     Ok(context.redirect_with_success("/companies", "page-same-apart"))
 }

@@ -12,13 +12,13 @@ use crate::framework::{PageContext, PageError};
 
 /// The companies that were told of the move, by a letter or by the person.
 #[derive(Default)]
-pub(super) struct Told {
+pub(super) struct MoveNotices {
     ids: HashSet<String>,
     has_moved: bool,
 }
 
-impl Told {
-    pub async fn read(context: &PageContext) -> Result<Self, PageError> {
+impl MoveNotices {
+    pub async fn load(context: &PageContext) -> Result<Self, PageError> {
         let brief = context.call(ShowMove::new().brief(true)).await?;
         if brief.superseded || !(brief.stage.is_pending() || brief.stage.has_moved()) {
             return Ok(Self::default());
@@ -37,11 +37,11 @@ impl Told {
     }
 
     /// After the move, a company that was told has the current address.
-    pub fn update(&self, one: &mut CompanyJson) {
-        for hold in one
+    pub fn apply_to(&self, company: &mut CompanyJson) {
+        for hold in company
             .holds
             .iter_mut()
-            .filter(|hold| self.has_moved && self.covers(&one.who.id, hold))
+            .filter(|hold| self.has_moved && self.covers(&company.who.id, hold))
         {
             hold.sure = true;
             hold.since = Some(format_sortable(now()));

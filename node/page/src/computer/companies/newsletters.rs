@@ -9,8 +9,8 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, company_path,
-        parts::*,
+        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, bdi,
+        company_path, parts::*,
     },
     rights::new_request::request_path,
 };
@@ -18,14 +18,62 @@ use crate::{
 /// A newsletter that came after unsubscribing is news for this many days.
 const NEWS_DAYS: i64 = 21;
 
-fn objection(id: &str) -> Markup {
-    secondary_button_to(request_path(id, "object"), "unsubscribe-object")
+/// Loads the disclosure about a company's newsletters. It is empty if the company sent none.
+pub(super) async fn load_fold(
+    context: &PageContext,
+    company: &CompanyJson,
+) -> Result<Markup, PageError> {
+    let mut lists: Vec<_> = company.mail.iter().filter_map(unsubscribe_site).collect();
+    if lists.is_empty() && company.mail.iter().all(|sender| sender.ads == 0) {
+        return Ok(Markup::default());
+    }
+
+    let mut ended = context.list_first_page(ListUnsubscribed::new()).await?;
+    ended.retain(|ended| {
+        company
+            .mail
+            .iter()
+            .any(|sender| sender.sender == ended.sender)
+    });
+    lists.retain(|list| {
+        ended
+            .iter()
+            .all(|ended| ended.sender != list.sender || ended.goes_on.is_some())
+    });
+    let is_ignored = ended
+        .iter()
+        .any(|ended| ended.goes_on.is_some() && !ended.objected);
+    let has_no_way = lists.is_empty() && ended.is_empty();
+
+    let id = &company.who.id;
+    let objection = secondary_button_to(request_path(id, "object"), "unsubscribe-object");
+    let fields = html! {
+        @for ended in &ended { (paragraph(describe_ended(ended))) }
+        @if has_no_way { (paragraph(msg!("unsubscribe-not-offered", name = &company.who.company))) }
+        @if !lists.is_empty() {
+            p {
+                @for list in &lists { (msg!("unsubscribe-list", sender = &list.sender, host = &list.host)) " " }
+                (say("unsubscribe-learns"))
+            }
+            (hidden_field("hosts", lists.iter().map(|list| &list.host).join(" ")))
+            div.actions { (secondary_button("unsubscribe-do")) (objection) }
+        } @else if has_no_way || is_ignored {
+            div.actions { (objection) }
+        }
+    };
+
+    Ok(html! {
+        details.fold open[is_ignored] {
+            summary { (say("unsubscribe-title")) }
+            (context.part_form(format!("{}/unsubscribe", company_path(id)), fields))
+        }
+    })
 }
 
-fn since(left: &UnsubscribedJson) -> Message {
-    let sender = &left.sender;
-    let day = locale().day(&left.at);
-    match &left.goes_on {
+fn describe_ended(ended: &UnsubscribedJson) -> Message {
+    let sender = &ended.sender;
+    let day = locale().day(&ended.at);
+    match &ended.goes_on {
         Some(last) => msg!(
             "unsubscribe-goes-on-why",
             sender,
@@ -36,65 +84,23 @@ fn since(left: &UnsubscribedJson) -> Message {
     }
 }
 
-/// Renders nothing for a company that sent no newsletter.
-pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    let mut lists: Vec<_> = one.mail.iter().filter_map(unsubscribe_site).collect();
-    if lists.is_empty() && one.mail.iter().all(|sender| sender.ads == 0) {
-        return Ok(Markup::default());
-    }
-
-    let mut left = context.list_first_page(ListUnsubscribed::new()).await?;
-    left.retain(|left| one.mail.iter().any(|sender| sender.sender == left.sender));
-    lists.retain(|list| {
-        left.iter()
-            .all(|left| left.sender != list.sender || left.goes_on.is_some())
-    });
-    let is_ignored = left
-        .iter()
-        .any(|left| left.goes_on.is_some() && !left.objected);
-    let has_no_way = lists.is_empty() && left.is_empty();
-
-    Ok(html! {
-        section.part {
-            (subheading("unsubscribe-title"))
-            @for left in &left { p { (since(left)) } }
-            @if has_no_way { p { (msg!("unsubscribe-not-offered", name = &one.who.company)) } }
-            @if has_no_way || is_ignored { div.actions { (objection(&one.who.id)) } }
-            @if !lists.is_empty() {
-                (context.part_form(format!("{}/unsubscribe", company_path(&one.who.id)), html! {
-                    p {
-                        @for list in &lists {
-                            (msg!("unsubscribe-list", sender = &list.sender, host = &list.host)) " "
-                        }
-                        (say("unsubscribe-learns"))
-                    }
-                    (hidden_field("hosts", lists.iter().map(|list| &list.host).join(" ")))
-                    div.actions {
-                        (secondary_button("unsubscribe-do"))
-                        @if !is_ignored { (objection(&one.who.id)) }
-                    }
-                }))
-            }
-        }
-    })
-}
-
-pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub(super) async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
     let here = company_path(&id);
     let hosts = Vec::from_iter(sent.value("hosts").split(' '));
-    let done = context
+    let outcome = context
         .call_or_redirect(Unsubscribe::new(id).hosts(hosts), &here)
         .await?;
-    let said = |id: &str| msg!(id, name = &done.company);
-    Ok(match done.state {
+
+    let name = &outcome.company;
+    Ok(match outcome.state {
         UnsubscribeState::Unsubscribed => {
-            context.redirect_with_success(&here, said("unsubscribe-done"))
+            context.redirect_with_success(&here, msg!("unsubscribe-done", name))
         }
         UnsubscribeState::Offered => {
-            context.redirect_with_message(&here, said("unsubscribe-changed"))
+            context.redirect_with_message(&here, msg!("unsubscribe-changed", name))
         }
         UnsubscribeState::NotOffered => {
-            context.redirect_with_message(&here, said("unsubscribe-not-offered"))
+            context.redirect_with_message(&here, msg!("unsubscribe-not-offered", name))
         }
     })
 }
@@ -102,18 +108,24 @@ pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> Pa
 /// Returns an item for each company that still advertises after the user unsubscribed, until they
 /// object.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    let mut all = reader.list_first_page(ListUnsubscribed::new()).await?;
-    all.retain(|left| {
-        let last = left.goes_on.and_then(|last| locale().local_date(last.0));
-        !left.objected && last >= Some(locale().day_ahead(-NEWS_DAYS))
+    let mut ignored = reader.list_first_page(ListUnsubscribed::new()).await?;
+    ignored.retain(|ended| {
+        let last = ended.goes_on.and_then(|last| locale().local_date(last.0));
+        !ended.objected && last >= Some(locale().day_ahead(-NEWS_DAYS))
     });
-    all.dedup_by(|one, other| one.id == other.id);
-    let item = |left: &UnsubscribedJson| {
-        let title = msg!("unsubscribe-goes-on", name = &left.company);
-        NewsItem::new(Rank::Dearer, title, company_path(&left.id), since(left))
-            .action_control(objection(&left.id))
-            .cause(left.goes_on.unwrap_or_default())
-            .notification("insights-notice", "unsubscribe-notice")
+    ignored.dedup_by(|ended, other| ended.id == other.id);
+
+    let item = |ended: &UnsubscribedJson| {
+        NewsItem::new(
+            Rank::Dearer,
+            bdi(&ended.company),
+            company_path(&ended.id),
+            "unsubscribe-goes-on",
+        )
+        .icon(Icon::Mail)
+        .action(request_path(&ended.id, "object"), "unsubscribe-object")
+        .cause(ended.goes_on.unwrap_or_default())
+        .notification("insights-notice", "unsubscribe-notice")
     };
-    Ok(all.iter().map(item).collect())
+    Ok(ignored.iter().map(item).collect())
 }

@@ -1,7 +1,6 @@
 //! The quote requests that went to one company, and its offers.
 
 use allod_api::{CompanyJson, CompareOffers, ComparedJson, ListWishes, Url};
-use maud::{Markup, html};
 
 use crate::framework::{PageContext, PageError, parts::*};
 
@@ -10,18 +9,21 @@ const COMPARED_MAX: usize = 10;
 
 /// Whether it came from one of the company's peers, or the user typed it in. A seller's own words
 /// prove nothing.
-fn is_from(offer: &ComparedJson, one: &CompanyJson) -> bool {
+fn is_from(offer: &ComparedJson, company: &CompanyJson) -> bool {
     match &offer.peer {
-        Some(peer) => one.peers.contains(peer),
-        None => offer.is_typed() && one.is_called(&offer.from),
+        Some(peer) => company.peers.contains(peer),
+        None => offer.is_typed() && company.is_called(&offer.from),
     }
 }
 
-/// Renders a line for each quote request in which the company has a part. It contacts no market.
-pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
+/// Loads a row for each quote request in which the company has a part. It contacts no market.
+pub(super) async fn load_card(
+    context: &PageContext,
+    company: &CompanyJson,
+) -> Result<Card, PageError> {
     let mut lines = Vec::new();
     let mut compared = 0;
-    let is_its = |peer: &String| one.peers.contains(peer);
+    let is_its = |peer: &String| company.peers.contains(peer);
     let mut wishes = context.list_optional(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
     for wish in wishes {
@@ -33,11 +35,13 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                 .await?;
             offers = found.map(|found| found.items).unwrap_or_default();
             offers.retain(|offer| {
-                !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one)
+                !offer.current
+                    && (wish.is_open() || wish.has_chosen(offer))
+                    && is_from(offer, company)
             });
         }
 
-        let said = match wish.chosen() {
+        let state = match wish.chosen() {
             Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => {
                 say("company-page-chosen")
             }
@@ -46,12 +50,8 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
             _ => continue,
         };
 
-        lines.push(
-            html! { (name_link(Url::new("/buy").segment(&wish.intent), &wish.text)) p { (said) } },
-        );
+        let link = name_link(Url::new("/buy").segment(&wish.intent), &wish.text);
+        lines.push(Row::new(link).line(state));
     }
-
-    Ok(html! {
-        @if !lines.is_empty() { section.part { (subheading("company-page-offers")) (ledger(lines, |line| line)) } }
-    })
+    Ok(Card::new("label-offers").part(rows(lines)))
 }

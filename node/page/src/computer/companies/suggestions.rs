@@ -10,14 +10,13 @@ use allod_protocol::model::time::Timestamp;
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use super::{link, sure_count};
+use super::{company_link, sure_count};
 use crate::{
     framework::{bdi, parts::*},
     rights::new_request::request_path,
 };
 
-/// Each list shows this many companies, and folds away the others up to the second number.
-const SHOWN: usize = 3;
+/// Each list shows at most this many companies.
 const LISTED_MAX: usize = 20;
 /// Fewer ads than this are not worth a letter.
 const ADS_MIN: u64 = 10;
@@ -27,84 +26,110 @@ const UNPAID_FOR: Duration = Duration::from_secs(400 * 86_400);
 /// A company that is known only by its mail may write rarely.
 const SILENT_FOR: Duration = Duration::from_secs(730 * 86_400);
 
-fn last_payment(one: &CompanyJson) -> Option<Timestamp> {
-    parse_rfc3339(&one.bank.as_ref()?.last)
-}
-
-fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
-    one.mail
-        .iter()
-        .filter_map(|sender| parse_rfc3339(&sender.last))
-        .max()
-}
-
 /// Renders who writes most and who is no longer used. Those to which the user has written already
 /// are left out.
-pub fn suggestions(list: &[CompanyJson]) -> Markup {
-    let open = || list.iter().filter(|one| one.requests == 0);
-    let ads = |one: &CompanyJson| {
-        one.mail
+pub(super) fn suggestions_card(companies: &[CompanyJson]) -> Card {
+    Card::untitled()
+        .part(counted_fold(
+            "page-register-writes-most",
+            &advertiser_rows(companies),
+        ))
+        .part(counted_fold(
+            "page-register-unused",
+            &unused_rows(companies),
+        ))
+}
+
+fn counted_fold(title: &'static str, suggestions: &[Row]) -> Markup {
+    let summary =
+        html! { span { (say(title)) " " (tag(Tone::Plain, html! { (suggestions.len()) })) } };
+    html! { @if !suggestions.is_empty() { (fold(summary, rows(suggestions))) } }
+}
+
+fn advertiser_rows(companies: &[CompanyJson]) -> Vec<Row> {
+    let ad_count = |company: &CompanyJson| {
+        company
+            .mail
             .iter()
             .map(|sender| u64::from(sender.ads))
             .sum::<u64>()
     };
-    let writing = open()
-        .filter(|one| ads(one) >= ADS_MIN)
-        .sorted_by_cached_key(|one| Reverse(ads(one)));
-    let writing = writing.map(|one| (one, msg!("page-register-ads", count = ads(one))));
-
-    // Time is counted back from where the files end, since an old statement does not show that
-    // anything has stopped. A sender can write any date, so none counts beyond today.
-    let [paid_until, read_until] =
-        [last_payment, last_mail].map(|last| list.iter().filter_map(last).max().min(Some(now())));
-    let unused = open()
-        .filter(|one| !one.holds.is_empty())
-        .filter_map(|one| {
-            let (last, until, quiet, id) = match last_payment(one) {
-                Some(last) => (last, paid_until?, UNPAID_FOR, "page-register-unpaid-since"),
-                None => (
-                    last_mail(one)?,
-                    read_until?,
-                    SILENT_FOR,
-                    "page-register-silent-since",
-                ),
-            };
-            (until.since(last) > quiet).then_some((one, last, id))
-        });
-    let unused = unused.sorted_by_cached_key(|(one, last, _)| (Reverse(sure_count(one)), *last));
-    let unused = unused.map(|(one, last, id)| (one, msg!(id, month = locale().month(last))));
-    html! {
-        (part(["page-register-writes-most", "object", "page-register-stop-ads"], writing))
-        (part(["page-register-unused", "erase", "page-register-ask-to-delete"], unused))
-    }
+    companies
+        .iter()
+        .filter(|company| company.requests == 0 && ad_count(company) >= ADS_MIN)
+        .sorted_by_cached_key(|company| Reverse(ad_count(company)))
+        .take(LISTED_MAX)
+        .map(|company| {
+            let reason = msg!("page-register-ads", count = ad_count(company));
+            suggestion_row(company, reason, "object", "unsubscribe-object")
+        })
+        .collect()
 }
 
-/// Renders companies, each with the reason and a link to the letter that uses `right`.
-fn part<'c>(
-    [title, right, action]: [&'static str; 3],
-    all: impl Iterator<Item = (&'c CompanyJson, Message)>,
-) -> Markup {
-    let line = |(one, why): &(&CompanyJson, Message)| {
-        html! {
-            div.row {
-                h3.name { (link(one)) }
-                a.end href=(request_path(&one.who.handle, right).as_str()) {
-                    (with_screen_reader_text(action, bdi(&one.who.company)))
-                }
-            }
-            p { (why) }
-        }
-    };
-    let all: Vec<_> = all.take(LISTED_MAX).collect();
-    let (first, rest) = all.split_at(all.len().min(SHOWN));
+fn unused_rows(companies: &[CompanyJson]) -> Vec<Row> {
+    // Time is counted back from where the files end, since an old statement does not show that
+    // anything has stopped. A sender can write any date, so none counts beyond today.
+    let statements_end = companies
+        .iter()
+        .filter_map(last_payment)
+        .max()
+        .min(Some(now()));
+    let mail_end = companies
+        .iter()
+        .filter_map(last_mail)
+        .max()
+        .min(Some(now()));
 
-    html! {
-        @if !first.is_empty() {
-            section.part {
-                (subheading(title))
-                (ledger(first, line))
-                @if !rest.is_empty() { (collapsible(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
-            }
+    let mut unused = Vec::new();
+    for company in companies {
+        let (last, end, limit, reason) = match (last_payment(company), last_mail(company)) {
+            (Some(last), _) => (
+                last,
+                statements_end,
+                UNPAID_FOR,
+                "page-register-unpaid-since",
+            ),
+            (None, Some(last)) => (last, mail_end, SILENT_FOR, "page-register-silent-since"),
+            (None, None) => continue,
+        };
+        let is_quiet = end.is_some_and(|end| end.since(last) > limit);
+        if is_quiet && company.requests == 0 && !company.holds.is_empty() {
+            unused.push((company, last, reason));
         }
     }
+
+    unused
+        .into_iter()
+        .sorted_by_cached_key(|(company, last, _)| (Reverse(sure_count(company)), *last))
+        .take(LISTED_MAX)
+        .map(|(company, last, reason)| {
+            let reason = msg!(reason, month = locale().month(last));
+            suggestion_row(company, reason, "erase", "page-lend-erase")
+        })
+        .collect()
+}
+
+/// Renders a company with the reason, and a link to the letter that uses `right`.
+fn suggestion_row(
+    company: &CompanyJson,
+    reason: Message,
+    right: &str,
+    action: &'static str,
+) -> Row {
+    let letter = request_path(&company.who.handle, right);
+    Row::new(company_link(company))
+        .line(reason)
+        .action(row_link(letter, action, bdi(&company.who.company)))
+}
+
+fn last_payment(company: &CompanyJson) -> Option<Timestamp> {
+    parse_rfc3339(&company.bank.as_ref()?.last)
+}
+
+fn last_mail(company: &CompanyJson) -> Option<Timestamp> {
+    company
+        .mail
+        .iter()
+        .filter_map(|sender| parse_rfc3339(&sender.last))
+        .max()
 }

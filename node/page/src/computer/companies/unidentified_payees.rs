@@ -1,61 +1,79 @@
 //! The screen that asks about the largest unknown payees.
 
-use allod_api::{AnswerUnknownPayees, LEAVE, ListUnknownPayees, UnknownAnswer};
-use maud::html;
+use allod_api::{AnswerUnknownPayees, LEAVE, ListUnknownPayees, UnknownAnswer, UnknownPayeeJson};
+use allod_messages::insights::figures::parse_number;
+use maud::{Markup, html};
 
-use super::correction_forms::{done, way_back};
+use super::correction_forms::redirect_with_undo;
 use crate::{
     computer::{
-        corrections::{UNKNOWN_PATH, category_options, correct_link, unknown_title},
-        insights::amounts::money,
+        corrections::{UNKNOWN_PATH, category_options},
         tabs::{payee_link, payee_path},
     },
-    framework::{FormData, PageContext, PageResult, Tab, parts::*},
+    framework::{FormData, PageContext, PageResult, Tab, labelled_control, parts::*},
 };
 
-pub async fn ask(context: PageContext) -> PageResult {
+pub(super) async fn categories_screen(context: PageContext) -> PageResult {
     let unknown = context.call(ListUnknownPayees::new()).await?;
-    let from = way_back(&context, "/insights");
-    let options = category_options();
-    context.question_screen(Tab::Data, "corrections-unknown-do").show(html! {
-        (back_link(&from, "corrections-back"))
-        @if unknown.items.is_empty() {
-            (headline("corrections-unknown-none"))
-        } @else {
-            (heading(unknown_title(&unknown), "corrections-unknown-lead"))
-            // A list that changed by itself would move the answers that are not saved yet.
-            form.stack method="post" action=(context.form_action(UNKNOWN_PATH)) data-still {
-                (hidden_field("then", from))
-                (ledger(unknown.items.iter().enumerate(), |(place, one)| html! {
-                    @let amount = money(&one.amount, &one.currency);
-                    @let day = one.last.parse().map(|day| locale().date_text(day)).unwrap_or_default();
-                    label.name for={ "payee" (place) } { (payee_link(&one.payee)) }
-                    @let paid = msg!("corrections-unknown-paid", count = one.payments, amount, day);
-                    (link_line(payee_path(&one.payee), paid))
-                    div.correct {
-                        (hidden_field("payee", &one.payee))
-                        select id={ "payee" (place) } name="category" {
-                            option value="" { (say_text("corrections-choose")) }
-                            (options)
-                            option value=(LEAVE) { (say_text("corrections-unknown-leave")) }
-                        }
-                        (correct_link(&one.payee))
-                    }
-                }))
-                (submit("page-save"))
+    let back = FormData::from_pairs(&[("then", context.query.value_or("back", "/insights"))])
+        .return_path();
+    let table = Table::new("corrections-unknown-title", "insights-column-company")
+        .column("corrections-category")
+        .number_column("company-page-paid")
+        .lines(
+            unknown
+                .items
+                .iter()
+                .enumerate()
+                .map(|(index, payee)| payee_line(index, payee)),
+        );
+
+    context
+        .screen(Tab::Spending, "corrections-unknown-title")
+        .show(html! {
+            (back_link(&back, "page-first-back"))
+            (headline("corrections-unknown-title"))
+            @if unknown.items.is_empty() {
+                (card(empty_state(Icon::Check, "corrections-unknown-none", Markup::default())))
+            } @else {
+                // A list that changed by itself would move the answers that are not saved yet.
+                form.stack method="post" action=(context.form_action(UNKNOWN_PATH)) data-still {
+                    (hidden_field("then", back))
+                    (Card::untitled().part(table).footer(html! {
+                        (footnote("corrections-unknown-lead"))
+                        (main_button("page-save"))
+                    }))
+                }
             }
-        }
-        (link_line("/corrections", "corrections-title"))
-    })
+        })
 }
 
-pub async fn save(context: PageContext, sent: FormData) -> PageResult {
-    let chosen = sent
+fn payee_line(index: usize, payee: &UnknownPayeeJson) -> TableLine {
+    let id = format!("payee{index}");
+    let select = html! {
+        select id=(id) name="category" {
+            option value="" { (say_text("corrections-choose")) }
+            (category_options())
+            option value=(LEAVE) { (say_text("corrections-unknown-leave")) }
+        }
+    };
+    let label = html! { span.unseen { (payee.payee) } };
+    let amount = locale().money(parse_number(&payee.amount), &payee.currency);
+
+    TableLine::new(payee_link(&payee.payee))
+        .line(msg!("companies-by-bank", count = payee.payments))
+        .cell(
+            html! { (hidden_field("payee", &payee.payee)) (labelled_control(&id, &label, select)) },
+        )
+        .number(link_to(payee_path(&payee.payee), html! { (amount) }))
+}
+
+pub(super) async fn save(context: PageContext, sent: FormData) -> PageResult {
+    let answers: Vec<_> = sent
         .values("payee")
         .into_iter()
         .zip(sent.values("category"))
-        .filter(|(_, category)| !category.is_empty());
-    let answers: Vec<_> = chosen
+        .filter(|(_, category)| !category.is_empty())
         .map(|(payee, category)| UnknownAnswer {
             payee: payee.into(),
             category: category.into(),
@@ -68,6 +86,11 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let made = context
         .list_first_page(AnswerUnknownPayees { answers })
         .await?;
-    let said = msg!("corrections-unknown-saved", count = made.len());
-    Ok(done(&context, &sent.return_path(), said, &made))
+    let message = msg!("corrections-unknown-saved", count = made.len());
+    Ok(redirect_with_undo(
+        &context,
+        &sent.return_path(),
+        message,
+        &made,
+    ))
 }

@@ -1,101 +1,88 @@
 //! What the user paid one company, year by year.
 
-use allod_api::{CompanyJson, ContractJson, ListPayments, ListSums, SumJson, SumPeriod, Url};
+use allod_api::{CompanyJson, ListPayments, ListSums, SumJson, SumPeriod, Url};
 use allod_messages::insights::{
     figures::{Series, parse_day, parse_number},
     period::{Period, payments_link},
 };
 use maud::{Markup, Render, html};
 
-use crate::{
-    computer::insights::{
-        amounts::money,
-        chart::{table, titles},
-    },
-    framework::{PageContext, PageError, parts::*},
-};
+use crate::framework::{PageContext, PageError, bdi, parts::*};
 
-/// How many of a company's names in the statements get a table. The total covers all of them.
+/// How many of a company's names in the statements get their own lines. The total covers all of
+/// them.
 const SPELLINGS_SHOWN: usize = 8;
 
-pub async fn section(
+/// Loads the card with the payments to a company. It is empty if no money went either way.
+pub(super) async fn load_card(
     context: &PageContext,
-    one: &CompanyJson,
-    contracts: &[ContractJson],
+    company: &CompanyJson,
 ) -> Result<Markup, PageError> {
-    let id = &one.who.id;
-    let name = &one.who.company;
+    let id = &company.who.id;
     let request = || ListPayments::new().company(id).limit(1);
     let Some(paid) = context.call_optional(request()).await? else {
         return Ok(Markup::default());
     };
 
-    let income = context
-        .call_optional(request().category("income"))
-        .await?
-        .unwrap_or_default();
     let mut sums = Vec::new();
-    for payee in paid.payees.iter().take(SPELLINGS_SHOWN) {
-        sums.extend(
-            context
-                .list_optional(ListSums::new().payee(payee).by(SumPeriod::Year))
-                .await?,
-        );
+    if paid.totals.iter().any(|total| total.count > 0) {
+        for payee in paid.payees.iter().take(SPELLINGS_SHOWN) {
+            let by_year = ListSums::new().payee(payee).by(SumPeriod::Year);
+            sums.extend(context.list_optional(by_year).await?);
+        }
     }
 
-    let amount = join_full_list(paid.totals.iter().map(|total| {
-        payments_link(
-            &Period::default()
-                .payments_url(&total.currency)
-                .with_param("company", id),
-            money(&total.amount, &total.currency),
-        )
-    }));
-    let all: u64 = paid.totals.iter().map(|total| total.count).sum();
-    let regular: u64 = contracts.iter().map(|contract| contract.count).sum();
-    let payments = Url::new("/payments").with_param("company", id);
-    let first_year = if all > 0 {
-        sums.iter().map(year).min()
-    } else {
-        None
-    };
-
-    Ok(html! {
-        @if let Some(year) = first_year {
-            section.part #paid {
-                h2 { (msg!("insights-charged", name, amount, year)) }
-                @if (1..all).contains(&regular) { p { (msg!("insights-among-others", regular, all)) } }
-                @for series in Series::by_group(&sums) { (by_year(&series)) }
-                (link_line(&payments, msg!("payments-of-company", count = all)))
-            }
-        }
-        @if !income.items.is_empty() {
-            (link_line(payments.with_param("category", "income"), msg!("payments-see-income", name)))
-        }
-    })
-}
-
-fn year(sum: &SumJson) -> String {
-    parse_day(&sum.from).year().to_string()
-}
-
-/// The table counts the payments, since a year that has only begun looks cheap.
-fn by_year(series: &Series<'_>) -> Markup {
-    let rows = series.sums.iter().map(|sum| {
-        let link = Period::from_sum(sum)
-            .payments_url(series.unit)
-            .with_param("payee", series.group);
-        (
-            year(sum).render(),
-            vec![
-                sum.count.render(),
-                payments_link(&link, locale().money(parse_number(&sum.value), series.unit)),
-            ],
-        )
+    let totals = paid.totals.iter().map(|total| {
+        let link = Period::default()
+            .payments_url(&total.currency)
+            .with_param("company", id);
+        let amount = locale().money(parse_number(&total.amount), &total.currency);
+        TableLine::new("page-total")
+            .cell(total.count)
+            .number(payments_link(&link, amount))
     });
-    table(
-        msg!("insights-total-by-year", name = series.group),
-        &titles(&["year", "payments", "spent"]),
-        rows.collect(),
-    )
+    let lines = year_lines(&sums, paid.payees.len() > 1);
+    let needs_totals = lines.len() > 1;
+    let mut table = Table::new("label-payments", "insights-column-year")
+        .number_column("label-payments")
+        .number_column("company-page-paid")
+        .lines(lines);
+    if needs_totals {
+        table = table.totals(totals);
+    }
+
+    let payments = Url::new("/payments").with_param("company", id);
+    let mut card = Card::new("label-payments").id("paid").part(table);
+    if !sums.is_empty() {
+        card = card.link(&payments, "page-see-all");
+    }
+
+    let income = context.call_optional(request().category("income")).await?;
+    if income.is_some_and(|income| !income.items.is_empty()) {
+        card = card.footer(link_to(
+            payments.with_param("category", "income"),
+            "company-page-income",
+        ));
+    }
+    Ok(card.render())
+}
+
+/// Renders a line for each year of each name. It counts the payments, since a year that has only
+/// begun looks cheap.
+fn year_lines(sums: &[SumJson], has_several_names: bool) -> Vec<TableLine> {
+    let mut lines = Vec::new();
+    for series in Series::by_group(sums) {
+        for sum in &series.sums {
+            let link = Period::from_sum(sum)
+                .payments_url(series.unit)
+                .with_param("payee", series.group);
+            let amount = locale().money(parse_number(&sum.value), series.unit);
+            let line = TableLine::new(parse_day(&sum.from).year().render())
+                .line(html! { @if has_several_names { (bdi(series.group)) } })
+                .cell(sum.count)
+                .cell(payments_link(&link, amount));
+            lines.push(line);
+        }
+    }
+    lines
 }

@@ -5,40 +5,58 @@ use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 use serde_json::{Map, Value};
 
-use super::{below, open};
+use super::{load_customer, subpath};
 use crate::framework::{
     FormData, PageContext, PageError, PageResult, Routes, customer_path, parts::*, redirect,
 };
 
 pub fn routes() -> Routes {
-    Routes::new().post("/customers/{id}/age", record)
+    Routes::new().post("/customers/{id}/age", save_check)
 }
 
-pub async fn section(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
+/// Fetches and renders the result of the newest check.
+pub async fn load_newest(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     let checks = context
         .list_first_page(ListAgeChecks::new(&peer.id))
         .await?;
-    Ok(html! {
-        section.part #age {
-            (subheading("checked-title"))
-            @if let Some(newest) = checks.first() {
-                @let day = newest.on.parse().map(|day| locale().date_text(day)).unwrap_or_default();
-                (bold_line(msg!(if newest.over_18 { "checked-over" } else { "checked-under" }, day)))
-            } @else {
-                (paragraph("checked-none"))
-            }
-            @if peer.state == PeerState::Paired {
-                (context.actions_form(below(peer, "age"), html! {
-                    (value_button("over_18", "true", "checked-seen-over"))
-                    (value_button("over_18", "false", "checked-seen-under"))
-                }))
-            }
-        }
-    })
+    let Some(newest) = checks.first() else {
+        return Ok(muted_text("checked-none"));
+    };
+
+    let result = if newest.over_18 {
+        tag(Tone::Good, "checked-over")
+    } else {
+        tag(Tone::Bad, "checked-under")
+    };
+    let day = newest
+        .on
+        .parse()
+        .map(|day| locale().date_text(day))
+        .unwrap_or_default();
+    Ok(html! { (result) " " span.hint { (msg!("checked-day", day)) } })
 }
 
-async fn record(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&context, &id).await?;
+/// Renders the disclosure in which a check is recorded.
+pub fn render_form(context: &PageContext, peer: &PeerJson) -> Markup {
+    if peer.state != PeerState::Paired {
+        return Markup::default();
+    }
+
+    let form = context.part_form(
+        subpath(peer, "age"),
+        html! {
+            (footnote("checked-how"))
+            div.actions {
+                (value_button("over_18", "true", "checked-over"))
+                (value_button("over_18", "false", "checked-under"))
+            }
+        },
+    );
+    html! { details.fold #age { summary { (say("checked-check")) } (form) } }
+}
+
+async fn save_check(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
     let here = customer_path(&peer.id);
     let day = locale().day_ahead(0).to_string();
     let Ok(is_over) = sent.value("over_18").parse::<bool>() else {

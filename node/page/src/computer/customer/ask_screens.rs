@@ -6,13 +6,13 @@ use allod_api::{
 };
 use maud::{Markup, html};
 
-use super::{Step, back_to, below, open, purpose, who};
+use super::{Step, load_customer, render_identity, render_purpose, subpath};
 use crate::{
     computer::tabs::for_a_company,
     framework::{
         FormData, PageContext, PageResult, Routes, Tab,
         ask_form::{self, AskDraft},
-        companies_navigation, customer_path, list_peer_details,
+        customer_path, list_peer_details,
         parts::*,
         redirect, warning_span,
     },
@@ -22,37 +22,34 @@ const ALL: &str = "/ask-all";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/customers/{id}/ask", one, ask_one)
+        .get_post("/customers/{id}/ask", show_form_for_one, ask_one)
         .post("/customers/{id}/withdraw", withdraw)
-        .get_post(ALL, all, ask_all)
+        .get_post(ALL, show_form_for_all, ask_all)
 }
 
-async fn one(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
+async fn show_form_for_one(context: PageContext, id: String) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
     form_for_one(&context, &peer, &FormData::default())
 }
 
 fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> PageResult {
-    context
-        .question_screen(Tab::Customers, "page-serve-ask")
-        .show(html! {
-            (back_to(peer))
-            div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } (muted_paragraph(who(peer))) }
-            (context.form(below(peer, "ask"), html! {
-                (ask_form::questions(sent))
-                (submit_or("page-request-send", customer_path(&peer.id), "page-not-now"))
-            }))
-        })
+    context.sheet("page-serve-ask").show(html! {
+        (heading(say_about("page-serve-ask-title", &peer.peer), render_identity(peer)))
+        (context.form(subpath(peer, "ask"), html! {
+            (ask_form::questions(sent))
+            (submit_or("label-send", customer_path(&peer.id), "page-not-now"))
+        }))
+    })
 }
 
 async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     let why = match AskDraft::from_form(&sent) {
         Err(missing) => failure_text(missing),
-        Ok(wish) => {
-            let ask = SendAsk::new(&peer.id, &wish.selectors, &wish.purpose).until(wish.until());
+        Ok(draft) => {
+            let ask = SendAsk::new(&peer.id, &draft.selectors, &draft.purpose).until(draft.until());
             match context
-                .try_call(ask.optional(wish.optional).reason(wish.reason))
+                .try_call(ask.optional(draft.optional).reason(draft.reason))
                 .await
             {
                 Err(error) => warning_span(context.refusal_text(&error)?),
@@ -82,47 +79,75 @@ async fn withdraw(context: PageContext, id: String, sent: FormData) -> PageResul
     Ok(context.redirect_with_success(&here, "page-serve-withdrawn"))
 }
 
-async fn all(context: PageContext) -> PageResult {
+async fn show_form_for_all(context: PageContext) -> PageResult {
     for_a_company(&context, "/")?;
     form_for_all(&context, &FormData::default()).await
 }
 
-/// What a round asks for, and who is left out.
-fn summary(round: &RoundJson) -> Markup {
+/// Renders what a round asks for, and why.
+fn render_round_facts(round: &RoundJson) -> Markup {
     html! {
-        p { (list_peer_details(&round.selectors)) " · " (purpose(round.purpose.as_text())) }
-        @for (id, count) in round.skipped_groups() { (muted_paragraph(msg!(id, count))) }
+        (fact("page-ask-details", list_peer_details(&round.selectors)))
+        (fact("column-purpose", render_purpose(round.purpose.as_text())))
     }
 }
 
-/// The form, below the round that ran last. While one runs, the screen shows only how far it has
-/// come.
+/// Renders who is left out of a round.
+fn render_skipped(round: &RoundJson) -> Markup {
+    html! { @for (id, count) in round.skipped_groups() { (footnote(msg!(id, count))) } }
+}
+
+/// Renders how far the last round has come.
+fn render_last_round(round: &RoundJson) -> Markup {
+    let (state, remark) = match round.state.known() {
+        Some(RoundState::None) => return Markup::default(),
+        Some(RoundState::Running) => (
+            tag(Tone::Ask, "page-serve-all-sending"),
+            footnote("page-serve-all-running"),
+        ),
+        Some(RoundState::Stopped) => (
+            tag(Tone::Bad, "page-serve-all-halted"),
+            paragraph(failure_text("page-serve-all-stopped")),
+        ),
+        _ => (tag(Tone::Good, "page-serve-all-sent"), Markup::default()),
+    };
+    let is_running = round.state == RoundState::Running;
+
+    let mut card = Card::new(html! { (say("page-serve-all-last")) " " (state) })
+        .part(facts(html! {
+            (fact("page-serve-date", locale().day(&round.began)))
+            (fact("page-serve-all-to", msg!("customers-title", count = round.asked)))
+            (render_round_facts(round))
+        }))
+        .padded(html! {
+            (remark)
+            @if !round.left_out.is_empty() { (paragraph(failure_text("page-shards-not-asked"))) }
+            (render_skipped(round))
+        });
+    if is_running {
+        card = card.link(ALL, "page-look-again");
+    }
+    html! { div #round aria-live="polite" data-wait[is_running] { (card) } }
+}
+
+/// Shows the form below the round that ran last. While one runs, the screen shows only how far it
+/// has come.
 async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
     let round = context.call(ShowAskRound::new()).await?;
-    let count = round.asked;
-    let is_running = round.state == RoundState::Running;
-    context.screen(Tab::Customers, "page-serve-all").show(html! {
-        div.top { h1 { (say("page-serve-all")) } (companies_navigation(ALL)) }
-        @if round.state != RoundState::None {
-            section.part #round aria-live="polite" data-wait[is_running] {
-                h2 { (msg!("page-serve-all-last", day = round.began)) }
-                @match round.state.known() {
-                    Some(RoundState::Running) => (lead_line(msg!("page-serve-all-running", count))),
-                    Some(RoundState::Stopped) => (warning_line(msg!("page-serve-all-stopped", count))),
-                    _ => (lead_line(msg!("ask-everybody-done", count))),
-                }
-                @if !round.left_out.is_empty() { (warning_line("page-shards-not-asked")) }
-                (summary(&round))
-                @if is_running { (link_line(ALL, "page-look-again")) }
-            }
-        }
-        @if !is_running {
-            (context.form(ALL, html! {
-                (ask_form::questions(sent))
-                (submit("page-serve-all-count"))
-            }))
-        }
-    })
+    let tabs = context.companies_tabs(ALL).await?;
+    let form = context.form(
+        ALL,
+        html! { (ask_form::questions(sent)) (submit("page-go-on")) },
+    );
+
+    context
+        .screen(Tab::Customers, "page-serve-all")
+        .show(html! {
+            (headline("page-serve-all"))
+            (tabs)
+            (render_last_round(&round))
+            @if round.state != RoundState::Running { (form) }
+        })
 }
 
 /// Counts first. Only the confirmation, with `step=send`, asks anybody.
@@ -133,12 +158,12 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
     context.flash = match AskDraft::from_form(&sent) {
         _ if step == Step::Change => None,
         Err(missing) => Some(failure_text(missing)),
-        Ok(wish) => {
-            let ask = AskEverybody::new(&wish.selectors, &wish.purpose).until(wish.until());
+        Ok(draft) => {
+            let ask = AskEverybody::new(&draft.selectors, &draft.purpose).until(draft.until());
             match context
                 .try_call(
-                    ask.optional(wish.optional)
-                        .reason(wish.reason)
+                    ask.optional(draft.optional)
+                        .reason(draft.reason)
                         .dry_run(!sends),
                 )
                 .await
@@ -160,19 +185,17 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
 fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageResult {
     let count = counted.asked as usize;
     let title = msg!("page-serve-all-confirm", count);
-    context
-        .question_screen(Tab::Customers, "page-serve-all")
-        .show(html! {
-            (back_link(ALL, "page-serve-all"))
-            (headline(context.count_title(count, title)))
-            div.tight {
-                (summary(counted))
-                @if let Some(reason) = sent.non_empty("reason") { p { (quoted(reason)) } }
-            }
-            @if count > 0 { (paragraph("page-serve-all-then")) }
-            (context.actions_form(ALL, html! {
-                (ask_form::hidden_answers(sent))
-                (Step::buttons("page-serve-all-send", count))
-            }))
-        })
+    let asked = html! {
+        (render_round_facts(counted))
+        @if let Some(reason) = sent.non_empty("reason") { (fact("page-serve-message", quoted(reason))) }
+    };
+
+    context.sheet("page-serve-all").show(html! {
+        (headline(context.count_title(count, title)))
+        (Card::untitled().part(facts(asked)).padded(render_skipped(counted)))
+        (context.form(ALL, html! {
+            (ask_form::hidden_answers(sent))
+            (Step::render_decision("page-serve-all-then", count))
+        }))
+    })
 }

@@ -13,7 +13,7 @@ use super::Step;
 use crate::{
     computer::tabs::for_a_company,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, as_strs, bdi,
+        Choice, Field, FormData, PageContext, PageResult, Routes, as_strs, bdi, labelled_control,
         list_peer_details, parts::*, warning_span,
     },
 };
@@ -41,11 +41,11 @@ const EVERYTHING: &str = "everything";
 const INPUTS: [&str; 3] = ["other", "since", "text"];
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(HERE, new, report)
+    Routes::new().get_post(HERE, show_empty_form, report)
 }
 
 /// What the form says has leaked, each selector once.
-fn selectors(sent: &FormData) -> Vec<String> {
+fn leaked_selectors(sent: &FormData) -> Vec<String> {
     let words = sent
         .values("what")
         .into_iter()
@@ -63,42 +63,38 @@ fn selectors(sent: &FormData) -> Vec<String> {
     named.unique().collect()
 }
 
-async fn new(context: PageContext) -> PageResult {
+async fn show_empty_form(context: PageContext) -> PageResult {
     for_a_company(&context, "/")?;
-    form(&context, &FormData::default())
+    show_form(&context, &FormData::default())
 }
 
-fn form(context: &PageContext, sent: &FormData) -> PageResult {
+fn show_form(context: &PageContext, sent: &FormData) -> PageResult {
     let ticked = sent.values("what");
     let offered = groups_of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
-    let explained = |id| label_with_hint(id, "how");
-    let tick = |id: &str, value: &str, label: Markup| {
+    let checkbox = |id: &str, value: &str, label: Markup| {
         Choice::checkbox("what", id, value)
             .checked(ticked.contains(&value))
             .label(label)
     };
-    context.question_screen(Tab::Settings, "page-serve-leak").show(html! {
-        (back_link("/settings", "page-place-settings"))
+    let choices = html! {
+        (checkbox(EVERYTHING, EVERYTHING, say("page-serve-leak-everything")))
+        @for (index, detail) in offered.iter().enumerate() {
+            (checkbox(&format!("thing{index}"), &detail.selectors.join(" "), bdi(&detail.label)))
+        }
+    };
+    let other = Field::text("other", "page-serve-leak-other-how", sent.value("other"));
+    let text_label = with_hint("page-serve-leak-text", "page-serve-leak-text-how");
+    let text =
+        html! { textarea #text name="text" maxlength="1500" required { (sent.value("text")) } };
+
+    context.sheet("page-serve-leak").show(html! {
         (heading("page-serve-leak", "page-serve-leak-lead"))
         (context.form(HERE, html! {
-            fieldset.part {
-                (legend("page-serve-leak-what"))
-                div.choices {
-                    (tick(EVERYTHING, EVERYTHING, say("page-serve-leak-everything")))
-                    @for (place, thing) in offered.iter().enumerate() {
-                        (tick(&format!("thing{place}"), &thing.selectors.join(" "), bdi(&thing.label)))
-                    }
-                }
-                (Field::text("other", explained("page-serve-leak-other"), sent.value("other")))
-            }
-            div.part {
-                (Field::date("since", explained("page-serve-leak-since"), sent.value("since")))
-                div.field {
-                    label for="text" { (explained("page-serve-leak-text")) }
-                    textarea #text name="text" maxlength="1500" required { (sent.value("text")) }
-                }
-            }
-            (submit("page-serve-leak-count"))
+            (choice_group("page-serve-leak-what", choices))
+            (fold_open_if("label-something-else", sent.has("other"), other))
+            (Field::date("since", "page-serve-leak-since", sent.value("since")))
+            (labelled_control("text", &text_label, text))
+            (submit_or("page-go-on", "/settings", "page-not-now"))
         }))
     })
 }
@@ -106,7 +102,7 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
 async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     for_a_company(&context, "/")?;
-    let selectors = selectors(&sent);
+    let selectors = leaked_selectors(&sent);
     let step = Step::of(&sent);
     let sends = step == Step::Send;
     let zone = TimeZone::system();
@@ -132,13 +128,15 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
         {
             Err(error) => Some(warning_span(context.refusal_text(&error)?)),
             Ok(answer) if sends && !context.have_all_shards_answered() => {
-                return unfinished(&context, &sent, &answer);
+                return show_unfinished(&context, &sent, &answer);
             }
-            Ok(answer) if sends => return Ok(context.redirect_with_message(HERE, outcome(&answer))),
+            Ok(answer) if sends => {
+                return Ok(context.redirect_with_message(HERE, render_outcome(&answer)));
+            }
             Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
         }
     };
-    form(&context, &sent)
+    show_form(&context, &sent)
 }
 
 fn confirm(
@@ -147,25 +145,23 @@ fn confirm(
     selectors: &[String],
     count: usize,
 ) -> PageResult {
-    context
-        .question_screen(Tab::Settings, "page-serve-leak")
-        .show(html! {
-            (back_link(HERE, "page-serve-leak"))
-            div.top {
-                h1 { (context.count_title(count, msg!("page-serve-leak-confirm", count))) }
-                (lead_line(list_peer_details(selectors)))
-                p { (quoted(sent.value("text"))) }
-            }
-            @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }
-            (paragraph("watching-authority"))
-            (context.actions_form(HERE, html! {
-                (hidden(sent))
-                (Step::buttons("page-serve-leak-send", count))
-            }))
-        })
+    let report = html! {
+        (fact("page-ask-details", list_peer_details(selectors)))
+        (fact("page-serve-message", quoted(sent.value("text"))))
+    };
+
+    context.sheet("page-serve-leak").show(html! {
+        (headline(context.count_title(count, msg!("page-serve-leak-confirm", count))))
+        (card(facts(report)))
+        (Notice::new(Icon::Clock, "watching-authority"))
+        (context.form(HERE, html! {
+            (render_hidden_answers(sent))
+            (Step::render_decision("page-serve-leak-final", count))
+        }))
+    })
 }
 
-fn hidden(sent: &FormData) -> Markup {
+fn render_hidden_answers(sent: &FormData) -> Markup {
     html! {
         @for value in sent.values("what") { (hidden_field("what", value)) }
         @for name in INPUTS { (hidden_field(name, sent.value(name))) }
@@ -174,26 +170,26 @@ fn hidden(sent: &FormData) -> Markup {
 
 /// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one
 /// once.
-fn unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
+fn show_unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
     let missing = context.client.missing().take();
-    context
-        .question_screen(Tab::Settings, "page-serve-leak")
-        .show(html! {
-            (back_link(HERE, "page-serve-leak"))
-            div.top { h1 { (say("page-shards-leak-title")) } p { (quoted(sent.value("text"))) } }
-            div.note.bad role="alert" {
-                (bold_line("page-shards-leak-again")) p { (context.operator_hint(&missing)) }
-            }
-            p { (outcome(answer)) }
-            (context.actions_form(HERE, html! {
-                (hidden(sent))
-                button name="step" value="send" { (say("page-shards-leak-do")) }
-            }))
-        })
+    let problem = html! { (say("page-shards-leak-again")) " " (context.operator_hint(&missing)) };
+    let send_again = html! { button name="step" value="send" { (say("page-shards-leak-do")) } };
+
+    context.sheet("page-serve-leak").show(html! {
+        (headline("page-shards-leak-title"))
+        div role="alert" { (Notice::warning(problem)) }
+        (Card::untitled()
+            .part(facts(fact("page-serve-message", quoted(sent.value("text")))))
+            .padded(footnote(render_outcome(answer))))
+        (context.form(HERE, html! {
+            (render_hidden_answers(sent))
+            (decision(Markup::default(), secondary_button_to(HERE, "page-not-now"), send_again))
+        }))
+    })
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
-fn outcome(answer: &BreachToldJson) -> Markup {
+fn render_outcome(answer: &BreachToldJson) -> Markup {
     let reached = answer
         .told
         .iter()

@@ -4,7 +4,7 @@
 use allod_api::{DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     computer::tabs::for_a_company,
@@ -19,7 +19,7 @@ const FILE: &str = "/shop/domain/allod.json";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(HERE, show, name)
+        .get_post(HERE, show, set_site)
         .get(FILE, download)
         .post("/shop/domain/check", check)
         .post("/shop/domain/key", replace_key)
@@ -27,7 +27,7 @@ pub fn routes() -> Routes {
 }
 
 /// Our domain, if one is named. The web site is not asked, since it may take seconds to answer.
-async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> {
+async fn load_own_domain(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> {
     for_a_company(context, "/")?;
     match context.try_call(ShowDomain::new().unchecked(true)).await {
         Err(ClientError::Rejected(error)) if error.id == "domain-none" => Ok(None),
@@ -38,72 +38,84 @@ async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> 
 }
 
 async fn show(context: PageContext) -> PageResult {
-    screen(&context, "").await
+    show_screen(&context, "").await
 }
 
 /// `typed` is a name that was refused.
-async fn screen(context: &PageContext, typed: &str) -> PageResult {
-    let own = own(context).await?;
-    let label = with_hint("page-serve-site-name", "page-serve-site-name-how");
-    let input = Field::text("site", label, typed)
+async fn show_screen(context: &PageContext, typed: &str) -> PageResult {
+    let own = load_own_domain(context).await?;
+    let input = Field::text("site", "page-serve-site-name", typed)
         .render_invalid_if(context.flash.is_some() && !typed.is_empty());
+
     context.screen(Tab::Settings, "page-serve-site").show(html! {
         (back_link("/settings", "page-place-settings"))
-        div.top data-still {
-            h1 { (say("page-serve-site")) }
-            (lead_line("page-serve-site-lead"))
-        }
-        @if let Some(own) = &own {
-            @if let Some(restore) = &own.restore {
-                (untitled_note(if restore.is_published { "restore-key-published" } else { "restore-key-upload" }))
+        (heading("page-serve-site", "page-serve-site-lead"))
+        div.stack data-still {
+            @if let Some(own) = &own {
+                @if let Some(restore) = &own.restore {
+                    @let text = if restore.is_published { "restore-key-published" } else { "restore-key-upload" };
+                    (Notice::new(Icon::Upload, text))
+                }
+                (sides(render_steps(context, own), render_changes(context, input)))
+            } @else {
+                (card(context.part_form(HERE, html! {
+                    (input)
+                    (footnote("page-serve-site-warns"))
+                    (submit("page-go-on"))
+                })))
+                (footnote("restore-key-why"))
             }
-            (steps(context, own))
-            @let warning = paragraph("page-serve-site-remove-what");
-            div.part {
-                (context.drawer_form("page-serve-site-other", HERE, "page-go-on", input))
-                @let why = paragraph("page-serve-site-key-what");
-                (context.drawer_form("page-serve-site-key", "/shop/domain/key", "page-serve-site-key", why))
-                (context.drawer_form("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
-            }
-        } @else {
-            (context.part_form(HERE, html! {
-                (input)
-                (paragraph("page-serve-site-warns"))
-                (paragraph("restore-key-why"))
-                (submit("page-go-on"))
-            }))
         }
     })
 }
 
-fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
-    html! {
-        section.part {
-            h2 { (msg!("page-serve-site-is", site = &own.domain)) }
-            ol.way {
-                li.ahead {
-                    (bold("page-serve-site-file"))
-                    p { a href=(FILE) download { (say("page-serve-site-download")) } }
-                    pre.code { (own.file) }
-                }
-                li.ahead {
-                    (bold("page-serve-site-put"))
-                    p.code { (bdi(&own.url)) }
-                    (muted_text("page-serve-site-put-how"))
-                }
-                li.ahead {
-                    (bold("page-serve-site-check"))
-                    (muted_text("page-serve-site-warns"))
-                }
-            }
-            (context.post_button("actions", "", "/shop/domain/check", "page-serve-site-check-do"))
-        }
-    }
+/// Renders the steps that publish the file.
+fn render_steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
+    let download = html! { a.button.quiet href=(FILE) download { (say("label-download")) } };
+    let check = context.post_form(
+        "/shop/domain/check",
+        main_button("page-serve-site-check-do"),
+    );
+    let steps = [
+        Row::new("page-serve-site-file")
+            .badge(letter_badge("1"))
+            .action(download),
+        Row::new("page-serve-site-put")
+            .badge(letter_badge("2"))
+            .below(html! { p.code { (bdi(&own.url)) } })
+            .line("page-serve-site-put-how"),
+        Row::new("page-serve-site-check")
+            .badge(letter_badge("3"))
+            .line("page-serve-site-warns")
+            .action(check),
+    ];
+
+    Card::new(bdi(&own.domain))
+        .part(rows(steps))
+        .part(fold("page-code-as-text", html! { pre.code { (own.file) } }))
+        .render()
+}
+
+/// Renders the forms that change the site or its key, or remove it.
+fn render_changes(context: &PageContext, site_input: Markup) -> Markup {
+    let action = |title: &'static str, path: &str, consequence: &'static str| {
+        context.folded_form(title, path, title, footnote(consequence))
+    };
+    card(html! {
+        (context.folded_form("page-serve-site-other", HERE, "page-go-on", site_input))
+        (action("page-serve-site-key", "/shop/domain/key", "page-serve-site-key-what"))
+        (action("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove-what"))
+    })
 }
 
 /// Says what the check of the web site found.
-fn result(own: &OwnDomainJson) -> Markup {
-    let said = msg!(format!("page-serve-site-{}", own.state), site = &own.domain);
+fn render_check_result(own: &OwnDomainJson) -> Markup {
+    let id = match own.state.known() {
+        Some(DomainState::Proven) => "page-serve-site-proven",
+        Some(DomainState::Denied | DomainState::Gone) => "page-serve-site-denied",
+        _ => "page-serve-site-unchecked",
+    };
+    let said = msg!(id, site = &own.domain);
     let lacks_restore = own
         .restore
         .as_ref()
@@ -120,18 +132,18 @@ fn result(own: &OwnDomainJson) -> Markup {
     }
 }
 
-async fn name(mut context: PageContext, sent: FormData) -> PageResult {
+async fn set_site(mut context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(ProveDomain::new(sent.value("site"))).await {
-        Ok(own) => Ok(context.redirect_with_message(HERE, result(&own))),
+        Ok(own) => Ok(context.redirect_with_message(HERE, render_check_result(&own))),
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            screen(&context, sent.value("site")).await
+            show_screen(&context, sent.value("site")).await
         }
     }
 }
 
 async fn replace_key(context: PageContext) -> PageResult {
-    let Some(own) = own(&context).await? else {
+    let Some(own) = load_own_domain(&context).await? else {
         return Ok(redirect(HERE));
     };
     context
@@ -142,11 +154,11 @@ async fn replace_key(context: PageContext) -> PageResult {
 
 async fn check(context: PageContext) -> PageResult {
     let own = context.call_or_redirect(ShowDomain::new(), HERE).await?;
-    Ok(context.redirect_with_message(HERE, result(&own)))
+    Ok(context.redirect_with_message(HERE, render_check_result(&own)))
 }
 
 async fn download(context: PageContext) -> PageResult {
-    Ok(own(&context).await?.map_or_else(
+    Ok(load_own_domain(&context).await?.map_or_else(
         || redirect(HERE),
         |own| attachment("allod.json", "application/json", own.file),
     ))

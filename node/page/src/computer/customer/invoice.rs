@@ -11,15 +11,21 @@ use axum::{
 use data_encoding::BASE64;
 use maud::{Markup, html};
 
-use super::{back_to, below, open, who};
+use super::{load_customer, render_identity, subpath};
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path,
-    load_own_details, own_detail, parts::*, warning_span,
+    Field, FormData, PageContext, PageResult, Routes, TextArea, bdi, customer_path,
+    labelled_control, load_own_details, own_detail, parts::*, warning_span,
 };
 
 /// How many lines the form has. A longer invoice comes as its original, or through the gateway.
 const LINES: usize = 8;
-const LINE_INPUTS: [&str; 4] = ["name", "quantity", "net_amount", "vat_rate"];
+/// The inputs of a line, each with the id of its label.
+const LINE_INPUTS: [(&str, &str); 4] = [
+    ("name", "page-serve-invoice-name"),
+    ("quantity", "page-serve-invoice-quantity"),
+    ("net_amount", "page-serve-invoice-net-amount"),
+    ("vat_rate", "page-serve-invoice-vat-rate"),
+];
 /// A larger original than an invoice takes still gets a sentence, and the form keeps what was
 /// typed.
 const FORM_MAX_BYTES: usize = 32 << 20;
@@ -27,13 +33,13 @@ const FORM_MAX_BYTES: usize = 32 << 20;
 pub fn routes() -> Routes {
     let path = "/customers/{id}/invoice";
     Routes::new()
-        .get(path, new)
+        .get(path, show_empty_form)
         .route(path, routing::post(give))
         .body_limit(FORM_MAX_BYTES)
 }
 
-async fn new(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
+async fn show_empty_form(context: PageContext, id: String) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
     let today = locale().day_ahead(0).to_string();
     let own = load_own_details(&context).await?;
     let usual = [
@@ -41,102 +47,155 @@ async fn new(context: PageContext, id: String) -> PageResult {
         ("currency", "EUR"),
         ("payment_account", own_detail(&own, "iban")),
     ];
-    form(&context, &peer, &FormData::from_pairs(&usual), "")
+    show_form(&context, &peer, &FormData::from_pairs(&usual), "")
 }
 
-/// `wrong` names the input that gets the focus.
-fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
-    let label = |name: &str| html! { (field_label(&locale(), INVOICE_KIND, name)) };
-    let input = |name: &str, label: Markup| {
-        let kind = if name.ends_with("_date") {
-            "date"
-        } else {
-            "text"
-        };
-        Field {
-            input_type: kind,
-            ..Field::text(name, label, sent.value(name))
-        }
-        .render_invalid_if(name == wrong)
-    };
+/// What was typed into the form, and the name of the input that has a mistake.
+struct Typed<'t> {
+    sent: &'t FormData,
+    wrong: &'t str,
+}
 
-    let total_hint = if context.is_owner() {
-        "page-serve-invoice-total"
-    } else {
-        "staff-invoice-total"
-    };
-    context.question_screen(Tab::Customers, "page-serve-invoice").show(html! {
-        (back_to(peer))
-        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (muted_paragraph(who(peer))) }
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(below(peer, "invoice"))) {
-            div.part {
-                (input("number", label("number"))) (input("issue_date", label("date")))
-                (input("due_date", label("due")))
-                (input("total_with_vat", with_hint(label("total"), total_hint)))
-                (input("currency", label("currency")))
+impl Typed<'_> {
+    fn render_input(&self, name: &str, label: impl Phrase) -> Markup {
+        let value = self.sent.value(name);
+        let field = if name.ends_with("_date") {
+            Field::date(name, label, value)
+        } else {
+            Field::text(name, label, value)
+        };
+        field.render_invalid_if(name == self.wrong)
+    }
+
+    /// Renders the inputs that every invoice needs. Only the owner may name another bank account.
+    fn render_main_inputs(&self, context: &PageContext) -> Markup {
+        html! {
+            div.fields {
+                (self.render_input("number", label_of("number")))
+                div.pair.even {
+                    (self.render_input("issue_date", label_of("date")))
+                    (self.render_input("due_date", label_of("due")))
+                }
+                div.pair.even {
+                    (self.render_input("total_with_vat", "page-serve-invoice-total"))
+                    (self.render_input("currency", label_of("currency")))
+                }
+                @if context.is_owner() { (self.render_input("payment_account", label_of("iban"))) }
+                (TextArea::new("note", "page-serve-invoice-text", self.sent.value("note")).max_length(2000))
                 @if context.is_owner() {
-                    (input("payment_account", label("iban")))
-                } @else if let Some(account) = sent.non_empty("payment_account") {
-                    dl.record { (definition_row(label("iban"), bdi(account))) }
+                    @let file = html! { input type="file" id="original" name="original" accept=".pdf,.xml"; };
+                    (labelled_control("original", &say("page-serve-invoice-original"), file))
+                }
+            }
+            @if !context.is_owner() {
+                @if let Some(account) = self.sent.non_empty("payment_account") {
+                    (card(facts(fact(label_of("iban"), bdi(account)))))
                     (hidden_field("payment_account", account))
                 }
-                @let text = with_hint(label("text"), "page-serve-invoice-text");
-                (TextArea::new("note", text, sent.value("note")).max_length(2000))
-                @if context.is_owner() {
-                    div.field {
-                        label for="original" { (with_hint(label("file"), "page-serve-invoice-original")) }
-                        input type="file" id="original" name="original" accept=".pdf,.xml";
+            }
+        }
+    }
+
+    /// Renders the disclosures with the lines, and with what a deposit or a credit note needs.
+    fn render_folds(&self, context: &PageContext) -> Markup {
+        html! {
+            details.fold #lines open[!read_lines(self.sent).is_empty()] {
+                summary { (say("page-serve-invoice-lines")) }
+                div.part { @for number in 1..=LINES { (self.render_line(number)) } }
+            }
+            details.fold #more open[self.sent.has("paid_amount") || self.sent.has("preceding_invoice")] {
+                summary { (say("page-serve-invoice-more")) }
+                div.part {
+                    (self.render_input("paid_amount", "page-serve-invoice-paid"))
+                    @if context.is_owner() {
+                        (self.render_input("preceding_invoice", "page-serve-invoice-preceding"))
+                        (footnote("page-serve-invoice-credit"))
                     }
                 }
-                details #lines open[!lines(sent).is_empty()] {
-                    (summary_line("page-serve-invoice-lines"))
-                    div.opened { @for number in 1..=LINES { fieldset {
-                        (legend(msg!("page-serve-invoice-line", number)))
-                        div.filters { @for name in LINE_INPUTS {
-                            (input(&format!("{name}{number}"), say(format!("page-serve-invoice-{name}"))))
-                        } }
-                    } } }
-                }
-                details #more open[sent.has("paid_amount") || sent.has("preceding_invoice")] {
-                    (summary_line("page-serve-invoice-more"))
-                    div.opened {
-                        (input("paid_amount", say("page-serve-invoice-paid")))
-                        @if context.is_owner() {
-                            (input("preceding_invoice", with_hint(label("refers_to"), "page-serve-invoice-preceding")))
+            }
+        }
+    }
+
+    fn render_line(&self, number: usize) -> Markup {
+        html! {
+            fieldset {
+                (legend(msg!("page-serve-invoice-line", number)))
+                div.fields {
+                    @for pair in LINE_INPUTS.chunks(2) {
+                        div.pair.even {
+                            @for (name, label) in pair { (self.render_input(&format!("{name}{number}"), *label)) }
                         }
                     }
                 }
             }
-            (note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
-            (submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
+        }
+    }
+}
+
+/// The usual label of an invoice's field.
+fn label_of(field: &str) -> Markup {
+    html! { (field_label(&locale(), INVOICE_KIND, field)) }
+}
+
+/// `wrong` names the input that gets the focus.
+fn show_form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
+    let typed = Typed { sent, wrong };
+    let action = context.form_action(subpath(peer, "invoice"));
+
+    context.sheet("page-serve-invoice").show(html! {
+        (heading(say_about("page-serve-invoice-title", &peer.peer), render_identity(peer)))
+        form.stack method="post" enctype="multipart/form-data" action=(action) {
+            (no_default_button())
+            (typed.render_main_inputs(context))
+            (card(typed.render_folds(context)))
+            (decision(
+                say_about("page-serve-invoice-keeps", &peer.peer),
+                secondary_button_to(customer_path(&peer.id), "page-not-now"),
+                main_button("label-send"),
+            ))
         }
     })
 }
 
+/// The id of the sentence that says how to correct this input.
+fn mistake_id(input: &str) -> &'static str {
+    match input {
+        "number" | "preceding_invoice" => "page-serve-invoice-bad-number",
+        "issue_date" | "due_date" => "page-serve-invoice-bad-date",
+        "currency" => "page-serve-invoice-bad-currency",
+        "lines" => "page-serve-invoice-bad-lines",
+        "paid_amount" => "page-serve-invoice-bad-paid",
+        "payment_account" => "staff-account-wrong",
+        "note" => "page-serve-invoice-bad-note",
+        "original" => "page-serve-invoice-bad-original",
+        _ => "page-serve-invoice-bad-total",
+    }
+}
+
 /// An amount as the API takes it. One that can't be read stays as typed, and is then refused by
 /// name.
-fn amount(sent: &FormData, name: &str) -> Option<String> {
+fn read_amount(sent: &FormData, name: &str) -> Option<String> {
     let typed = sent.non_empty(name)?.trim_end_matches(['%', ' ']);
     Some(typed::normalise_amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
 }
 
-fn lines(sent: &FormData) -> Vec<InvoiceLine> {
+fn read_lines(sent: &FormData) -> Vec<InvoiceLine> {
     let line = |number: usize| {
-        let [name, quantity, net, rate] = LINE_INPUTS.map(|name| format!("{name}{number}"));
+        let [name, quantity, net, rate] = LINE_INPUTS.map(|(name, _)| format!("{name}{number}"));
         [&name, &quantity, &net, &rate]
             .iter()
             .any(|input| sent.has(input))
             .then(|| InvoiceLine {
                 name: sent.value(&name).to_owned(),
-                quantity: amount(sent, &quantity),
-                net_amount: amount(sent, &net).unwrap_or_default(),
-                vat_rate: amount(sent, &rate),
+                quantity: read_amount(sent, &quantity),
+                net_amount: read_amount(sent, &net).unwrap_or_default(),
+                vat_rate: read_amount(sent, &rate),
             })
     };
     (1..=LINES).filter_map(line).collect()
 }
 
-fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
+fn read_invoice(sent: &FormData, original: Option<&[u8]>) -> Invoice {
     let text = |name| sent.non_empty(name).map(|text| text.replace('\r', ""));
     let day =
         |name| text(name).map(|day| typed::normalise(Type::Date, &day, lang()).unwrap_or(day));
@@ -146,10 +205,10 @@ fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
         due_date: day("due_date"),
         currency: sent.value("currency").to_ascii_uppercase(),
         preceding_invoice: text("preceding_invoice"),
-        lines: lines(sent),
+        lines: read_lines(sent),
         vat_total: None,
-        total_with_vat: amount(sent, "total_with_vat"),
-        paid_amount: amount(sent, "paid_amount"),
+        total_with_vat: read_amount(sent, "total_with_vat"),
+        paid_amount: read_amount(sent, "paid_amount"),
         payment_account: text("payment_account"),
         note: text("note"),
         original: original.map(|bytes| BASE64.encode(bytes)),
@@ -161,10 +220,10 @@ async fn give(
     Path(id): Path<String>,
     form_data: Multipart,
 ) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     let too_large = |_| {
         context.redirect_with_message(
-            below(&peer, "invoice"),
+            subpath(&peer, "invoice"),
             warning_span(say("page-serve-invoice-bad-original")),
         )
     };
@@ -175,14 +234,11 @@ async fn give(
         .first()
         .map(|(_, bytes)| &bytes[..])
         .filter(|bytes| !bytes.is_empty());
-    let invoice = read(&sent, original);
+    let invoice = read_invoice(&sent, original);
     let number = sent.value("number");
 
     let (wrong, why) = match invoice.to_fields() {
-        Err(InvoiceError(wrong, _)) => (
-            wrong,
-            warning_span(say(format!("page-serve-invoice-bad-{wrong}"))),
-        ),
+        Err(InvoiceError(wrong, _)) => (wrong, warning_span(say(mistake_id(wrong)))),
         Ok(_) => match context
             .try_call(SendInvoice {
                 name: peer.id.clone(),
@@ -211,5 +267,5 @@ async fn give(
     context.flash = Some(
         html! { (why) @if original.is_some() && wrong != "original" { " " (say("page-serve-invoice-choose-again")) } },
     );
-    form(&context, &peer, &sent, wrong)
+    show_form(&context, &peer, &sent, wrong)
 }

@@ -1,13 +1,12 @@
 //! Screens on which a company links a customer to its own number, renames them, or disconnects.
 
 use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
-use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
-use super::{back_to, below, open, who};
+use super::{load_customer, render_identity, subpath};
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, parts::*,
+        Choice, Field, FormData, PageContext, PageResult, Routes, customer_path, parts::*,
         redirect, warning_span,
     },
     peers::name_field,
@@ -21,84 +20,49 @@ pub fn routes() -> Routes {
         .get_post("/customers/{id}/end", ask_to_end, end)
 }
 
-fn words(peer: &PeerJson) -> Markup {
-    html! {
-        @if peer.by_code {
-            p { (say_about("page-serve-by-code", &peer.peer)) }
-            ol.words lang="en" { @for word in &peer.words { li { (word) } } }
-        }
-    }
+fn render_words(peer: &PeerJson) -> Markup {
+    html! { ol.words lang="en" { @for word in &peer.words { li { (word) } } } }
 }
 
-/// The part of a customer's screen that says and changes who they are to the company.
-pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> Markup {
-    let name = &peer.peer;
-    let link = if peer.customer.is_some() {
-        "page-serve-relink"
-    } else {
-        "page-serve-link"
-    };
-    let has_content =
-        context.is_owner() || peer.by_code || peer.customer.is_none() || sharing_number > 0;
-    if !has_content {
-        return Markup::default();
-    }
-
+/// Renders the disclosures of a customer's screen with their six words and the form for their name.
+pub fn render_folds(context: &PageContext, peer: &PeerJson) -> Markup {
     html! {
-        section.part #who {
-            (subheading("page-serve-who"))
-            (words(peer))
-            @if peer.customer.is_none() && !context.is_owner() { (muted_paragraph("staff-owner-links")) }
-            @if sharing_number > 0 { p { (msg!("page-serve-shared", count = sharing_number)) } }
-            div.actions {
-                (secondary_button_to(below(peer, "number"), link))
-                @if peer.customer.is_some() {
-                    (context.post_button("", "second", below(peer, "unlink"), "page-serve-unlink"))
-                }
-            }
-            (context.drawer_form("page-company-rename", below(peer, "name"), "page-save", name_field(peer)))
+        @if peer.by_code {
+            (fold("page-serve-words", html! { (render_words(peer)) (footnote("page-serve-by-code")) }))
         }
-        @if peer.state != PeerState::Closed && context.is_owner() {
-            section.note {
-                h2 { (say_about("page-end-short", name)) }
-                p { (say_about("page-serve-end-loans", name)) }
-                (link_line(below(peer, "end"), "page-end-link"))
-            }
-        }
+        (context.folded_form("page-company-rename", subpath(peer, "name"), "page-save", name_field(peer)))
     }
 }
 
 async fn ask_number(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     number_form(&context, &peer, peer.customer.as_text())
 }
 
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
     let name = &peer.peer;
-    let label = with_hint("peer-column-customer", "page-serve-link-how");
-    context
-        .question_screen(Tab::Customers, "page-serve-link")
-        .show(html! {
-            (back_to(peer))
-            (heading(say_about("page-serve-link-title", name), who(peer)))
-            (context.form(below(peer, "number"), html! {
-                (Field::text("number", label, number))
-                @if peer.by_code {
-                    div.part {
-                        (words(peer))
-                        (Choice::checkbox("same", "same", "yes")
-                            .required(true)
-                            .label_with_title("page-serve-same", "page-serve-same-how"))
-                    }
-                }
-                (note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
-                (submit_or("page-serve-link-do", customer_path(&peer.id), "page-not-now"))
-            }))
-        })
+    context.sheet("page-serve-link").show(html! {
+        (heading(say_about("page-serve-link-title", name), render_identity(peer)))
+        (context.form(subpath(peer, "number"), html! {
+            (Field::text("number", "page-serve-link-how", number))
+            @if peer.by_code {
+                (Card::untitled().padded(render_words(peer)).part(
+                    Choice::checkbox("same", "same", "yes")
+                        .required(true)
+                        .label_with_title("page-serve-same", "page-serve-same-how")
+                ))
+            }
+            (decision(
+                say_about("page-serve-link-gets", name),
+                secondary_button_to(customer_path(&peer.id), "page-not-now"),
+                main_button("customer-list-link"),
+            ))
+        }))
+    })
 }
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     let number = sent.value("number");
     let why = if number.is_empty() {
         failure_text("page-serve-link-empty")
@@ -120,7 +84,7 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
 }
 
 async fn unlink(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     context.call(SetPeerCustomer::new(&peer.id)).await?;
     Ok(context.redirect_with_success(
         customer_path(&peer.id),
@@ -129,7 +93,7 @@ async fn unlink(context: PageContext, id: String) -> PageResult {
 }
 
 async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     // The input `chosen` starts empty, so even the present name in it was typed. The input `name`
     // starts filled in.
     let here = customer_path(&peer.id);
@@ -145,24 +109,25 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
 }
 
 async fn ask_to_end(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
-    let name = &peer.peer;
-    let yes = html! { span { (say_about("page-end-do", name)) } };
-    let title = msg!("page-end-title", peer = name);
-    context.question_screen(Tab::Customers, &title).show(html! {
-        (back_to(&peer))
-        (heading(title, who(&peer)))
-        ul.terms {
-            @for id in ["page-serve-end-loans", "page-serve-end-silence", "page-serve-end-records"] {
-                (term_item(say_about(id, name)))
-            }
-        }
-        (context.confirmation_form(below(&peer, "end"), &[], yes, customer_path(&peer.id), "page-end-not"))
+    let peer = load_customer(&context, &id).await?;
+    let title = msg!("page-end-title", peer = &peer.peer);
+    let consequences = [
+        (Icon::TakeBack, "page-serve-end-loans"),
+        (Icon::Message, "page-serve-end-silence"),
+        (Icon::Bill, "page-serve-end-records"),
+    ]
+    .map(|(icon, text)| Row::plain(text).badge(icon_badge(Tone::Plain, icon)));
+    let back = customer_path(&peer.id);
+
+    context.sheet(&title).show(html! {
+        (heading(title, render_identity(&peer)))
+        (card(rows(consequences)))
+        (context.confirmation_form(subpath(&peer, "end"), &[], "page-end-link", back, "page-not-now"))
     })
 }
 
 async fn end(context: PageContext, id: String) -> PageResult {
-    let peer = open(&context, &id).await?;
+    let peer = load_customer(&context, &id).await?;
     context.call(ForgetPeer::new(&peer.id)).await?;
     Ok(context.redirect_with_success("/customers", say_about("page-ended", &peer.peer)))
 }

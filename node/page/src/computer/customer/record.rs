@@ -10,8 +10,9 @@ use allod_messages::fields::{
 use allod_protocol::sharing::gift::ID_PREFIX;
 use allod_search::links::phone_key;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
+use super::group_into_details;
 use crate::{
     computer::tabs::for_a_company,
     framework::{
@@ -24,12 +25,12 @@ use crate::{
 const VALUES_SHOWN: usize = 12;
 
 pub fn routes() -> Routes {
-    Routes::new().get("/customer-list/row/{id}", unconnected)
+    Routes::new().get("/customer-list/row/{id}", show_unconnected)
 }
 
 /// The screen of a customer who is only in a contact record. Every employee may open it, so it
 /// shows no record that the table leaves out.
-async fn unconnected(context: PageContext, id: String) -> PageResult {
+async fn show_unconnected(context: PageContext, id: String) -> PageResult {
     for_a_company(&context, "/")?;
     let record = format!("contact/{id}");
     let is_listed = record != ME && !id.starts_with(ID_PREFIX) && !id.contains('/');
@@ -45,13 +46,15 @@ async fn unconnected(context: PageContext, id: String) -> PageResult {
     let name = shortened(&own_value(&contact, &format!("{ME}/name")).unwrap_or(id));
     context.screen(Tab::Customers, &name).show(html! {
         (back_link("/customers", "page-place-customers"))
-        (heading(bdi(&name), "customer-record-unconnected"))
-        (section(&contact, &[]))
+        (PageHeader::new(bdi(&name))
+            .badge(letter_badge(&name))
+            .line(tag(Tone::Plain, "customers-unconnected")))
+        (even_sides(render_card(&contact, &[]), footnote("customer-record-unconnected")))
     })
 }
 
-/// The record on the customer's screen. `lent` has the selectors of their running loans.
-pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
+/// Renders the record on the customer's screen. `lent` has the selectors of their running loans.
+pub fn render_card(contact: &[FieldJson], lent: &[&String]) -> Markup {
     let Some(first) = contact.first() else {
         return Markup::default();
     };
@@ -61,76 +64,70 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
         path: format!("{ME}/{}", split_path(&field.path).2),
         ..field.clone()
     };
-    let things = groups_of_fields(
-        &locale(),
-        &fields::in_schema_order(&contact.iter().map(unnamed).collect_vec()),
-    );
-    let both = lent
+    let details = group_into_details(&contact.iter().map(unnamed).collect_vec());
+    let also_lent = lent
         .iter()
         .filter(|selector| own_value(contact, selector).is_some())
         .unique()
         .collect_vec();
 
-    html! {
-        section.part #record {
-            (subheading("customer-record-title"))
-            dl.record {
-                @for thing in things.iter().take(VALUES_SHOWN) {
-                    (definition_row(bdi(&thing.label), bdi(&shortened(&thing.value))))
-                }
+    Card::new("customers-column-record")
+        .id("record")
+        .link(record_path(&first.path), "label-edit")
+        .part(facts(html! {
+            @for detail in details.iter().take(VALUES_SHOWN) {
+                (fact(bdi(&detail.label), bdi(&shortened(&detail.value))))
             }
-            @if !both.is_empty() { (muted_paragraph(msg!("customer-record-may-differ", things = list_peer_details(&both)))) }
-            (link_line(record_path(&first.path), "customer-record-open"))
-        }
-    }
+        }))
+        .footer(html! {
+            @if !also_lent.is_empty() {
+                (footnote(msg!("customer-record-may-differ", things = list_peer_details(&also_lent))))
+            }
+        })
+        .render()
 }
 
-/// What is lent beside the record, with the differences named. The `things` are made of the `lent`
-/// fields.
-pub fn beside(contact: &[FieldJson], things: &[FieldGroup], lent: &[FieldJson]) -> Markup {
-    let rows = things
-        .iter()
-        .map(|thing| (thing, compared(contact, thing, lent)))
-        .collect_vec();
-    let count = rows.iter().filter(|(_, (_, differs))| *differs).count();
-    html! {
-        @if rows.iter().any(|(_, (own, _))| own.is_some()) { (bold_line(msg!("customer-record-differences", count))) }
-        table #compared {
-            thead {
-                tr {
-                    (column_head("customer-record-detail"))
-                    (column_head("customer-record-lent"))
-                    (column_head("customers-column-record"))
-                }
-            }
-            tbody {
-                @for (thing, (own, differs)) in &rows {
-                    tr {
-                        th scope="row" { (bdi(&thing.label)) @if *differs { (warning_line("customer-record-differs")) } }
-                        td.yours { (marked_value(&shortened(&thing.value))) }
-                        @match own {
-                            Some(own) => td.yours { (bdi(&shortened(own))) },
-                            None => td { (muted_text("customer-record-lacks")) },
-                        }
-                    }
-                }
-            }
-        }
-        (muted_paragraph("customer-record-not-copied"))
-    }
-}
-
-/// What the record has of a lent thing, and whether a part that both have differs.
-fn compared(
+/// Renders what is lent beside the record, with a tag on each difference. The `details` are made of
+/// the `lent` fields.
+pub fn render_comparison(
     contact: &[FieldJson],
-    thing: &FieldGroup,
+    details: &[FieldGroup],
+    lent: &[FieldJson],
+) -> Markup {
+    let lines = details.iter().map(|detail| {
+        let line = TableLine::new(bdi(&detail.label)).cell(marked_value(&shortened(&detail.value)));
+        let (own, differs) = compare_with_record(contact, detail, lent);
+        let Some(own) = own else {
+            return line;
+        };
+
+        let line = line.cell(bdi(&shortened(&own)));
+        if differs {
+            line.tag(Tone::Ask, "customer-record-differs")
+        } else {
+            line.tag(Tone::Plain, "customer-record-same")
+        }
+    });
+
+    Table::new("page-serve-lends", "page-ask-details")
+        .column("page-serve-lends")
+        .column("customers-column-record")
+        .state_column("page-status")
+        .lines(lines)
+        .render()
+}
+
+/// What the record has of a lent detail, and whether a part that both have differs.
+fn compare_with_record(
+    contact: &[FieldJson],
+    detail: &FieldGroup,
     lent: &[FieldJson],
 ) -> (Option<String>, bool) {
     let mut own = Vec::new();
     let mut differs = false;
     for field in lent
         .iter()
-        .filter(|field| thing.selectors.contains(&field.path))
+        .filter(|field| detail.selectors.contains(&field.path))
     {
         let Some(value) = own_value(contact, &field.path) else {
             continue;

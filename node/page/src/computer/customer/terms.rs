@@ -1,10 +1,12 @@
 //! The screen on which a company chooses the terms that it signs automatically, and sees the
 //! proposals that wait.
 
-use allod_api::{AcceptTerms, ListProposals, ListTerms, OpenProposalState};
+use allod_api::{
+    AcceptTerms, ListProposals, ListTerms, OpenProposalState, ProposalJson, TermsJson,
+};
 use allod_messages::terms::title;
 use allod_protocol::sharing::terms::sets::BUILT_IN;
-use maud::html;
+use maud::{Markup, html};
 
 use crate::{
     computer::tabs::for_a_company,
@@ -31,43 +33,35 @@ async fn show(context: PageContext) -> PageResult {
             ListProposals::new().state(OpenProposalState::Proposed),
         )
         .await?;
-    waiting.retain(|one| !one.answers.is_empty());
-    let count = sets.iter().filter(|set| set.accepted).count();
+    waiting.retain(|proposal| !proposal.answers.is_empty());
 
-    context
-        .screen(Tab::Settings, "page-serve-terms")
-        .show(html! {
-            (back_link("/settings", "page-place-settings"))
-            (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
-            @if !waiting.is_empty() {
-                section.part #waiting {
-                    (subheading("page-serve-terms-waiting"))
-                    (ledger(context.current_page(&waiting), |one| html! {
-                        div.row {
-                            (link_to(path(&one.proposal), say_about(&one.state_message_id(), &one.who)))
-                            span.end.until { (locale().day(&one.at)) }
-                        }
-                    }))
-                    (context.pager(waiting.len()))
-                }
-            }
-            (context.form(HERE, html! {
-                fieldset.part {
-                    (legend("page-serve-terms-which"))
-                    (paragraph("page-serve-terms-voice"))
-                    @for (place, set) in sets.iter().enumerate() {
-                        div.tight {
-                            (Choice::checkbox("terms", &format!("set{place}"), &set.terms)
-                                .checked(set.accepted)
-                                .label(bold(bdi(&title(&set.terms, lang())))))
-                            (numbered(&set.clauses))
-                        }
-                    }
-                }
-                (note("page-ask-cannot-undo", "page-serve-terms-binding"))
-                (submit("page-serve-terms-do"))
-            }))
-        })
+    context.screen(Tab::Settings, "page-serve-terms").show(html! {
+        (back_link("/settings", "page-place-settings"))
+        (heading("page-serve-terms", "page-serve-terms-lead"))
+        (Card::with_count("page-serve-terms-waiting", waiting.len())
+            .id("waiting")
+            .part(rows(context.current_page(&waiting).iter().map(proposal_row)))
+            .footer(context.pager(waiting.len())))
+        (context.form(HERE, html! {
+            (no_default_button())
+            div.columns { @for (index, set) in sets.iter().enumerate() { (render_set(index, set)) } }
+            (decision("page-serve-terms-binding", Markup::default(), main_button("page-serve-terms-do")))
+        }))
+    })
+}
+
+fn proposal_row(proposal: &ProposalJson) -> Row {
+    Row::new(name_link(path(&proposal.proposal), &proposal.who))
+        .line(say_about(&proposal.state_message_id(), &proposal.who))
+        .end(muted_text(html! { (locale().day(&proposal.at)) }))
+}
+
+/// Renders a set of terms with its checkbox.
+fn render_set(index: usize, set: &TermsJson) -> Markup {
+    let checkbox = Choice::checkbox("terms", &format!("set{index}"), &set.terms)
+        .checked(set.accepted)
+        .label(bold(bdi(&title(&set.terms, lang()))));
+    html! { (Card::untitled().part(checkbox).part(numbered(&set.clauses))) }
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {

@@ -35,118 +35,106 @@ pub async fn items(
     let due = downloads
         .iter()
         .filter(|download| !download.delete_for.is_empty());
-    let requests = news.due.iter().map(request);
-    let held = news.purges.iter().map(purges);
-    let terms = (news.proposing > 0).then(|| proposals(news.proposing));
-    Ok(requests
-        .chain(due.map(|due| download(reader, due)))
-        .chain(held)
-        .chain(terms)
-        .collect())
-}
 
-/// The title of a screen that does not know all customers yet, with a line that says what may be
-/// missing.
-pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
-    html! {
-        h1 { (say("starting-title")) }
-        p #reading data-wait role="status" {
-            (say(missing)) " " (link_to(context.current_uri.to_string(), "page-look-again"))
-        }
+    let mut items: Vec<NewsItem> = news.due.iter().map(request_item).collect();
+    items.extend(due.map(|download| download_item(reader, download)));
+    items.extend(news.purges.iter().map(held_item));
+    if news.proposing > 0 {
+        items.push(proposals_item(news.proposing));
     }
+    Ok(items)
 }
 
-fn proposals(count: usize) -> NewsItem {
-    let title = say_text(msg!("customers-propose", count));
-    let line = "customers-propose-how";
-    NewsItem::new(Rank::Waits, html! { (title) }, "/shop/terms", line)
+/// Renders the notice of a screen that does not know all customers yet. The message `missing` says
+/// what it may lack.
+pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
+    let notice = Notice::new(Icon::Clock, missing)
+        .title("starting-title")
+        .link(context.current_uri.to_string(), "page-look-again");
+    html! { div #reading data-wait role="status" { (notice) } }
+}
+
+fn proposals_item(count: usize) -> NewsItem {
+    let line = msg!("customers-propose", count);
+    NewsItem::new(Rank::Waits, "page-serve-terms", "/shop/terms", line.clone())
+        .icon(Icon::Contract)
+        .action("/shop/terms", "label-reply")
         .cause(count)
         .without_done_button()
-        .notification(title, line)
+        .notification("page-serve-terms", line)
 }
 
-fn request(request: &DueRequestJson) -> NewsItem {
+fn request_item(request: &DueRequestJson) -> NewsItem {
     let due = request.due.0;
     let now = time_text::now();
-    let (rank, id) = if due <= now {
-        (Rank::Overdue, "customers-request-late")
-    } else {
-        (Rank::Due, "customers-request-due")
-    };
-
     // The deadline is the last second of a day in UTC, which is the next day further east.
     let noon = due.before(Duration::from_secs(12 * 3_600));
-    let line = say_text(msg!(id, day = locale().date(noon)));
-    let title = msg!("customers-request", who = name(&locale(), &request.who));
-    let said = html! { span.late[rank == Rank::Overdue] { (line) } };
-    let item = NewsItem::new(
-        rank,
-        title,
-        address_on_shard(request.shard, &format!("/requests/{}", request.request)),
-        said,
-    )
-    .deadline(locale().local_date(noon))
-    .without_done_button();
+    let line = msg!("customers-request-due", day = locale().date(noon));
+    let path = address_on_shard(request.shard, &format!("/requests/{}", request.request));
 
-    if due < now.after(NEAR_DEADLINE) {
-        item.notification("customers-request-notice", line)
-    } else {
-        item
+    let is_late = due <= now;
+    let rank = if is_late { Rank::Overdue } else { Rank::Due };
+    let mut item = NewsItem::new(rank, name(&locale(), &request.who), &path, line.clone())
+        .icon(Icon::Clock)
+        .action(&path, "label-reply")
+        .matter(format!("request/{}", request.request))
+        .deadline(locale().local_date(noon))
+        .without_done_button();
+
+    if is_late {
+        item = item.tag(Tone::Bad, "label-overdue");
     }
+    if due < now.after(NEAR_DEADLINE) {
+        item = item.notification("customers-request-notice", line);
+    }
+    item
 }
 
 /// Names the customers because of whom a file has to be deleted.
 pub fn why_to_delete(download: &DownloadJson) -> Markup {
-    let mut people = Vec::from_iter(download.delete_for.iter().map(link));
+    let mut people: Vec<Markup> = download.delete_for.iter().map(link).collect();
     if download.more {
         people.push(say("customers-more"));
     }
-    say(msg!(
-        "downloads-why",
-        day = locale().day(&download.at),
-        people = join_full_list(people)
-    ))
+    say(msg!("downloads-why", people = join_full_list(people)))
 }
 
-/// The button with which the company says that it has deleted a file.
-pub fn gone_button(action: &str, download: &DownloadJson) -> Markup {
-    html! {
-        form method="post" action=(action) {
-            (secondary_button(with_screen_reader_text("downloads-say-gone", bdi(&download.file))))
-        }
-    }
-}
-
-fn download(reader: &NewsContext, download: &DownloadJson) -> NewsItem {
+fn download_item(reader: &NewsContext, download: &DownloadJson) -> NewsItem {
     let id = &download.download;
-    let title = msg!("downloads-delete", file = &download.file);
+    let path = format!("/downloads#{id}");
     NewsItem::new(
         Rank::Waits,
-        title,
-        format!("/downloads#{id}"),
+        bdi(&download.file),
+        path,
         why_to_delete(download),
     )
+    .icon(Icon::Trash)
+    .tag(Tone::Bad, "downloads-due")
+    .action_control(reader.post_button(format!("/downloads/{id}/gone"), "downloads-say-gone"))
     .without_done_button()
-    .action_control(gone_button(
-        &reader.form_action(format!("/downloads/{id}/gone")),
-        download,
-    ))
     .notification("downloads-notice", "downloads-notice-why")
 }
 
-fn purges(held: &HeldPurgesJson) -> NewsItem {
+/// The item for systems that have not confirmed that they deleted what was taken back.
+fn held_item(held: &HeldPurgesJson) -> NewsItem {
     let since = timestamp_of(&held.since).unwrap_or_else(time_text::now);
     let is_stuck = time_text::now().since(since) >= STUCK;
-    let title = msg!("customers-held", count = held.people);
-    let why = msg!(
-        "customers-held-why",
-        systems = join_all_names(&held.systems),
+    let waiting = msg!(
+        "customers-held",
+        count = held.people,
         since = locale().since(since)
     );
 
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
-    let line = html! { span data-wait[!is_stuck] { (why) } };
-    let item = NewsItem::new(Rank::Waits, title, "/customers", line).without_done_button();
+    let line = html! { span data-wait[!is_stuck] { (waiting) } };
+    let item = NewsItem::new(
+        Rank::Waits,
+        join_all_names(&held.systems),
+        "/customers",
+        line,
+    )
+    .icon(Icon::Trash)
+    .without_done_button();
     if is_stuck {
         item.notification("customers-held-notice", "customers-held-notice-why")
     } else {
@@ -154,17 +142,11 @@ fn purges(held: &HeldPurgesJson) -> NewsItem {
     }
 }
 
-/// Renders what customers did, one sentence a line.
+/// Renders what customers did, as rows for a card.
 pub fn deeds(deeds: &[CustomerDeedJson]) -> Markup {
-    html! {
-        ul.happened {
-            @for CustomerDeedJson { who, did } in deeds {
-                li {
-                    (time_element(&locale(), did.at))
-                    p { (link(who)) " " (describe_deed(&locale(), did)) "." }
-                }
-            }
-        }
-        @if deeds.iter().any(|deed| deed.who.self_named) { p.small.soft { (say("customers-quoted-means")) } }
-    }
+    rows(deeds.iter().map(|CustomerDeedJson { who, did }| {
+        Row::new(link(who))
+            .badge(letter_badge(&who.name))
+            .line(html! { (describe_deed(&locale(), did)) " · " (time_element(&locale(), did.at)) })
+    }))
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::ListContracts;
-use allod_messages::{Message, insights::found::ContractSummary};
+use allod_messages::insights::found::ContractSummary;
 use maud::{Markup, html};
 
 use crate::{
@@ -12,34 +12,27 @@ use crate::{
 };
 
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
-const AWAITED: Duration = Duration::from_secs(2);
+const CONTRACTS_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Renders the top of the screen. `counted` says what came in, and is the title where there is no
-/// contract.
-pub(super) async fn top(context: &PageContext, counted: Message) -> Markup {
-    let answer = context
-        .with_timeout(AWAITED, context.try_call(ListContracts::new()))
-        .await;
-    let is_late = answer.is_none();
-    let locale = locale();
-    let contracts = answer.and_then(Result::ok).map(|all| all.items);
-    html! {
-        @if let Some(found) = contracts.as_ref().and_then(|contracts| ContractSummary::new(&locale, contracts)) {
-            div.top { h1 { (found.title()) } p.lead { (counted) ". " (say("page-import-only-here")) } }
-            (sections(&found, Some(context)))
-        } @else {
-            div.top {
-                h1 { (counted) }
-                (lead_line("page-import-only-here"))
-                @if is_late {
-                    p data-wait {
-                        (say("insights-found-waiting")) " "
-                        (link_to("/import/done", "page-look-again"))
-                    }
-                } @else if contracts.is_some() {
-                    (paragraph("insights-none-renews"))
-                }
-            }
+/// Renders the contracts, or says that there are none yet.
+pub(super) async fn render(context: &PageContext) -> Markup {
+    let request = context.try_call(ListContracts::new());
+    let contracts = match context.with_timeout(CONTRACTS_TIMEOUT, request).await {
+        Some(Ok(contracts)) => contracts.items,
+        Some(Err(_)) => return Markup::default(),
+        None => {
+            let refresh = link_to("/import/done", "page-look-again");
+            return html! { div data-wait { (card(empty_state(Icon::Clock, "insights-found-waiting", refresh))) } };
         }
+    };
+
+    let locale = locale();
+    match ContractSummary::new(&locale, &contracts) {
+        Some(found) => html! { h2 { (found.title()) } (sections(&found, Some(context))) },
+        None => card(empty_state(
+            Icon::Contract,
+            "insights-none-renews",
+            Markup::default(),
+        )),
     }
 }

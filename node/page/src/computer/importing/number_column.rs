@@ -1,11 +1,10 @@
 //! The screen on which a company says which column of its customer list is the customer number.
 
-use allod_api::ImportedJson;
 use allod_messages::{fields::field_label, plain};
-use maud::{Markup, html};
+use maud::html;
 
 use super::{Outcome, import_of, last_outcomes, send, table::keep};
-use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, parts::*, redirect};
+use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, parts::*, redirect};
 
 /// Nothing is chosen beforehand, since a wrong column gives customers each other's rows.
 fn choice<'c>(id: &'c str, column: &'c str) -> Choice<'c> {
@@ -13,24 +12,23 @@ fn choice<'c>(id: &'c str, column: &'c str) -> Choice<'c> {
 }
 
 pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> PageResult {
-    context.question_screen(Tab::Data, "page-import-title").show(html! {
-        (back_link("/import", "page-import-title"))
+    let columns = outcome.read.iter().flat_map(|answer| &answer.columns);
+    let leave = secondary_button_to("/import", "page-not-now");
+
+    context.sheet("label-import").show(html! {
+        (heading("customer-list-ask", bdi(&outcome.name)))
         (context.form(format!("/import/list/{place}"), html! {
             (hidden_field("file", &outcome.name))
-            fieldset.part {
-                (title_legend(msg!("customer-list-ask", file = &outcome.name)))
-                (paragraph("customer-list-ask-lead"))
-                div.choices {
-                    @for one in outcome.read.iter().flat_map(|answer| &answer.columns) {
-                        @let label = field_label(&locale(), "contact", &one.column);
-                        @let title = bdi(one.title.as_ref().unwrap_or(&label));
-                        @let examples = bdi(&plain(&one.examples.join(" · ")));
-                        (choice(&format!("number-{}", one.column), &one.column).label_with_title(title, examples))
-                    }
-                    (choice("none", "").label_with_title("customer-list-ask-none", "customer-list-ask-none-how"))
+            fieldset.card aria-label=(say_text("customer-list-ask")) {
+                @for column in columns {
+                    @let label = field_label(&locale(), "contact", &column.column);
+                    @let title = bdi(column.title.as_ref().unwrap_or(&label));
+                    @let examples = bdi(&plain(&column.examples.join(" · ")));
+                    (choice(&format!("number-{}", column.column), &column.column).label_with_title(title, examples))
                 }
+                (choice("none", "").label_with_title("customer-list-ask-none", "customer-list-ask-none-how"))
             }
-            (submit_or("customer-list-ask-do", "/import", "page-not-now"))
+            (decision("customer-list-ask-lead", leave, main_button("label-import")))
         }))
     })
 }
@@ -59,16 +57,4 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         keep(&context, place, Outcome { is_packed, ..read });
     }
     Ok(redirect("/import/done"))
-}
-
-/// Says how many rows of a list have a customer, and leads to the table.
-pub(super) fn numbered(answer: &ImportedJson) -> Markup {
-    html! {
-        @if let Some(count) = answer.numbered {
-            p {
-                (msg!("customer-list-numbered", count)) " "
-                (link_to("/customers", "customer-list-see"))
-            }
-        }
-    }
 }

@@ -5,11 +5,12 @@ use allod_api::{ImportFile, Text, UndoImport};
 use allod_formats::import::{Topic, Understood};
 use allod_messages::imports::{self, Question, is_payments, map_of};
 use axum::body::Bytes;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, locked, parts::*, redirect, warning_span,
+    Choice, FormData, PageContext, PageResult, Tab, bdi, labelled_control, locked, parts::*,
+    redirect, warning_span,
 };
 
 pub(super) fn path(place: usize) -> String {
@@ -44,24 +45,26 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
 }
 
 /// Renders the first payments, or the totals of the readings, as they would be imported.
-pub(super) fn preview(table: &Understood) -> Markup {
+pub(super) fn render_preview(table: &Understood) -> Markup {
     if !table.readings.is_empty() {
-        return ledger(
-            imports::describe_readings(table, lang()),
-            |sentence| html! { p { (sentence) } },
-        );
+        let totals = imports::describe_readings(table, lang());
+        return rows(totals.iter().map(|total| Row::plain(total.render())));
     }
+
+    let payments = table.rows.iter().map(|payment| {
+        let [day, payee, amount] = imports::describe_payment(payment, lang());
+        Row::new(bdi(&payee))
+            .line(day.render())
+            .end(bold(amount.render()))
+    });
     html! {
-        ul.ledger.payments { @for payment in &table.rows {
-            @let [day, payee, what] = imports::describe_payment(payment, lang());
-            li { div.row { span { span.soft { (day) } " " span.yours { (bdi(&payee)) } } " " b.end { (what) } } }
-        } }
-        p.soft { (imports::describe_counts(table, lang())) }
+        (rows(payments))
+        div.part { (footnote(imports::describe_counts(table, lang()).render())) }
     }
 }
 
 /// Renders the first rows as they are in the file.
-fn cells(table: &Understood) -> Markup {
+fn render_cells(table: &Understood) -> Markup {
     let columns = || {
         table
             .columns
@@ -70,8 +73,8 @@ fn cells(table: &Understood) -> Markup {
             .filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
     html! {
-        div.scroll tabindex="0" role="region" aria-labelledby="cells" {
-            table.cells {
+        div.cells tabindex="0" role="region" aria-label=(say_text("page-table-cells")) {
+            table {
                 thead {
                     tr {
                         @for (index, column) in columns() {
@@ -83,7 +86,7 @@ fn cells(table: &Understood) -> Markup {
                     @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
                         tr {
                             @for (_, column) in columns() {
-                                td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) }
+                                td { (bdi(column.cells.get(row).map_or("", String::as_str))) }
                             }
                         }
                     }
@@ -95,23 +98,25 @@ fn cells(table: &Understood) -> Markup {
 
 /// A guess at a column is preselected, since the payments show whether it is right. A guess at
 /// anything else is not.
-fn field(question: &Question, table: &Understood) -> Markup {
+fn render_question(question: &Question, table: &Understood) -> Markup {
     let key = question.topic.key();
     let is_open = table.unsure.contains(&question.topic);
     if question.is_column() || question.topic == Topic::Kind {
-        return html! { div.field {
-            label for=(key) { (question.text) }
-            select id=(key) name=(key) { @for (value, label) in &question.options {
-                option value=(value) selected[question.chosen.contains(value)] { (label) }
-            } }
-        } };
+        let select = html! {
+            select id=(key) name=(key) {
+                @for (value, label) in &question.options {
+                    option value=(value) selected[question.chosen.contains(value)] { (label) }
+                }
+            }
+        };
+        return labelled_control(&key, &question.text.render(), select);
     }
 
     let is_several = question.topic == Topic::Out;
     // A column may answer the question about signs instead.
     let is_required = !is_several && question.topic != Topic::Signs;
     html! { fieldset.choices {
-        legend.label { (question.text) }
+        legend { (question.text) }
         @for (place, (value, label)) in question.options.iter().enumerate() {
             (Choice::new(if is_several { "checkbox" } else { "radio" }, &key, &format!("{key}{place}"), value)
                 .checked(question.chosen.contains(value) && (is_several || !is_open))
@@ -137,31 +142,25 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
     let (open, others): (Vec<_>, Vec<_>) = all
         .iter()
         .partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
-    let lead = if outcome.read.is_ok() {
-        "page-table-correct-lead"
-    } else {
-        "page-table-lead"
-    };
-
-    context.question_screen(Tab::Data, "page-import-title").show(html! {
-        (back_link("/import/done", "page-import-title"))
-        (heading(msg!("page-table-title", file = &outcome.name), lead))
-        section.part { h2 #cells { (say("page-table-cells")) } (cells(&table)) }
-        @if table.has_preview() {
-            section.part {
-                (subheading(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" }))
-                (preview(&table))
-            }
+    let questions = context.part_form(path(place), html! {
+        (hidden_field("file", &outcome.name))
+        (hidden_field("map", &table.map))
+        @for question in &open { (render_question(question, &table)) }
+        @if !others.is_empty() {
+            (fold("page-table-others", html! { @for question in &others { (render_question(question, &table)) } }))
         }
-        (context.part_form(path(place), html! {
-            (subheading("page-table-questions"))
-            (hidden_field("file", &outcome.name)) (hidden_field("map", &table.map))
-            @for question in &open { (field(question, &table)) }
-            @if !others.is_empty() {
-                (collapsible("page-table-others", html! { @for question in &others { (field(question, &table)) } }))
-            }
-            (submit_or("page-table-show", "/import/done", "page-ask-later"))
-        }))
+        (submit_or("page-table-show", "/import/done", "page-ask-later"))
+    });
+    let mut preview = Card::new("page-table-read");
+    if table.has_preview() {
+        preview = preview.part(render_preview(&table));
+    }
+
+    context.screen(Tab::Data, "label-import").show(html! {
+        (back_link("/import/done", "label-import"))
+        (heading(msg!("page-table-title", file = &outcome.name), "page-table-lead"))
+        (Card::new("page-table-cells").part(render_cells(&table)))
+        (even_sides(Card::new("page-table-questions").part(questions).render(), preview.render()))
     })
 }
 
@@ -248,12 +247,15 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
         other
     };
 
-    context.question_screen(Tab::Data, "page-import-title").show(html! {
-        (back_link(&here, "page-table-questions"))
-        (heading(title, msg!("page-table-remembers", file = &outcome.name)))
-        @if has_payments || table.has_preview() { div.part { (preview(&table)) } }
-        @let hidden = [("file", outcome.name.as_str()), ("map", &table.map)];
-        (context.confirmation_form(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
+    context.sheet("label-import").show(html! {
+        (heading(title, bdi(&outcome.name)))
+        @if has_payments || table.has_preview() { (card(render_preview(&table))) }
+        (context.form(format!("{here}/check"), html! {
+            (hidden_field("file", &outcome.name))
+            (hidden_field("map", &table.map))
+            @let change = secondary_button_to(&here, "page-change");
+            (decision("page-table-remembers", change, main_button("label-import")))
+        }))
     })
 }
 

@@ -2,11 +2,11 @@
 
 use allod_api::{ListImports, UndoImport};
 use allod_messages::fields;
-use maud::html;
+use maud::{Markup, html};
 
-use super::files_of;
+use super::file_names;
 use crate::framework::{
-    FormData, PageContext, PageResult, Tab, marked, parts::*, peer_mention, redirect,
+    FormData, PageContext, PageResult, marked, parts::*, peer_mention, redirect,
 };
 
 /// How many imports are searched for the one to undo. A person has far fewer.
@@ -28,18 +28,24 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
         return Ok(redirect("/import"));
     };
 
-    let when = locale().when(&import.at);
-    context.question_screen(Tab::Data, "page-undo").show(html! {
-        (back_link("/import", "page-import-title"))
-        (heading(msg!("page-undo-title", file = &files_of(import)), msg!("page-undo-when", when)))
-        ul.terms {
-            (term_item(msg!("page-undo-new", count = import.new)))
-            @if import.changed > 0 { (term_item("page-undo-changed")) }
-            (term_item("page-undo-by-hand"))
-        }
-        (paragraph("page-undo-file"))
-        (context.confirmation_form(path(&id), &[], "page-undo-do", "/import", "page-undo-leave"))
+    let effects = html! {
+        (fact("page-undo-when", locale().when(&import.at)))
+        (fact("page-undo-new", import.new))
+        @if import.changed > 0 { (fact("page-undo-changed", import.changed)) }
+    };
+    context.sheet("page-undo").show(html! {
+        (headline(msg!("page-undo-title", file = &file_names(import))))
+        (card(facts(effects)))
+        (context.form(path(&id), render_decision("page-undo-by-hand", "page-undo-do")))
     })
+}
+
+fn render_decision(line: &'static str, button: &'static str) -> Markup {
+    decision(
+        line,
+        secondary_button_to("/import", "page-remove-not"),
+        main_button(button),
+    )
 }
 
 pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -51,17 +57,16 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
         return Ok(context.redirect_with_success("/import", "page-undone-now"));
     }
 
-    context.question_screen(Tab::Data, "page-undo").show(html! {
-        (back_link("/import", "page-import-title"))
-        (heading("page-undo-held", "page-undo-held-how"))
-        ul.tight {
-            @for each in held {
-                li {
-                    (marked(fields::selector_label(&locale(), &each.path))) " "
-                    (msg!("page-import-held-by", peer = peer_mention(&each.peer)))
-                }
-            }
-        }
-        (context.confirmation_form(path(&id), &[("yes", "yes")], "page-undo-held-do", "/import", "page-undo-leave"))
+    let details = held.iter().map(|detail| {
+        let label = fields::selector_label(&locale(), &detail.path);
+        Row::plain(marked(label)).end(peer_mention(&detail.peer))
+    });
+    context.sheet("page-undo").show(html! {
+        (headline("page-undo-held"))
+        (card(rows(details)))
+        (context.form(path(&id), html! {
+            (hidden_field("yes", "yes"))
+            (render_decision("page-undo-held-how", "page-undo-held-do"))
+        }))
     })
 }

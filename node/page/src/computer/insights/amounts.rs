@@ -1,9 +1,6 @@
 //! Formats the amounts of money and the days that the control API gives as text.
 
-use allod_messages::insights::{
-    figures::{Series, parse_day, parse_number},
-    period::{Period, payments_link},
-};
+use allod_messages::insights::figures::{parse_day, parse_number};
 use maud::Markup;
 use rust_decimal::Decimal;
 
@@ -21,16 +18,6 @@ pub fn date(text: &str) -> String {
 /// Whether that day is at most so many days ago.
 pub fn is_within(text: &str, days: i64) -> bool {
     parse_day(text) >= locale().day_ahead(-days)
-}
-
-/// Renders the total of all time, as a link to the payments that have `value` as their `choice`.
-pub fn total(series: &Series<'_>, choice: &str, value: &str) -> Markup {
-    payments_link(
-        &Period::default()
-            .payments_url(series.unit)
-            .with_param(choice, value),
-        locale().money(series.total(), series.unit),
-    )
 }
 
 /// Lists amounts with their currencies. If all are negative, it leaves out their signs and returns

@@ -1,14 +1,13 @@
 //! Contracts that the user cancelled, and the warning that a payment followed.
 
 use allod_api::CancelledJson;
-use allod_messages::{
-    insights::figures::{late_debit_warning, parse_day},
-    rights::path,
-};
-use maud::{Render, html};
+use allod_messages::{Message, insights::figures::parse_day, rights};
 
-use super::amounts::{date, is_within};
-use crate::framework::{NewsItem, Rank, parts::*};
+use super::amounts::{date, is_within, money};
+use crate::{
+    framework::{NewsItem, Rank, bdi, parts::*},
+    rights::summary::contract_matter,
+};
 
 /// A payment after the end is news for this many days, so that a monthly statement still brings it
 /// in time.
@@ -16,45 +15,64 @@ const DEBIT_DAYS: i64 = 60;
 /// A cancellation is news until the contract's last day, and for at least this many days.
 const CANCELLED_DAYS: i64 = 14;
 
-/// Says when a contract was cancelled, and when it ends.
-pub fn dates(cancelled: &CancelledJson) -> String {
-    let last = cancelled.last_day.as_deref().map(date).unwrap_or_default();
-    say_text(msg!(
-        "insights-cancelled-when",
-        sent = date(&cancelled.sent),
-        last,
-        sure = u64::from(cancelled.sure)
+/// Says when a contract ends, or else when it was cancelled.
+pub fn describe_end(cancelled: &CancelledJson) -> Message {
+    match &cancelled.last_day {
+        Some(day) => msg!(
+            "contracts-ends",
+            day = date(day),
+            sure = u64::from(cancelled.sure)
+        ),
+        None => msg!("contracts-notice-given", day = date(&cancelled.sent)),
+    }
+}
+
+/// Says that a payment followed the cancellation, if one did.
+pub fn describe_late_debit(cancelled: &CancelledJson) -> Option<Message> {
+    let debit = cancelled.debit.as_ref()?;
+    Some(msg!(
+        "contracts-charged-after",
+        amount = money(&debit.amount, &debit.currency),
+        day = date(&debit.date)
     ))
 }
 
-/// Returns a news item for each contract that is ending, or that was paid after its end.
-pub fn news(all: &[CancelledJson]) -> Vec<NewsItem> {
-    let item = |one: &CancelledJson| {
-        if let Some(debit) = one
-            .debit
-            .as_ref()
-            .filter(|debit| is_within(&debit.date, DEBIT_DAYS))
-        {
-            let line = html! { (dates(one)) " " (say("insights-debit-check")) };
-            let item = NewsItem::new(
-                Rank::Waits,
-                late_debit_warning(&locale(), one)?.render(),
-                path(&one.request),
-                line,
-            );
-            return Some(
-                item.money(&debit.amount)
-                    .cause(&debit.date)
-                    .notification("insights-notice-debit", "insights-debit-check"),
-            );
-        }
-
-        let is_ending = one.last_day.as_ref().is_some_and(|last| is_within(last, 0));
-        let title = msg!("insights-cancelled", name = &one.company);
-        let item = NewsItem::new(Rank::Ends, title, path(&one.request), dates(one).render())
-            .cause(&one.sent);
-        (is_ending || is_within(&one.sent, CANCELLED_DAYS))
-            .then(|| item.deadline(one.last_day.as_deref().map(parse_day)))
+/// Returns a news item if the contract is ending, or was paid after its end.
+pub fn build_item(cancelled: &CancelledJson) -> Option<NewsItem> {
+    let begin_item = |rank, line: Message| {
+        NewsItem::new(
+            rank,
+            bdi(&cancelled.company),
+            rights::path(&cancelled.request),
+            line,
+        )
+        .icon(Icon::Contract)
+        .matter(contract_matter(&cancelled.company))
     };
-    all.iter().filter_map(item).collect()
+
+    if let Some(debit) = cancelled
+        .debit
+        .as_ref()
+        .filter(|debit| is_within(&debit.date, DEBIT_DAYS))
+    {
+        let item = begin_item(Rank::Waits, describe_late_debit(cancelled)?)
+            .money(&debit.amount)
+            .cause(&debit.date)
+            .notification("insights-notice-debit", "insights-debit-check");
+        return Some(item);
+    }
+
+    let is_ending = cancelled
+        .last_day
+        .as_ref()
+        .is_some_and(|last| is_within(last, 0));
+    if !is_ending && !is_within(&cancelled.sent, CANCELLED_DAYS) {
+        return None;
+    }
+
+    let item = begin_item(Rank::Ends, describe_end(cancelled))
+        .tag(Tone::Plain, "contracts-cancelled")
+        .cause(&cancelled.sent)
+        .deadline(cancelled.last_day.as_deref().map(parse_day));
+    Some(item)
 }

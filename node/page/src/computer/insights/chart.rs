@@ -62,14 +62,6 @@ pub fn twelve_months(last: Date, periods: &BTreeMap<Date, Decimal>) -> impl Iter
         .skip_while(|first| !periods.contains_key(first))
 }
 
-/// The titles of a table's columns.
-pub fn titles(columns: &[&str]) -> Vec<String> {
-    columns
-        .iter()
-        .map(|column| say_text(format!("insights-column-{column}")))
-        .collect()
-}
-
 pub struct Chart<'c> {
     pub caption: String,
     /// The titles of the table's columns.
@@ -82,6 +74,7 @@ pub struct Chart<'c> {
 }
 
 impl Chart<'_> {
+    /// Draws the chart and its folded table, as parts of a card.
     pub fn draw(&self) -> Markup {
         self.draw_linked(&[], &|place| place + 1 == self.columns.len())
     }
@@ -98,7 +91,7 @@ impl Chart<'_> {
             .columns
             .iter()
             .enumerate()
-            .filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
+            .filter_map(|(place, column)| Some(((*column.values.first()?)?, place)));
         let Some((least, most)) = known.clone().minmax().into_option() else {
             return Markup::default();
         };
@@ -137,11 +130,13 @@ impl Chart<'_> {
             )
         });
         html! {
-            figure.chart {
-                (picture)
-                @if let Some(note) = &self.note { figcaption.soft.small { (note) } }
+            div.part {
+                figure.chart {
+                    (picture)
+                    @if let Some(note) = &self.note { figcaption.hint { (note) } }
+                }
             }
-            (collapsible("insights-as-table", table(&self.caption, &self.titles, rows.collect())))
+            (fold("insights-as-table", render_table(&self.caption, &self.titles, rows.collect())))
         }
     }
 
@@ -244,22 +239,23 @@ impl Chart<'_> {
 }
 
 /// A table whose rows have a name and then figures.
-pub fn table(
+fn render_table(
     caption: impl Title,
     titles: &[String],
     rows: Vec<(Markup, Vec<impl Render>)>,
 ) -> Markup {
-    html! {
-        table {
-            caption { (caption.text()) }
-            thead {
-                tr { @for (place, title) in titles.iter().enumerate() { th.number[place > 0] scope="col" { (title) } } }
-            }
-            tbody {
-                @for (name, cells) in rows {
-                    tr { th scope="row" { (name) } @for cell in cells { td.number { (cell) } } }
-                }
-            }
-        }
-    }
+    let Some((name_title, figure_titles)) = titles.split_first() else {
+        return Markup::default();
+    };
+
+    let lines = rows.into_iter().map(|(name, cells)| {
+        cells
+            .into_iter()
+            .fold(TableLine::new(name), TableLine::cell)
+    });
+    figure_titles
+        .iter()
+        .fold(Table::new(caption, name_title), Table::number_column)
+        .lines(lines)
+        .render()
 }

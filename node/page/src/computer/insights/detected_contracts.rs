@@ -1,50 +1,59 @@
 //! Renders the contracts that an imported statement shows.
 
 use allod_api::ContractJson;
-use allod_messages::insights::{
-    figures::price,
-    found::{ContractSummary, NAMED_MAX},
-};
-use maud::{Markup, html};
+use allod_messages::insights::found::ContractSummary;
+use maud::{Markup, Render, html};
 
-use super::contracts;
+use super::contracts::{self, monthly_price, render_other_rhythm, render_rise};
 use crate::{
     computer::corrections::not_a_contract_button,
     framework::{PageContext, bdi, parts::*},
 };
 
-/// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to
-/// or to correct.
-pub fn sections(found: &ContractSummary, context: Option<&PageContext>) -> Markup {
-    let is_linked = context.is_some();
-    let risen = found.price_rises();
-    let name = |contract: &ContractJson| {
-        html! { span.yours { @if is_linked { (contracts::link(contract)) } @else { (bdi(&contract.group)) } } }
+/// Renders a card with the most expensive contracts, and those whose price went up. Before a home
+/// exists, there is no `context`, and nothing to link to or to correct.
+pub fn sections(summary: &ContractSummary, context: Option<&PageContext>) -> Markup {
+    let named = summary.highlights();
+    let other_count = summary.contracts.len() - named.len();
+    let others =
+        html! { @if other_count > 0 { (msg!("contracts-with-others", count = other_count)) } };
+
+    let table = Table::new("contracts-place", "label-company")
+        .state_column("contracts-column-changes")
+        .number_column("contracts-column-month")
+        .lines(
+            named
+                .into_iter()
+                .map(|contract| build_line(contract, context)),
+        )
+        .totals([TableLine::new("page-total")
+            .line(others)
+            .cell("")
+            .number(summary.monthly_cost())]);
+
+    let mut card = Card::new("contracts-place")
+        .part(table)
+        .footer(footnote("contracts-estimated"));
+    if context.is_some() {
+        card = card.link(contracts::HERE, "page-see-all");
+    }
+    card.render()
+}
+
+fn build_line(contract: &ContractJson, context: Option<&PageContext>) -> TableLine {
+    let name = if context.is_some() {
+        contracts::link(contract)
+    } else {
+        bdi(&contract.group)
     };
-    html! {
-        @if !risen.is_empty() {
-            section.part {
-                (subheading("insights-dearer-title"))
-                (ledger(&risen, |(contract, why)| html! { (name(contract)) p { (why) } }))
-            }
-        }
-        section.part {
-            (subheading("insights-found-dearest"))
-            ul.ledger.short {
-                @for contract in found.contracts.iter().take(NAMED_MAX) {
-                    li {
-                        div.row { (name(contract)) span.end { (price(&locale(), contract)) } }
-                        @if let Some(context) = context {
-                            div.meta { (not_a_contract_button(context, contract)) }
-                        }
-                    }
-                }
-            }
-            p.soft {
-                @if let Some(others) = found.unnamed_text() { (others) " " }
-                (say("insights-found-guessed"))
-            }
-            @if is_linked { (link_line(contracts::HERE, "insights-found-see")) }
-        }
+    let line = TableLine::new(name)
+        .badge(letter_badge(&contract.group))
+        .cell(render_rise(contract))
+        .number_with_hint(monthly_price(contract), render_other_rhythm(contract));
+
+    match context {
+        Some(context) => line
+            .menu(Menu::new(bdi(&contract.group)).item(not_a_contract_button(context, contract))),
+        None => line,
     }
 }

@@ -1,86 +1,90 @@
 //! The screen of steps, sleep, weight and pulse, by day, month or year.
 
 use allod_api::{AVERAGED, ListSums, SumPeriod, Url};
-use allod_messages::insights::{
-    figures::{Series, format_quantity},
-    period::Period,
-};
+use allod_messages::insights::figures::{Series, group_name};
 use itertools::chain;
 use maud::{Markup, html};
 
-use super::{nothing_yet, readings};
+use super::readings::{self, HEALTH_PATH};
 use crate::framework::{PageContext, PageResult, Tab, call_with_index, parts::*};
 
-pub(super) const HERE: &str = "/insights/health";
-const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Year];
+const IMPORT_PATH: &str = "/import/how/health";
+/// The periods to choose from, each with the id of its name.
+const PERIODS: [(SumPeriod, &str); 3] = [
+    (SumPeriod::Day, "insights-health-by-day"),
+    (SumPeriod::Month, "insights-health-by-month"),
+    (SumPeriod::Year, "insights-health-by-year"),
+];
 
 pub(super) async fn show(context: PageContext) -> PageResult {
-    let by = PERIODS
-        .into_iter()
-        .find(|by| context.query.value("by") == by.word())
+    let mut periods = PERIODS.into_iter().map(|(period, _)| period);
+    let by = periods
+        .find(|period| context.query.value("by") == period.word())
         .unwrap_or(SumPeriod::Day);
-    let mut measures = Vec::new();
-    for of in chain(["steps"], AVERAGED) {
-        measures.push((
-            of,
-            call_with_index(&context, ListSums::new().of(of).by(by))
-                .await?
-                .items,
-        ));
+
+    let mut cards = Vec::new();
+    for measure in chain(["steps"], AVERAGED) {
+        let sums = call_with_index(&context, ListSums::new().of(measure).by(by))
+            .await?
+            .items;
+        cards.extend(
+            Series::by_group(&sums)
+                .iter()
+                .map(|series| build_card(series, by)),
+        );
     }
 
-    measures.retain(|(_, sums)| !sums.is_empty());
+    let places = readings::render_tabs(&context, HEALTH_PATH).await?;
+    let mut menu = readings::load_menu(&context, HEALTH_PATH, "insights-group-health").await?;
+    if !cards.is_empty() {
+        menu = menu.link(IMPORT_PATH, "label-import-a-file");
+    }
+
+    let path_of = |period: SumPeriod| Url::new(HEALTH_PATH).with_param("by", period.word());
+    let links = PERIODS.map(|(period, name)| (path_of(period), name));
+    let (left, right) = cards.split_at(cards.len().div_ceil(2));
     context
-        .screen(Tab::Data, "insights-health-title")
+        .screen(Tab::Spending, "insights-group-health")
         .show(html! {
-            (back_link("/insights", "insights-place"))
-            div.top {
-                h1 { (say("insights-health-title")) }
-                @if !measures.is_empty() {
-                    (lead_line("insights-health-lead"))
-                    nav.local aria-label=(say_text("insights-health-periods")) {
-                        @for one in PERIODS {
-                            @let name = say(format!("insights-health-by-{}", one.word()));
-                            (nav_link(Url::new(HERE).with_param("by", one.word()), one == by, name))
-                        }
-                    }
-                }
+            (PageHeader::new("insights-group-health").menu(menu))
+            (places)
+            @if cards.is_empty() {
+                (readings::render_import_hint("insights-health-empty", IMPORT_PATH))
+            } @else {
+                (card(tabs("insights-health-periods", path_of(by).as_str(), links)))
+                (even_sides(render_cards(left), render_cards(right)))
             }
-            @for (of, sums) in &measures {
-                section.part {
-                    @for series in Series::by_group(sums) { (chart(&series, by)) }
-                    (footnote(say(format!("insights-how-{of}"))))
-                }
-            }
-            @if measures.is_empty() { (nothing_yet("insights-health-empty")) }
-            (readings::lists(&context, HERE).await?)
-            (link_line("/import/how/health", "import-from-health"))
         })
 }
 
-/// Draws a series under a sentence about its newest figure.
-fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
-    let last = series.last_period_start();
-    let period = match by {
-        SumPeriod::Day => Period::between(last, last),
-        SumPeriod::Month => Period::month(last),
-        SumPeriod::Year | SumPeriod::Whole => Period::year(last),
-    };
-    let amount = format_quantity(&locale(), series.periods()[&last], series.unit);
-    let title = msg!(
-        "insights-health-figure",
-        group = series.group,
-        amount = amount.clone(),
-        by = by.word(),
-        when = period.when_text(&locale())
-    );
-    let so_far = if series.group == "steps" {
-        period.so_far_title(&locale(), series.group, &amount)
+fn render_cards(cards: &[Card]) -> Markup {
+    html! { @for card in cards { (card) } }
+}
+
+/// Builds the card of one measure, with its newest figure and its chart.
+fn build_card(series: &Series<'_>, by: SumPeriod) -> Card {
+    let period = readings::newest_period(series, by);
+    let is_sum = series.group == "steps";
+    let when = if is_sum {
+        period.so_far_text(&locale())
     } else {
-        None
+        period.when_text(&locale())
     };
-    html! {
-        h2 { (so_far.unwrap_or_else(|| say_text(title))) }
-        (readings::chart(series, by))
-    }
+    let is_average = !is_sum && (by != SumPeriod::Day || series.group == "pulse");
+    let newest = html! {
+        b { (readings::newest_amount(series)) } " "
+        @if is_average { (say("insights-health-average")) " " }
+        (when)
+    };
+    let method = match series.group {
+        "steps" => "insights-how-steps",
+        "weight" => "insights-how-weight",
+        "pulse" => "insights-how-pulse",
+        _ => "insights-how-sleep",
+    };
+
+    Card::new(html! { (group_name(&locale(), series.group)) })
+        .hint(newest)
+        .part(readings::render_chart(series, by))
+        .part(fold("insights-health-method", paragraph(method)))
 }

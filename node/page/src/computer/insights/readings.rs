@@ -1,68 +1,134 @@
-//! Readings of meters and of health as charts in time order, which stand in for the lists of their
-//! records.
+//! What the screens of spending, energy and health share: their tabs, and charts in time order that
+//! stand in for the lists of readings.
 
 use allod_api::{IN_BED, ListKinds, SumPeriod};
 use allod_messages::{
     fields::kind_label,
-    insights::figures::{Series, format_month, format_quantity, group_name},
+    insights::{
+        figures::{Series, format_month, format_quantity, group_name},
+        period::Period,
+    },
     letter_format::long_date,
 };
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 
-use super::chart::{Chart, Column, short_month, titles};
-use crate::framework::{PageContext, PageError, parts::*, redirect};
+use super::chart::{Chart, Column, short_month};
+use crate::framework::{PageContext, PageError, parts::*};
+
+pub(super) const SPENDING_PATH: &str = "/insights";
+pub(super) const ENERGY_PATH: &str = "/insights/energy";
+pub(super) const HEALTH_PATH: &str = "/insights/health";
 
 /// The screen with the charts of this kind.
 fn screen_of(kind: &str) -> Option<&'static str> {
     match kind {
-        "consumption" => Some("/insights/energy"),
-        "health" | "steps" | "sleep" => Some("/insights/health"),
+        "consumption" => Some(ENERGY_PATH),
+        "health" | "steps" | "sleep" => Some(HEALTH_PATH),
         _ => None,
     }
 }
 
 /// Leads from the list of a kind to its charts, unless a page of the list was asked for.
 pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), PageError> {
-    let Some(screen) = screen_of(kind) else {
-        return Ok(());
-    };
-    if context.query.has("skip") {
-        return Ok(());
+    match screen_of(kind) {
+        Some(screen) if !context.query.has("skip") => {
+            Err(context.redirect_keeping_message(screen).into())
+        }
+        _ => Ok(()),
     }
-
-    context
-        .flash
-        .iter()
-        .for_each(|said| context.set_flash(said.clone()));
-    Err(redirect(screen).into())
 }
 
-/// Links to the records behind a screen's charts, where a single one can be corrected or removed.
-pub(super) async fn lists(context: &PageContext, screen: &str) -> Result<Markup, PageError> {
+/// Renders the tabs within Spending. Energy and health have one only if there are readings.
+pub(super) async fn render_tabs(
+    context: &PageContext,
+    current_path: &str,
+) -> Result<Markup, PageError> {
     let kinds = context.list_first_page(ListKinds::new()).await?;
-    Ok(html! {
-        @for one in kinds.iter().filter(|one| one.records > 0 && screen_of(&one.kind) == Some(screen)) {
-            @let kind = kind_label(&locale(), &one.kind);
-            (link_line(format!("/data/{}?skip=0", one.kind), msg!("insights-each-reading", kind)))
+    let mut links = vec![(SPENDING_PATH, "insights-place")];
+    for (path, name) in [
+        (ENERGY_PATH, "insights-energy"),
+        (HEALTH_PATH, "insights-group-health"),
+    ] {
+        if path == current_path
+            || kinds
+                .iter()
+                .any(|kind| kind.records > 0 && screen_of(&kind.kind) == Some(path))
+        {
+            links.push((path, name));
         }
-    })
+    }
+    Ok(html! { @if links.len() > 1 { (tabs("insights-place", current_path, links)) } })
+}
+
+/// Loads a menu that leads to the readings behind a screen's charts, where a single one can be
+/// corrected or removed.
+pub(super) async fn load_menu(
+    context: &PageContext,
+    screen: &str,
+    title: &'static str,
+) -> Result<Menu, PageError> {
+    let kinds = context.list_first_page(ListKinds::new()).await?;
+    let mut menu = Menu::new(title);
+    for listed in kinds
+        .iter()
+        .filter(|kind| kind.records > 0 && screen_of(&kind.kind) == Some(screen))
+    {
+        let kind = kind_label(&locale(), &listed.kind);
+        menu = menu.link(
+            format!("/data/{}?skip=0", listed.kind),
+            msg!("insights-each-reading", kind),
+        );
+    }
+    Ok(menu)
+}
+
+/// Renders what a screen shows until something is imported.
+pub(super) fn render_import_hint(text: &'static str, import_path: &str) -> Markup {
+    card(empty_state(
+        Icon::Chart,
+        text,
+        button_to(import_path, "label-import-a-file"),
+    ))
+}
+
+pub(super) fn render_skipped(count: u64) -> Markup {
+    html! { @if count > 0 { (Notice::new(Icon::Warning, msg!("insights-left-over", count))) } }
+}
+
+pub(super) fn newest_period(series: &Series<'_>, by: SumPeriod) -> Period {
+    let last = series.last_period_start();
+    match by {
+        SumPeriod::Day => Period::between(last, last),
+        SumPeriod::Month => Period::month(last),
+        SumPeriod::Year | SumPeriod::Whole => Period::year(last),
+    }
+}
+
+pub(super) fn newest_amount(series: &Series<'_>) -> String {
+    format_quantity(
+        &locale(),
+        series.periods()[&series.last_period_start()],
+        series.unit,
+    )
 }
 
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure.
-pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
-    let periods = series.periods();
-    let last = series.last_period_start();
-    let (count, step) = match by {
-        SumPeriod::Day => (30, Span::new().days(1)),
-        SumPeriod::Month => (12, Span::new().months(1)),
-        SumPeriod::Year | SumPeriod::Whole => (20, Span::new().years(1)),
+pub(super) fn render_chart(series: &Series<'_>, by: SumPeriod) -> Markup {
+    let (count, step, period_title) = match by {
+        SumPeriod::Day => (30, Span::new().days(1), "insights-column-day"),
+        SumPeriod::Month => (12, Span::new().months(1), "insights-column-month"),
+        SumPeriod::Year | SumPeriod::Whole => (20, Span::new().years(1), "insights-column-year"),
     };
-    let column = |first: &Date| {
-        let name = short_month(*first);
+    let periods = series.periods();
+    let build_column = |first: &Date| {
+        let month = short_month(*first);
         let (short, long) = match by {
-            SumPeriod::Day => (format!("{} {name}", first.day()), long_date(*first, lang())),
-            SumPeriod::Month => (name, format_month(&locale(), *first)),
+            SumPeriod::Day => (
+                format!("{} {month}", first.day()),
+                long_date(*first, lang()),
+            ),
+            SumPeriod::Month => (month, format_month(&locale(), *first)),
             SumPeriod::Year | SumPeriod::Whole => {
                 (first.year().to_string(), first.year().to_string())
             }
@@ -74,26 +140,23 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         }
     };
 
+    let last = series.last_period_start();
     let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok())
         .take(count)
         .collect();
-    let written = |amount| format_quantity(&locale(), amount, series.unit);
-    let what = group_name(&locale(), series.group);
+    let name = group_name(&locale(), series.group);
     let chart = Chart {
-        caption: format!(
-            "{what}, {}",
-            say_text(format!("insights-health-by-{}", by.word())).to_lowercase()
-        ),
-        titles: [titles(&[by.word()]), vec![what]].concat(),
+        caption: name.clone(),
+        titles: vec![say_text(period_title), name],
         columns: firsts
             .iter()
             .rev()
             .skip_while(|first| !periods.contains_key(first))
-            .map(column)
+            .map(build_column)
             .collect(),
         average: None,
         note: (series.group == IN_BED).then(|| say_text("insights-in-bed-only")),
-        written: &written,
+        written: &|amount| format_quantity(&locale(), amount, series.unit),
     };
 
     if matches!(series.group, "weight" | "pulse") {

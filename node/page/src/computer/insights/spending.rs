@@ -6,7 +6,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
+use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod};
 use allod_finance::{CARD, FUTURE, sums::INCOME};
 use allod_messages::insights::{
     figures::{Series, group_name, months_before, parse_day, parse_number, share},
@@ -17,11 +17,11 @@ use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use super::{
-    amounts::total,
-    chart::{Chart, Column, short_month, table, titles, twelve_months},
+use super::chart::{Chart, Column, short_month, twelve_months};
+use crate::{
+    computer::tabs::payee_link,
+    framework::{LINES_PER_PAGE, PageContext, PageError, parts::*},
 };
-use crate::framework::{LINES_PER_PAGE, PageContext, PageError, bdi, parts::*, payee_company_path};
 
 /// The companies that are shown until the user asks for all.
 const LARGEST: usize = 10;
@@ -38,7 +38,7 @@ struct View {
 
 impl View {
     /// Reads `month=2026-11` or `year=2026`. Without them it shows the month `newest`.
-    fn read(context: &PageContext, newest: Date) -> Self {
+    fn from_query(context: &PageContext, newest: Date) -> Self {
         let first = |name, rest| {
             format!("{}{rest}", context.query.value(name))
                 .parse::<Date>()
@@ -68,15 +68,6 @@ impl View {
             last,
         }
     }
-
-    fn heads(&self, first: &str) -> [String; 3] {
-        let name = |period: Period| {
-            period
-                .name(&locale())
-                .unwrap_or_else(|| say_text("insights-column-twelve"))
-        };
-        [say_text(first), name(self.chosen), name(self.beside)]
-    }
 }
 
 /// All sums of the screen. Each pair holds those of the chosen period, and those of the one beside
@@ -95,7 +86,7 @@ pub(super) struct Spending {
 }
 
 impl Spending {
-    pub(super) async fn read(context: &PageContext) -> Result<Self, PageError> {
+    pub(super) async fn load(context: &PageContext) -> Result<Self, PageError> {
         let monthly = |of: &str, group: SumGroup| {
             context.list_first_page(ListSums::new().of(of).group(group))
         };
@@ -108,7 +99,7 @@ impl Spending {
             .map(|sum| parse_day(&sum.from))
             .collect();
 
-        let view = View::read(
+        let view = View::from_query(
             context,
             months
                 .last()
@@ -163,267 +154,313 @@ impl Spending {
         self.months.is_empty()
     }
 
-    /// `question` follows the figures in the main currency.
+    /// Renders the figures in each currency. `question` follows those in the main one.
     pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
         let mut counts = BTreeMap::<&str, u64>::new();
         for sum in chain!(&self.categories, &self.income, &self.left_out).flatten() {
             *counts.entry(&sum.unit).or_default() += sum.count;
         }
 
-        let currencies = counts.keys().sorted_by_key(|unit| Reverse(counts[*unit]));
+        let mut currencies = counts.keys().sorted_by_key(|unit| Reverse(counts[*unit]));
+        let choice = Card::untitled()
+            .part(self.render_years())
+            .padded(self.render_months());
         html! {
-            @if !self.is_empty() {
-                (self.choice())
-                @if counts.is_empty() {
-                    p { (msg!("insights-nothing-then", when = self.view.chosen.when_text(&locale()))) }
-                }
+            @if let Some(unit) = currencies.next() {
+                (choice)
+                (figures(self.build_figures(unit, self.view.chosen)))
+                (Card::new("insights-by-month").part(self.render_chart(unit)))
+                (self.render_tables(context, unit))
+                (question)
+            } @else {
+                @let text = msg!("insights-nothing-then", when = self.view.chosen.when_text(&locale()));
+                (choice.part(empty_state(Icon::Chart, text, Markup::default())))
             }
-            @for (place, unit) in currencies.enumerate() {
-                (self.in_currency(context, unit, place == 0))
-                @if place == 0 { (question) }
-            }
-            @for series in Series::by_unit(&self.future) {
-                p { (msg!("insights-future", count = series.count(), amount = total(&series, "category", FUTURE))) }
-            }
+            @for unit in currencies { (self.render_other_currency(context, unit)) }
+            @for series in Series::by_unit(&self.future) { (render_future(&series)) }
         }
     }
 
-    /// Renders links to each year, and to the months of the chosen one.
-    fn choice(&self) -> Markup {
-        let view = &self.view;
-        let first = view.chosen.since.unwrap_or(view.last);
-        let whole_year = Period::year(first);
+    fn render_other_currency(&self, context: &PageContext, unit: &str) -> Markup {
+        // A rare currency would otherwise have figures about nothing.
+        let is_only_beside = sum_in(&self.categories[0], unit).is_none()
+            && sum_in(&self.categories[1], unit).is_some();
+        let period = if is_only_beside {
+            self.view.beside
+        } else {
+            self.view.chosen
+        };
+        html! {
+            h2 {
+                @if unit.is_empty() { (say("insights-without-currency")) }
+                @else { (msg!("insights-in-currency", unit)) }
+            }
+            (figures(self.build_figures(unit, period)))
+            (Card::new("insights-by-month").part(self.render_chart(unit)))
+            (self.render_tables(context, unit))
+        }
+    }
+
+    /// The first day of the chosen period's year.
+    fn chosen_year(&self) -> Date {
+        self.view
+            .chosen
+            .since
+            .unwrap_or(self.view.last)
+            .first_of_year()
+    }
+
+    fn render_years(&self) -> Markup {
         let years: BTreeSet<Date> = self
             .months
             .iter()
             .map(|month| month.first_of_year())
             .collect();
+        let links = years
+            .into_iter()
+            .map(|year| (Period::year(year).insights_url(), year.year().render()));
+        tabs(
+            "insights-column-year",
+            Period::year(self.chosen_year()).insights_url().as_str(),
+            links,
+        )
+    }
+
+    /// Renders links to the months of the chosen year, and to the whole of it.
+    fn render_months(&self) -> Markup {
+        let whole_year = Period::year(self.chosen_year());
         html! {
-            nav.periods aria-label=(say_text("insights-choose")) {
-                div.local {
-                    @for year in years {
-                        a href=(Period::year(year).insights_url().as_str())
-                            aria-current=[(year.year() == first.year()).then_some("true")]
-                        { (year.year()) }
+            nav.months aria-label=(say_text("insights-column-month")) {
+                @for first in (0..12).map(|later| months_before(self.chosen_year(), -later)) {
+                    @let short = short_month(first);
+                    @if self.months.contains(&first) {
+                        @let month = Period::month(first);
+                        @let name = with_screen_reader_text(short.render(), first.year());
+                        (nav_link(month.insights_url(), self.view.chosen == month, name))
+                    } @else {
+                        span.soft aria-hidden="true" { (short) }
                     }
                 }
-                div.months {
-                    @for one in (0..12).map(|later| months_before(first.first_of_year(), -later)) {
-                        @let short = short_month(one);
-                        @if self.months.contains(&one) {
-                            @let month = Period::month(one);
-                            @let name = with_screen_reader_text(short.render(), one.year());
-                            (nav_link(month.insights_url(), view.chosen == month, name))
-                        } @else {
-                            span.soft aria-hidden="true" { (short) }
-                        }
-                    }
-                    (nav_link(whole_year.insights_url(), view.chosen == whole_year, say("insights-whole-year")))
-                }
+                (nav_link(whole_year.insights_url(), self.view.chosen == whole_year, say("insights-whole-year")))
             }
         }
     }
 
-    fn in_currency(&self, context: &PageContext, unit: &str, is_first: bool) -> Markup {
-        let view = &self.view;
-        let [categories, income, left_out] =
-            [&self.categories, &self.income, &self.left_out].map(|pair| groups(pair, unit));
-        let sum = |groups: &Groups<'_>, side: usize| {
-            groups
-                .values()
-                .filter_map(|amounts| amounts[side])
-                .sum1::<Decimal>()
+    /// What was spent in `period`, what came in, and the average month.
+    fn build_figures(&self, unit: &str, period: Period) -> Vec<Figure> {
+        let locale = locale();
+        let side = usize::from(period != self.view.chosen);
+        let spent = sum_in(&self.categories[side], unit).unwrap_or_default();
+        let label = if spent < Decimal::ZERO {
+            "insights-got-back"
+        } else {
+            "insights-column-spent"
         };
+        let link = payments_link(&period.payments_url(unit), locale.money(spent.abs(), unit));
+        let mut figures = vec![Figure::new(label, link).hint(period.so_far_text(&locale).render())];
 
-        // A rare currency would otherwise have a title about nothing.
-        let side =
-            usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
-        let period = [view.chosen, view.beside][side];
-        let amount = sum(&categories, side).unwrap_or_default();
-        let figure = payments_link(
-            &period.payments_url(unit),
-            locale().money(amount.abs(), unit),
-        );
-        html! {
-            section.part {
-                h2 { (period.spending_title(&locale(), figure, amount < Decimal::ZERO)) }
-                @if let Some(earned) = sum(&income, 0) {
-                    @let payments = view.chosen.payments_url(unit).with_param("category", INCOME);
-                    @let amount = payments_link(&payments, locale().money(earned, unit));
-                    p { (msg!("insights-came-in", amount, when = view.chosen.when_text(&locale()))) }
-                }
-                @if unit.is_empty() { (paragraph("insights-no-currency")) }
-                (self.chart(unit))
-            }
-            div.tables {
-                @if !categories.is_empty() {
-                    div.part {
-                        (self.by_group(&categories, unit, "insights-by-category", "insights-column-category"))
-                        p.soft.small {
-                            (say("insights-guessed")) " " (say("insights-open-to-correct"))
-                            @if categories.contains_key(CARD) { " " (say("insights-card")) }
-                        }
-                    }
-                }
-                (self.companies(context, unit))
-                @if !left_out.is_empty() {
-                    div.part {
-                        (self.by_group(&left_out, unit, "insights-left-out", "insights-column-why"))
-                        (footnote("insights-left-out-guessed"))
-                    }
-                }
-                @if !income.is_empty() {
-                    div.part {
-                        (self.by_group(&income, unit, "insights-income", "insights-column-category"))
-                        (self.by_payee(&named(&self.payers, unit), Some(INCOME)))
-                    }
-                }
-            }
+        if let Some(earned) = sum_in(&self.income[side], unit) {
+            let url = period.payments_url(unit).with_param("category", INCOME);
+            figures.push(Figure::new(
+                "insights-income",
+                payments_link(&url, locale.money(earned, unit)),
+            ));
         }
+        if let Some(average) = self.average(unit) {
+            figures.push(Figure::new("insights-average", locale.money(average, unit)));
+        }
+        figures
     }
 
-    fn chart(&self, unit: &str) -> Markup {
-        let periods = Series {
+    /// What was spent in each month, by its first day.
+    fn spent_by_month(&self, unit: &str) -> BTreeMap<Date, Decimal> {
+        let series = Series {
             unit,
             group: "",
             sums: of_unit(&self.by_month, unit).collect(),
+        };
+        series.periods()
+    }
+
+    /// The average of the chart's months. It leaves out the newest month, which may be incomplete.
+    fn average(&self, unit: &str) -> Option<Decimal> {
+        let spent = self.spent_by_month(unit);
+        let whole_months =
+            twelve_months(self.view.last, &spent).filter(|first| self.months.last() != Some(first));
+        let amounts = whole_months
+            .filter_map(|first| spent.get(&first).copied())
+            .collect_vec();
+        if amounts.len() < 2 {
+            return None;
         }
-        .periods();
-        let firsts: Vec<Date> = twelve_months(self.view.last, &periods).collect();
+        Some((amounts.iter().sum::<Decimal>() / Decimal::from(amounts.len())).round_dp(2))
+    }
+
+    fn render_tables(&self, context: &PageContext, unit: &str) -> Markup {
+        let categories = group_pair(&self.categories, unit);
+        let mut by_category =
+            Card::new("insights-by-category").part(self.build_group_table(&categories, unit));
+        if categories.contains_key(CARD) {
+            by_category = by_category.footer(footnote("insights-card"));
+        }
+
+        let left_out = self.build_group_table(&group_pair(&self.left_out, unit), unit);
+        let payers = self.build_payee_table(&named(&self.payers, unit), Some(INCOME));
+        even_sides(
+            html! { (by_category) (Card::new("insights-left-out").part(left_out)) },
+            html! { (self.build_payees_card(context, unit)) (Card::new("insights-income").part(payers)) },
+        )
+    }
+
+    fn render_chart(&self, unit: &str) -> Markup {
+        let spent = self.spent_by_month(unit);
+        let firsts = twelve_months(self.view.last, &spent).collect_vec();
         if firsts.len() < 2 {
             return Markup::default();
         }
 
-        // The newest month may be incomplete, so the average leaves it out.
-        let is_whole = |first: &&Date| self.months.last() != Some(first);
-        let whole: Vec<Decimal> = firsts
-            .iter()
-            .filter(is_whole)
-            .filter_map(|first| periods.get(first))
-            .copied()
-            .collect();
-        let average = (whole.len() > 1)
-            .then(|| (whole.iter().sum::<Decimal>() / Decimal::from(whole.len())).round_dp(2));
-        let written = |amount| locale().money(amount, unit);
-        let note = if firsts.iter().all(|first| is_whole(&first)) {
-            "insights-average-all"
-        } else {
-            "insights-average"
-        };
-
         let chart = Chart {
             caption: say_text("insights-by-month"),
-            titles: titles(&["month", "spent"]),
+            titles: vec![
+                say_text("insights-column-month"),
+                say_text("insights-column-spent"),
+            ],
             columns: firsts
                 .iter()
-                .map(|first| Column::month(*first, &periods))
+                .map(|first| Column::month(*first, &spent))
                 .collect(),
-            average,
-            note: average.map(|average| say_text(msg!(note, amount = written(average)))),
-            written: &written,
+            average: self.average(unit),
+            note: None,
+            written: &|amount| locale().money(amount, unit),
         };
-
-        let links: Vec<Url> = firsts
+        let links = firsts
             .iter()
             .map(|first| Period::month(*first).payments_url(unit))
-            .collect();
-        chart.draw_linked(&links, &|place| self.view.chosen.contains(firsts[place]))
-    }
-
-    /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
-    fn by_group(&self, groups: &Groups<'_>, unit: &str, caption: impl Title, head: &str) -> Markup {
-        let groups = groups
-            .iter()
-            .sorted_by_key(|(_, amounts)| Reverse(*amounts))
             .collect_vec();
-        let most = match groups.first() {
-            Some((_, amounts)) if groups.len() > 1 => amounts[0].unwrap_or_default(),
-            _ => Decimal::ZERO,
-        };
-        let rows = groups.iter().map(|(group, amounts)| {
-            let periods = [self.view.chosen, self.view.beside];
-            let links =
-                periods.map(|period| period.payments_url(unit).with_param("category", group));
-            let cells = amounts.iter().zip(&links).map(|(amount, link)| {
-                amount.map_or_else(
-                    || "–".render(),
-                    |amount| payments_link(link, locale().money(amount, unit)),
-                )
-            });
-            let name = link_to(
-                &links[usize::from(amounts[0].is_none())],
-                group_name(&locale(), group).render(),
-            );
-            (
-                with_share(&name, amounts[0].unwrap_or_default(), most),
-                cells.collect(),
-            )
-        });
-        table(caption, &self.view.heads(head), rows.collect())
+        chart.draw_linked(&links, &|index| self.view.chosen.contains(firsts[index]))
     }
 
-    fn companies(&self, context: &PageContext, unit: &str) -> Markup {
-        let all = named(&self.payees, unit);
+    /// Builds the table of each group's sum in the chosen period and in the one beside it, the
+    /// largest first.
+    fn build_group_table(&self, groups: &Groups<'_>, unit: &str) -> Table {
+        let View { chosen, beside, .. } = self.view;
+        let largest = largest_of(
+            groups
+                .values()
+                .map(|[amount, _]| amount.unwrap_or_default()),
+        );
+        let build_line = |(group, [amount, amount_beside]): (&&str, &[Option<Decimal>; 2])| {
+            let url_of = |period: Period| period.payments_url(unit).with_param("category", group);
+            let render_cell = |period: Period, amount: Option<Decimal>| match amount {
+                Some(amount) => payments_link(&url_of(period), locale().money(amount, unit)),
+                None => "–".render(),
+            };
+
+            let url = url_of(if amount.is_some() { chosen } else { beside });
+            let name = link_to(url, group_name(&locale(), group).render());
+            TableLine::new(with_share(&name, amount.unwrap_or_default(), largest))
+                .cell(render_cell(beside, *amount_beside))
+                .number(render_cell(chosen, *amount))
+        };
+
+        Table::new("insights-by-category", "insights-column-category")
+            .number_column(column_title(beside))
+            .number_column(column_title(chosen))
+            .lines(
+                groups
+                    .iter()
+                    .sorted_by_key(|(_, amounts)| Reverse(*amounts))
+                    .map(build_line),
+            )
+    }
+
+    fn build_payees_card(&self, context: &PageContext, unit: &str) -> Card {
+        let payees = named(&self.payees, unit);
         let shown = shown_payees(context);
-        let page = all
-            .get(shown.start..shown.end.min(all.len()))
+        let page = payees
+            .get(shown.start..shown.end.min(payees.len()))
             .unwrap_or_default();
-        html! {
-            @if !page.is_empty() {
-                div.part {
-                    (self.by_payee(page, None))
-                    @if context.query.has("companies") {
-                        (context.pager(all.len()))
-                    } @else if all.len() > LARGEST {
-                        (link_line(
-                            self.view.chosen.insights_url().with_param("companies", "all"),
-                            "insights-all-companies"
-                        ))
-                    }
-                }
-            }
+
+        let card = Card::new("insights-by-company").part(self.build_payee_table(page, None));
+        if context.query.has("companies") {
+            card.footer(context.pager(payees.len()))
+        } else if payees.len() > LARGEST {
+            card.link(
+                self.view
+                    .chosen
+                    .insights_url()
+                    .with_param("companies", "all"),
+                "page-see-all",
+            )
+        } else {
+            card
         }
     }
 
-    /// Renders who got the chosen period's spending, or who paid it with the category of income.
-    fn by_payee(&self, sums: &[&SumJson], category: Option<&str>) -> Markup {
-        let Some(most) = sums.first().map(|sum| parse_number(&sum.value)) else {
-            return Markup::default();
-        };
-
-        let row = |sum: &&SumJson| {
-            let link = self
+    /// Builds the table of who got the chosen period's spending, or with the category of income, of
+    /// who paid that.
+    fn build_payee_table(&self, sums: &[&SumJson], category: Option<&str>) -> Table {
+        let largest = largest_of(sums.iter().map(|sum| parse_number(&sum.value)));
+        let build_line = |sum: &&SumJson| {
+            let url = self
                 .view
                 .chosen
                 .payments_url(&sum.unit)
-                .with_param("payee", &sum.group)
-                .with_optional_param("category", category);
-            let name =
-                html! { a.yours href=(payee_company_path(&sum.group)) { (bdi(&sum.group)) } };
+                .with_param("payee", &sum.group);
             let amount = parse_number(&sum.value);
-            let most = if sums.len() > 1 { most } else { Decimal::ZERO };
-            (
-                with_share(&name, amount, most),
-                vec![payments_link(&link, locale().money(amount, &sum.unit))],
-            )
+            let link = payments_link(
+                &url.with_optional_param("category", category),
+                locale().money(amount, &sum.unit),
+            );
+            TableLine::new(with_share(&payee_link(&sum.group), amount, largest)).number(link)
         };
 
-        let [caption, head] = match category {
-            None => ["insights-by-company", "insights-column-company"],
-            Some(_) => ["insights-by-payer", "insights-column-payer"],
+        let title = if category.is_some() {
+            "insights-column-payer"
+        } else {
+            "insights-column-company"
         };
-        table(
-            caption,
-            &self.view.heads(head)[..2],
-            sums.iter().map(row).collect(),
-        )
+        Table::new(title, title)
+            .number_column(column_title(self.view.chosen))
+            .lines(sums.iter().map(build_line))
+    }
+}
+
+fn column_title(period: Period) -> String {
+    period
+        .name(&locale())
+        .unwrap_or_else(|| say_text("insights-column-twelve"))
+}
+
+/// Renders the line about payments that are dated in the future, and so in no sum yet.
+fn render_future(series: &Series<'_>) -> Markup {
+    let url = Period::default()
+        .payments_url(series.unit)
+        .with_param("category", FUTURE);
+    let amount = payments_link(&url, locale().money(series.total(), series.unit));
+    footnote(msg!("insights-future", count = series.count(), amount))
+}
+
+/// The total in one currency, if there is any sum in it.
+fn sum_in(sums: &[SumJson], unit: &str) -> Option<Decimal> {
+    of_unit(sums, unit)
+        .map(|sum| parse_number(&sum.value))
+        .sum1()
+}
+
+/// The amount that the strokes of a table are measured against. A single line gets no stroke.
+fn largest_of(amounts: impl ExactSizeIterator<Item = Decimal>) -> Decimal {
+    if amounts.len() > 1 {
+        amounts.max().unwrap_or_default()
+    } else {
+        Decimal::ZERO
     }
 }
 
 /// Each group's sum in the chosen period, and in the one beside it.
 type Groups<'s> = BTreeMap<&'s str, [Option<Decimal>; 2]>;
 
-fn groups<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
+fn group_pair<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
     let mut groups = Groups::new();
     for (side, sums) in pair.iter().enumerate() {
         for sum in of_unit(sums, unit) {

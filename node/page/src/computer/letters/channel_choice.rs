@@ -5,16 +5,15 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{letters::law, rights::path};
-use clap::ValueEnum;
 use maud::{Markup, html};
 
 use super::{
     contract_notices,
     draft::{
-        addresses, find_company, find_draft, is_for, language, new_letter, own_name, replace_draft,
-        return_address,
+        addresses, find_company, find_draft, is_for, new_letter, render_language_field,
+        render_name_field, render_return_address, replace_draft,
     },
-    hinted_label, load,
+    load_letter,
 };
 use crate::{
     computer::companies::disambiguation::{self, confirm},
@@ -26,15 +25,23 @@ use crate::{
     rights::new_request::{choose_company, choose_right},
 };
 
+/// The laws that a letter can use, each with the id of its name.
+const LAWS: [(Law, &str); 4] = [
+    (Law::Eu, "letter-law-eu"),
+    (Law::Fr, "letter-law-fr"),
+    (Law::Uk, "letter-law-uk"),
+    (Law::California, "letter-law-california"),
+];
+
 pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
     if chosen.has("who") {
-        return form(&context, &chosen).await;
+        return show_form(&context, &chosen).await;
     }
     let Some(id) = chosen.non_empty("draft") else {
         return choose_company(&context).await;
     };
 
-    let draft = load(&context, id).await?.proceeding;
+    let draft = load_letter(&context, id).await?.proceeding;
     let contract = draft.notice.clone().unwrap_or_default();
     let number = match draft.move_notice() {
         Some(moving) => &moving.number,
@@ -78,7 +85,7 @@ pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
         ),
         ("return", chosen.value("return")),
     ]);
-    form(&context, &filled).await
+    show_form(&context, &filled).await
 }
 
 /// A form with a law or a path is for a letter, since only a letter has a law or announces a move.
@@ -86,9 +93,9 @@ fn goes_over_allod(company: &Who, chosen: &FormData) -> bool {
     company.peer.is_some() && !chosen.has("law") && !chosen.has("path")
 }
 
-async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
+async fn show_form(context: &PageContext, chosen: &FormData) -> PageResult {
     if is_for(chosen, RightWord::Cancel) || chosen.has("notice") {
-        return contract_notices::form(context, chosen).await;
+        return contract_notices::show_form(context, chosen).await;
     }
 
     let card = load_own_details(context).await?;
@@ -117,8 +124,8 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         known.relationship.as_ref().unwrap_or(&known.id)
     });
     let by_letter = html! {
-        @if is_too_old { p { (say_about("letter-too-old", who)) } }
-        @if peer.is_none() { (letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
+        @if is_too_old { (footnote(say_about("letter-too-old", who))) }
+        @if peer.is_none() { (render_letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
     };
 
     Ok(choose_right(
@@ -130,7 +137,7 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     ))
 }
 
-fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup {
+fn render_letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup {
     let own = |name| own_detail(card, name);
     let law = chosen.value_or(
         "law",
@@ -143,41 +150,41 @@ fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup
         known
     };
     let [email, address] = addresses(chosen, company, known.is_confirmed());
-    let laws = Law::value_variants()
-        .iter()
-        .map(|law| (law.word(), say(format!("letter-law-{}", law.word()))));
+    let laws = LAWS.map(|(law, name)| (law.word(), name));
+    let settings = html! {
+        (Select::new("law", "letter-where-you-live").options(laws).selected(law))
+        (render_language_field(chosen))
+    };
 
     html! {
-        fieldset.part {
-            (legend("letter-where"))
-            (disambiguation::guesses(&known))
-            @if known.needs_country {
-                p {
-                    (say("page-register-country-why")) " "
-                    (link_to(company_path(&known.handle), "page-register-country-link"))
-                }
-            }
-            (Field { input_type: "email", ..Field::text("email", hinted_label("letter-their-email"), email) })
-            (TextArea::new("address", "letter-their-address", address))
-            (return_address(chosen, card))
-            (own_name(chosen, card))
-            (Select::new("law", "letter-where-you-live").options(laws).selected(law))
-            (language(chosen))
+        (disambiguation::guesses(&known))
+        @if known.needs_country {
+            (footnote(link_to(company_path(&known.handle), "letter-needs-country")))
         }
+        div.fields {
+            (Field { input_type: "email", ..Field::text("email", "letter-their-email", email) })
+            (TextArea::new("address", "letter-their-address", address).rows(2))
+            (render_name_field(chosen, card))
+        }
+        (render_return_address(chosen, card))
+        (fold("letter-settings", settings))
     }
 }
 
 pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
-    match request(&context, &sent).await {
+    match make_request(&context, &sent).await {
         Ok(made) => Ok(redirect(path(&made.request.request))),
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            form(&context, &sent).await
+            show_form(&context, &sent).await
         }
     }
 }
 
-async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
+async fn make_request(
+    context: &PageContext,
+    sent: &FormData,
+) -> Result<SentRequestJson, ClientError> {
     let who = sent.value("who");
     let found = find_company(context, who).await?;
     let company = found.as_ref();

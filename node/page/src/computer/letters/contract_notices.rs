@@ -5,26 +5,22 @@
 
 use allod_api::{
     AddCompany, CancellingJson, ContractJson, ContractKind, ContractNotice, FieldJson,
-    ListContracts, Medium, NoticeRequest, RequestRight, RightWord, SentRequestJson, ShowCancelling,
-    Text, Url, Who,
+    ListContracts, Medium, NoticeRequest, PeerJson, RequestRight, RightWord, SentRequestJson,
+    ShowCancelling, Text, Url, Who,
 };
 use allod_client::ClientError;
 use allod_messages::{
     insights::figures::{full_name, price},
-    letter_format::long_date,
     letters::contracts,
     rights::path,
 };
 use clap::ValueEnum;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use super::{
-    draft::{
-        addresses, find_company, is_for, language, new_letter, own_name, replace_draft,
-        return_address,
-    },
-    hinted_label,
+use super::draft::{
+    addresses, find_company, is_for, new_letter, render_language_field, render_name_field,
+    render_return_address, replace_draft,
 };
 use crate::{
     computer::{
@@ -33,8 +29,8 @@ use crate::{
     },
     domain::identity,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, load_own_details, own_detail,
-        parts::*, redirect, set_own_detail_request, warning_span,
+        Choice, Field, FormData, PageContext, PageError, PageResult, bdi, labelled_control,
+        load_own_details, own_detail, parts::*, redirect, set_own_detail_request, warning_span,
     },
     rights::new_request::{hidden, request_path},
 };
@@ -46,7 +42,7 @@ fn kind_of(sent: &FormData) -> Option<ContractKind> {
 }
 
 /// The next question, by what `chosen` holds.
-pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
+pub async fn show_form(context: &PageContext, chosen: &FormData) -> PageResult {
     let known = match context
         .try_call_or_none(ShowCancelling::new(chosen.value("who")))
         .await
@@ -75,208 +71,303 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         running.retain(|contract| company.is_called(&contract.group));
     }
 
+    if is_for(chosen, RightWord::Rectify) {
+        return show_move_form(context, chosen, &known.company, &card);
+    }
+
+    let cancellation = Cancellation {
+        context,
+        chosen,
+        known,
+        running,
+        card,
+    };
     match kind_of(chosen) {
-        _ if is_for(chosen, RightWord::Rectify) => moved(context, chosen, &known.company, &card),
-        Some(kind) => cancel(context, chosen, kind, &known, &running, &card).await,
-        None => which_kind(context, chosen, &known, &running, &card),
+        Some(kind) => cancellation.show_ways(kind).await,
+        None => cancellation.show_kinds(),
     }
 }
 
-/// Names the contract that is being cancelled. It is chosen by its price, which two of them may
-/// share.
-fn meant(chosen: &FormData, running: &[ContractJson]) -> Markup {
-    let fitting = running
-        .iter()
-        .filter(|one| running.len() == 1 || one.value == chosen.value("price"));
-    html! { @if let Ok(one) = fitting.exactly_one() { p { (link(one)) " · " (price(&locale(), one)) } } }
+const fn kind_name(kind: ContractKind) -> &'static str {
+    match kind {
+        ContractKind::Subscription => "letter-kind-subscription",
+        ContractKind::Phone => "letter-kind-phone",
+        ContractKind::Energy => "letter-kind-energy",
+        ContractKind::Insurance => "letter-kind-insurance",
+        ContractKind::Health => "letter-kind-health",
+        ContractKind::Tenancy => "letter-kind-tenancy",
+        ContractKind::Furnished => "letter-kind-furnished",
+        ContractKind::Other => "letter-kind-other",
+    }
 }
 
-fn which_kind(
-    context: &PageContext,
-    chosen: &FormData,
-    known: &CancellingJson,
-    running: &[ContractJson],
-    card: &[FieldJson],
-) -> PageResult {
-    let name = &known.company.company;
-    let kinds = ContractKind::value_variants()
-        .iter()
-        .copied()
-        .sorted_by_key(|kind| Some(*kind) != known.guess);
-    let is_named = known
-        .contracts
-        .iter()
-        .any(|contract| contract.price == chosen.value("price"));
+/// What the two questions of a cancellation are made from.
+struct Cancellation<'c> {
+    context: &'c PageContext,
+    chosen: &'c FormData,
+    known: CancellingJson,
+    /// The company's contracts that the payments show.
+    running: Vec<ContractJson>,
+    /// The user's own details.
+    card: Vec<FieldJson>,
+}
 
-    context.question_screen(Tab::Companies, msg!("letter-cancel-title", peer = name)).show(html! {
-        (back_link("/requests", "page-requests"))
-        form.stack method="post" action=(context.form_action(PATH)) data-still {
-            (hidden(chosen, &["who", "draft", "number"]))
-            fieldset.part {
-                (title_legend(say_about("letter-which-kind", name)))
-                (meant(chosen, running))
-                div.choices {
+impl Cancellation<'_> {
+    /// Names the contract that is being cancelled. It is chosen by its price, which two of them may
+    /// share.
+    fn render_contract(&self) -> Markup {
+        let fitting = self.running.iter().filter(|contract| {
+            self.running.len() == 1 || contract.value == self.chosen.value("price")
+        });
+        html! { @if let Ok(contract) = fitting.exactly_one() { (link(contract)) " · " (price(&locale(), contract)) } }
+    }
+
+    /// Asks for the kind of contract, and which one is meant if there are several.
+    fn show_kinds(&self) -> PageResult {
+        let Self {
+            context,
+            chosen,
+            known,
+            ..
+        } = self;
+        let title = msg!("letter-which-kind", peer = &known.company.company);
+        let kinds = ContractKind::value_variants()
+            .iter()
+            .copied()
+            .sorted_by_key(|kind| Some(*kind) != known.guess);
+        let is_named = known
+            .contracts
+            .iter()
+            .any(|contract| contract.price == chosen.value("price"));
+
+        context.sheet(&title).show(html! {
+            (heading(title.clone(), self.render_contract()))
+            form.stack method="post" action=(context.form_action(PATH)) data-still {
+                (hidden(chosen, &["who", "draft", "number"]))
+                fieldset.fields aria-label=(say_text(title.clone())) {
                     @for kind in kinds {
-                        @let word = kind.word();
-                        @let is_guess = Some(kind) == known.guess;
-                        @let choice = Choice::radio("kind", &word, &word).checked(is_guess).required(true);
-                        @let title = say(format!("letter-kind-{word}"));
-                        @if is_guess { (choice.label_with_title(title, "letter-kind-guessed")) }
-                        @else { (choice.label(title)) }
-                    }
-                }
-            }
-            @if known.contracts.len() > 1 && !is_named {
-                (choice_group(say_about("letter-which-price", name), html! {
-                    @for (place, one) in running.iter().enumerate() {
-                        (Choice::radio("price", &format!("price{place}"), &one.value)
+                        (Choice::radio("kind", &kind.word(), &kind.word())
+                            .checked(Some(kind) == known.guess)
                             .required(true)
-                            .label_with_title(bdi(&full_name(&locale(), one)), bdi(&price(&locale(), one))))
+                            .label(kind_name(kind)))
                     }
-                }))
-            } @else { (hidden(chosen, &["price"])) }
-            @if own_detail(card, "country").is_empty() {
-                (Field::country(hinted_label("letter-country")))
+                }
+                @if known.contracts.len() > 1 && !is_named { (self.render_contract_choice()) }
+                @else { (hidden(chosen, &["price"])) }
+                @if own_detail(&self.card, "country").is_empty() { (Field::country("page-register-country")) }
+                (decision(
+                    Markup::default(),
+                    secondary_button_to("/contracts", "page-not-now"),
+                    html! { button name="do" value="ask" { (say("page-go-on")) } },
+                ))
             }
-            div.actions { button name="do" value="ask" { (say("page-go-on")) } }
+        })
+    }
+
+    fn render_contract_choice(&self) -> Markup {
+        let choices = html! {
+            @for (index, contract) in self.running.iter().enumerate() {
+                (Choice::radio("price", &format!("price{index}"), &contract.value)
+                    .required(true)
+                    .label_with_title(bdi(&full_name(&locale(), contract)), bdi(&price(&locale(), contract))))
+            }
+        };
+        choice_group("letter-which-price", choices)
+    }
+
+    /// Gives the rule for this kind of contract and the ways that need no letter, and asks what a
+    /// letter needs.
+    async fn show_ways(&self, kind: ContractKind) -> PageResult {
+        let Self {
+            context,
+            chosen,
+            known,
+            ..
+        } = self;
+        let contract = known
+            .contracts
+            .iter()
+            .find(|contract| known.contracts.len() == 1 || contract.price == chosen.value("price"));
+        let notice = ContractNotice {
+            kind,
+            country: known.country.clone(),
+            renews: contract.and_then(|contract| contract.renews),
+            ..ContractNotice::default()
+        };
+        let peer = self.load_direct_recipient(&notice).await?;
+
+        let back = request_path(chosen.value("who"), "cancel")
+            .with_optional_param("price", chosen.non_empty("price"))
+            .with_optional_param("draft", chosen.non_empty("draft"));
+        let title = msg!("letter-cancel-title", peer = &known.company.company);
+
+        context.sheet(&title).show(html! {
+            (back_link(back, "letter-other-kind"))
+            (heading(title.clone(), self.render_contract()))
+            (self.rule_card(&notice))
+            (self.alternatives_card(&notice))
+            (self.render_notice_form(&notice, peer.as_ref()))
+        })
+    }
+
+    /// Loads the company, if the notice can reach it over Allod.
+    async fn load_direct_recipient(
+        &self,
+        notice: &ContractNotice,
+    ) -> Result<Option<PeerJson>, PageError> {
+        match self.known.company.peer.as_deref() {
+            Some(name) if contracts::paper_ways(notice).is_none() => {
+                let peer = self.context.load_peer(name).await?;
+                Ok(Some(peer).filter(|peer| !peer.needs_letters))
+            }
+            _ => Ok(None),
         }
-    })
-}
+    }
 
-async fn cancel(
-    context: &PageContext,
-    chosen: &FormData,
-    kind: ContractKind,
-    known: &CancellingJson,
-    running: &[ContractJson],
-    card: &[FieldJson],
-) -> PageResult {
-    let lang = lang();
-    let company = &known.company;
-    let contract = known
-        .contracts
-        .iter()
-        .find(|one| known.contracts.len() == 1 || one.price == chosen.value("price"));
-    let country = known.country.clone();
-    let renews = contract.and_then(|contract| contract.renews);
-    let notice = ContractNotice {
-        kind,
-        country,
-        renews,
-        ..ContractNotice::default()
-    };
-    let rule = contracts::find_rule(&notice);
-    let instead = contracts::ways_without_letter(&notice);
-    let is_paper = contracts::paper_ways(&notice).is_some();
+    /// The likely last day of the contract, if its cancellation arrives today.
+    fn end_text(&self, notice: &ContractNotice, by: Medium) -> Option<String> {
+        let day = contracts::last_day(notice, self.known.today, Some(by))?;
+        Some(locale().date_text(day.0))
+    }
 
-    let peer = match company.peer.as_deref() {
-        Some(peer) if !is_paper => {
-            Some(context.load_peer(peer).await?).filter(|peer| !peer.needs_letters)
+    /// A card with the likely end of the contract. The rule is unfolded if it gives no such day.
+    fn rule_card(&self, notice: &ContractNotice) -> Card {
+        let end = self.end_text(notice, Medium::Post);
+        let list = facts(html! {
+            (fact("contracts-one", say(kind_name(notice.kind))))
+            @if let Some(day) = &end {
+                (fact("letter-column-likely-end", with_hint(day.render(), "letter-if-today")))
+            }
+        });
+
+        Card::untitled().part(list).part(html! {
+            details.fold open[end.is_none()] {
+                summary { (say("letter-rule")) }
+                div.part {
+                    p.small { (contracts::rule_note(notice, lang())) }
+                    p.hint {
+                        (contracts::source_note(notice, lang()))
+                        @if let Some(rule) = contracts::find_rule(notice) {
+                            " " a href=(rule.source) target="_blank" rel="noreferrer" { (say("letter-rule-read")) }
+                        }
+                    }
+                }
+            }
+        })
+    }
+
+    /// A card with a folded form for each way that needs no letter.
+    fn alternatives_card(&self, notice: &ContractNotice) -> Card {
+        let by_law = contracts::ways_without_letter(notice);
+        let mut ways = by_law.to_vec();
+        if contracts::paper_ways(notice).is_none() && !ways.contains(&Medium::Button) {
+            ways.push(Medium::Button);
         }
-        _ => None,
-    };
-    let ends = |by| {
-        let day = contracts::last_day(&notice, known.today, Some(by))?;
-        Some(msg!("letter-ends-if-today", day = long_date(day.0, lang)))
-    };
-    let kept = hidden(chosen, &["who", "draft", "kind", "price"]);
-    let done = |by: Medium| {
-        let button = value_button("by", by.word(), say(format!("letter-done-{}", by.word())));
-        context.actions_form(PATH, html! { (kept) (button) })
-    };
-    let [street, postcode, city] =
-        ["street", "postcode", "city"].map(|name| own_detail(card, name));
-    let home = format!("{street}, {postcode} {city}");
 
-    let (label, number) = match kind.is_tenancy() {
-        true => ("letter-home", if street.is_empty() { "" } else { &home }),
-        // The remembered number may be that of another contract with this company.
-        false => (
-            "letter-number",
-            if known.contracts.len() > 1 {
-                ""
+        let mut section = Card::untitled();
+        for by in ways {
+            let [summary, explanation, button] = if by == Medium::Insurer {
+                [
+                    "letter-instead-title-insurer",
+                    "letter-instead-insurer",
+                    "letter-done-insurer",
+                ]
             } else {
-                company.number.as_text()
-            },
-        ),
-    };
-    let again = request_path(chosen.value("who"), "cancel");
-    let again = again
-        .with_optional_param("price", chosen.non_empty("price"))
-        .with_optional_param("draft", chosen.non_empty("draft"));
-    let title = say_text(msg!("letter-cancel-title", peer = &company.company));
+                [
+                    "letter-instead-title-button",
+                    "letter-instead-button",
+                    "letter-done-button",
+                ]
+            };
+            let fields = html! {
+                (hidden(self.chosen, &["who", "draft", "kind", "price"]))
+                (hidden_field("by", by.word()))
+                @if by_law.contains(&by) {
+                    p.small { (say_about(explanation, &self.known.company.company)) }
+                    @if let Some(day) = self.end_text(notice, by) { p.small { (msg!("letter-ends-if-today", day)) } }
+                }
+            };
+            section = section.part(self.context.folded_form(summary, PATH, button, fields));
+        }
+        section
+    }
 
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(again, "letter-other-kind"))
-        div.top data-still {
-            h1 { (title) }
-            (lead_line(say(format!("letter-kind-{}", kind.word()))))
-            (meant(chosen, running))
-        }
-        @for by in instead {
-            section.part {
-                h2 { (say(format!("letter-instead-title-{}", by.word()))) }
-                p { (say_about(&format!("letter-instead-{}", by.word()), &company.company)) }
-                @if let Some(ends) = ends(*by) { p { (ends) } }
-                (done(*by))
-            }
-        }
-        section.part {
-            (subheading("letter-rule"))
-            p { (contracts::rule_note(&notice, lang)) }
-            @if let Some(ends) = ends(Medium::Post) { (bold_line(ends)) }
-            p.small.soft {
-                (contracts::source_note(&notice, lang))
-                @if let Some(rule) = rule {
-                    " " a href=(rule.source) target="_blank" rel="noreferrer" { (say("letter-rule-read")) }
+    /// Renders the form that sends the notice to `peer`, or that writes its letter.
+    fn render_notice_form(&self, notice: &ContractNotice, peer: Option<&PeerJson>) -> Markup {
+        let Self {
+            context, chosen, ..
+        } = self;
+        let is_paper = contracts::paper_ways(notice).is_some();
+        let takes_reason = contracts::find_rule(notice).is_some_and(|rule| rule.shorter.is_some());
+        let no = secondary_button_to("/contracts", "page-not-now");
+
+        html! {
+            form.stack #notice method="post" action=(context.form_action(PATH)) data-still {
+                (no_default_button())
+                (hidden(chosen, &["who", "draft", "kind", "price"]))
+                (self.render_number_field(notice.kind))
+                @if takes_reason {
+                    (Field::text("reason", with_hint("letter-reason", "letter-reason-hint"), chosen.value("reason")))
+                }
+                @if let Some(peer) = peer {
+                    (footnote(identity(peer)))
+                    @let send = html! { button name="do" value="send" { (say("label-send")) } };
+                    (decision(say_about("letter-direct-notice", &peer.peer), no, send))
+                } @else {
+                    (render_recipient(context, chosen, &self.known.company, &self.card, is_paper))
+                    (decision(Markup::default(), no, main_button("letter-show")))
                 }
             }
         }
-        (context.part_form(PATH, html! {
-            (subheading(if instead.is_empty() { "letter-write" } else { "letter-or-write" }))
-            (kept)
-            (Field::text("number", hinted_label(label), chosen.value_or("number", number)))
-            @if rule.is_some_and(|rule| rule.shorter.is_some()) {
-                (Field::text("reason", hinted_label("letter-reason"), chosen.value("reason")))
-            }
-            @if let Some(peer) = &peer {
-                p { (identity(peer)) }
-                p { (say_about("letter-direct-notice", &peer.peer)) }
-                div.actions { button name="do" value="send" { (say("page-request-send")) } }
-            } @else {
-                (recipient(context, chosen, company, card, is_paper))
-                (submit("letter-show"))
-            }
-        }))
-        @if !is_paper && !instead.contains(&Medium::Button) { (done(Medium::Button)) }
-    })
+    }
+
+    /// Asks for the contract's number, or for the address of a rented home.
+    fn render_number_field(&self, kind: ContractKind) -> Markup {
+        let field = |label: Markup, suggestion: &str| {
+            Field::text("number", label, self.chosen.value_or("number", suggestion)).render()
+        };
+
+        if kind.is_tenancy() {
+            let [street, postcode, city] =
+                ["street", "postcode", "city"].map(|name| own_detail(&self.card, name));
+            let home = format!("{street}, {postcode} {city}");
+            field(
+                with_hint("letter-home", "letter-home-hint"),
+                if street.is_empty() { "" } else { &home },
+            )
+        } else if self.known.contracts.len() > 1 {
+            // The remembered number may be that of another contract with this company.
+            field(say("letter-number"), "")
+        } else {
+            field(say("letter-number"), self.known.company.number.as_text())
+        }
+    }
 }
 
-fn moved(
+fn show_move_form(
     context: &PageContext,
     chosen: &FormData,
     company: &Who,
     card: &[FieldJson],
 ) -> PageResult {
-    let title = say_text(msg!("letter-move-tell", peer = &company.company));
+    let title = msg!("letter-move-tell", peer = &company.company);
     let number = chosen.value_or("number", company.number.as_text());
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link("/move", "moving-title"))
-        form.part method="post" action=(context.form_action(PATH)) data-still {
-            h1 { (title) }
+    context.sheet(&title).show(html! {
+        (headline(title.clone()))
+        form.stack method="post" action=(context.form_action(PATH)) data-still {
             (hidden(chosen, &["who", "draft", "right"]))
             // The checklist gives the day. Another one here would not postpone the move.
             @if chosen.has("path") { (hidden(chosen, &["path", "on"])) }
             @else { (Field::date("on", "letter-move-day", chosen.value("on"))) }
-            (Field::text("number", hinted_label("letter-number"), number))
-            (recipient(context, chosen, company, card, false))
-            (submit("letter-show"))
+            (Field::text("number", "letter-number", number))
+            (render_recipient(context, chosen, company, card, false))
+            (submit_or("letter-show", "/move", "page-not-now"))
         }
     })
 }
 
 /// Asks where the letter goes. Once that is known, the fields are folded away.
-fn recipient(
+fn render_recipient(
     context: &PageContext,
     chosen: &FormData,
     company: &Who,
@@ -284,29 +375,34 @@ fn recipient(
     is_paper: bool,
 ) -> Markup {
     let [email, address] = addresses(chosen, company, company.is_confirmed());
-    let email = if is_paper { "" } else { email };
-    let fields = html! {
-        @if !is_paper {
-            (disambiguation::guesses(company))
-            (Field { input_type: "email", ..Field::text("email", hinted_label("letter-contract-email"), email) })
-        }
-        div.field {
-            @let label = if is_paper { "letter-paper-address" } else { "letter-contract-address" };
-            label for="address" { (hinted_label(label)) }
-            textarea #address name="address" required[is_paper] { (address) }
-        }
-        @if !is_paper || own_detail(card, "street").is_empty() { (return_address(chosen, card)) }
-        (language(chosen))
+    let address_label = if is_paper {
+        "letter-paper-address"
+    } else {
+        "letter-their-address"
     };
-    let to = if email.is_empty() { address } else { email };
+    let address_area =
+        html! { textarea #address name="address" rows="2" required[is_paper] { (address) } };
+
+    let fields = html! {
+        @if !is_paper { (disambiguation::guesses(company)) }
+        div.fields {
+            @if !is_paper { (Field { input_type: "email", ..Field::text("email", "letter-contract-email", email) }) }
+            (labelled_control("address", &say(address_label), address_area))
+            (render_language_field(chosen))
+        }
+        @if !is_paper || own_detail(card, "street").is_empty() { (render_return_address(chosen, card)) }
+    };
+    let to = if is_paper || email.is_empty() {
+        address
+    } else {
+        email
+    };
 
     html! {
-        (own_name(chosen, card))
+        (render_name_field(chosen, card))
         @if to.is_empty() { (fields) } @else {
-            details open[context.flash.is_some() || chosen.has("draft")] {
-                summary { span { (msg!("letter-goes-to", to = to.replace('\n', ", ").as_str())) } }
-                div.opened { (fields) }
-            }
+            @let summary = html! { span { (msg!("letter-goes-to", to = to.replace('\n', ", ").as_str())) } };
+            (fold_open_if(summary, context.flash.is_some() || chosen.has("draft"), fields))
         }
     }
 }
@@ -327,17 +423,20 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
         return Ok(redirect(next));
     }
 
-    match write(&context, &sent).await {
+    match make_request(&context, &sent).await {
         Ok(made) => Ok(redirect(path(&made.request.request))),
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            form(&context, &sent).await
+            show_form(&context, &sent).await
         }
     }
 }
 
 /// Notes the number and the recipient with the company, and then makes the request.
-async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
+async fn make_request(
+    context: &PageContext,
+    sent: &FormData,
+) -> Result<SentRequestJson, ClientError> {
     let who = sent.value("who");
     let number = sent.value("number");
     let kind = kind_of(sent).unwrap_or_default();

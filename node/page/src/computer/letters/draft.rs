@@ -7,8 +7,9 @@ use allod_api::{
 use allod_client::ClientError;
 use maud::{Markup, html};
 
-use super::hinted_label;
-use crate::framework::{Choice, Field, FormData, PageContext, own_detail, parts::*};
+use crate::framework::{
+    Choice, Field, FormData, PageContext, labelled_control, own_detail, parts::*,
+};
 
 /// The email address and the postal address to fill in. A guess is left out, because submitting
 /// would confirm it.
@@ -18,7 +19,7 @@ pub fn addresses<'a>(chosen: &'a FormData, company: &'a Who, is_confirmed: bool)
 }
 
 /// Asks for the user's name, unless it is known.
-pub fn own_name(chosen: &FormData, card: &[FieldJson]) -> Markup {
+pub fn render_name_field(chosen: &FormData, card: &[FieldJson]) -> Markup {
     html! {
         @if own_detail(card, "name").is_empty() {
             (Field { autocomplete: "name", ..Field::text("name", "letter-your-name", chosen.value("name")) })
@@ -30,29 +31,27 @@ fn chosen_lang(sent: &FormData) -> &str {
     sent.value_or("lang", lang().as_str())
 }
 
-pub fn language(chosen: &FormData) -> Markup {
-    html! {
-        div.field {
-            label for="lang" { (say("letter-language")) }
-            select #lang name="lang" {
-                @for (tag, name) in [("en", "English"), ("fr", "Français")] {
-                    option value=(tag) lang=(tag) selected[tag == chosen_lang(chosen)] { (name) }
-                }
+pub fn render_language_field(chosen: &FormData) -> Markup {
+    let select = html! {
+        select #lang name="lang" {
+            @for (tag, name) in [("en", "English"), ("fr", "Français")] {
+                option value=(tag) lang=(tag) selected[tag == chosen_lang(chosen)] { (name) }
             }
         }
-    }
+    };
+    labelled_control("lang", &say("letter-language"), select)
 }
 
 /// Offers to put the user's postal address on the letter.
-pub fn return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
+pub fn render_return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
     let is_wanted = chosen.has("return");
     html! {
         @if card.iter().any(|field| field.path == "contact/me/street") {
             (Choice::checkbox("return", "return", "yes")
                 .checked(is_wanted)
-                .label(hinted_label("letter-return")))
+                .label(with_hint("letter-return", "letter-return-hint")))
         } @else if is_wanted {
-            p { (say("letter-no-address")) " " (link_to("/data/contact/me", "page-place-data")) }
+            p.hint { (say("letter-no-address")) " " (link_to("/data/contact/me", "page-place-data")) }
         }
     }
 }

@@ -4,22 +4,28 @@ use allod_api::{
     Letter, LetterJson, LetterStep, Medium, NextStep, Proceeding, RequestState, StepKind,
 };
 use allod_messages::{
-    letter_format::{self, FORMATS},
+    letter_format,
     letters::{contracts, standing, wording},
     rights::path,
 };
 use axum::response::Response;
-use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::{below, hinted_label, letter_path, load, mail, step_of, way_back};
+use super::{letter_path, load_letter, mail, path_below, render_back_link, step_of};
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, not_found_screen,
-        parts::*,
+        Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, labelled_control,
+        not_found_screen, parts::*,
     },
-    rights::new_request::hidden,
+    rights::{company_of, new_request::hidden, summary::StateLabel},
 };
+
+/// The formats in which a letter can be downloaded, each with the id of its name.
+const DOWNLOADS: [(&str, &str); 3] = [
+    ("pdf", "letter-as-pdf"),
+    ("eml", "letter-as-eml"),
+    ("txt", "letter-as-txt"),
+];
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
@@ -31,76 +37,74 @@ fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     )
 }
 
-pub async fn read(context: PageContext, named: String, wanted: FormData) -> PageResult {
-    let (id, place) = named.rsplit_once('/').unwrap_or_default();
-    let view = load(&context, id).await?;
+/// Shows a stored letter, or downloads it in the format that is `wanted`.
+pub async fn read(context: PageContext, id_and_place: String, wanted: FormData) -> PageResult {
+    let (id, place) = id_and_place.rsplit_once('/').unwrap_or_default();
+    let view = load_letter(&context, id).await?;
     let is_letter = |place: &usize| {
-        view.proceeding
-            .steps
-            .get(*place)
-            .is_some_and(|step| step.letter.is_some())
+        let step = view.proceeding.steps.get(*place);
+        step.is_some_and(|step| step.letter.is_some())
     };
-    Ok(
-        match (
-            place.parse().ok().filter(is_letter),
-            wanted.non_empty("format"),
-        ) {
-            (Some(place), Some(format)) => download(&view.proceeding, place, format),
-            (Some(place), None) => stored(&context, &view, place),
-            (None, _) => not_found_screen(context).await,
-        },
-    )
+    let Some(place) = place.parse().ok().filter(is_letter) else {
+        return Ok(not_found_screen(context).await);
+    };
+
+    Ok(match wanted.non_empty("format") {
+        Some(format) => download(&view.proceeding, place, format),
+        None => stored_letter_screen(&context, &view, place),
+    })
 }
 
 /// Shows a stored letter, with the ways to send it if it has not been sent yet.
-pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
-    let proceeding = &view.proceeding;
-    let step = &proceeding.steps[place];
-    let sendable = view
+pub fn stored_letter_screen(context: &PageContext, view: &LetterJson, place: usize) -> Response {
+    let step = &view.proceeding.steps[place];
+    let is_unsent =
+        view.standing.next == NextStep::Send && place == view.proceeding.newest_letter_index();
+    if !is_unsent {
+        let downloads = Card::new("label-download").padded(render_downloads(view, place));
+        return letter_screen(context, view, place, Menu::new(title_id(step)), downloads);
+    }
+
+    let change_path = match step.what {
+        StepKind::Request => format!("/requests/new?draft={}", view.proceeding.request),
+        StepKind::Reminder => path_below(view, "write?what=reminder"),
+        _ => path_below(view, "write?what=complaint"),
+    };
+    let mut menu = Menu::new(title_id(step)).link(change_path, "letter-change");
+    if view
         .outgoing
         .as_ref()
-        .filter(|outgoing| !outgoing.from.is_empty());
-    let change = match step.what {
-        StepKind::Request => format!("/requests/new?draft={}", proceeding.request),
-        StepKind::Reminder => below(view, "write?what=reminder"),
-        _ => below(view, "write?what=complaint"),
-    };
+        .is_some_and(|outgoing| outgoing.from.is_empty())
+    {
+        menu = menu.link("/mail", "letter-mail-connect");
+    }
+    if place == 0 {
+        let discard = html! { (hidden_field("what", "withdrawn")) (main_button("letter-discard")) };
+        menu = menu.item(context.post_form(path_below(view, "step"), discard));
+    }
 
-    let by_hand = html! {
-        form.stack.unprinted action=(below(view, "sent")) {
-            @if sendable.is_none() { (cautions(view, step)) }
-            (ways(view, step))
-            (submit_or("letter-get-ready", change, "letter-change"))
-        }
-    };
-    let controls = html! {
-        @if view.standing.next == NextStep::Send && place == proceeding.newest_letter_index() {
-            @if let Some(outgoing) = sendable {
-                (mail::send_form(context, view, outgoing, &cautions(view, step)))
-                details.unprinted { (summary_line("letter-mail-yourself")) div.opened { (by_hand) } }
-            } @else {
-                (by_hand)
-                @if view.outgoing.is_some() {
-                    p.unprinted { (link_to("/mail", "letter-mail-connect")) }
-                }
-            }
-            @if place == 0 {
-                (context.actions_form(below(view, "step"), html! {
-                    button.plain name="what" value="withdrawn" { (say("letter-discard")) }
-                }))
-            }
-        } @else {
-            (downloads(view, place, ""))
-        }
-    };
-
-    screen(
+    letter_screen(
         context,
         view,
         place,
-        &format!("letter-title-{}", step.what.word()),
-        &controls,
+        menu,
+        sending_card(context, view, step),
     )
+}
+
+/// The card that sends a stored letter through the mailbox, or asks how the user will send it.
+fn sending_card(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Card {
+    let by_hand = |button: Markup| {
+        html! { form.part action=(path_below(view, "sent")) { (render_ways(view, step)) (button) } }
+    };
+
+    let section = cautions_card(view, step);
+    match view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty()) {
+        Some(outgoing) => section.part(mail::render_send_form(context, view, outgoing)).part(html! {
+            details.fold { summary { (say("letter-own-yourself")) } (by_hand(secondary_submit("page-go-on"))) }
+        }),
+        None => section.part(by_hand(submit_or("page-go-on", "/requests", "page-not-now"))),
+    }
 }
 
 /// Previews a reminder or a complaint. Nothing is stored until the user confirms it.
@@ -117,108 +121,139 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
         return Ok(download(&view.proceeding, place, format));
     }
 
+    // A change is shown in the letter before it can be stored.
     let step = &view.proceeding.steps[place];
-    let action = format!("{home}/{}", if view.over_allod { "write" } else { "step" });
-    let controls = html! {
-        // A change is shown in the letter before it can be stored.
-        details.unprinted open[step.what == StepKind::Complaint] {
-            (summary_line("letter-change"))
-            (context.unfolded_form(format!("{home}/write"), html! {
+    let is_complaint = step.what == StepKind::Complaint;
+    let changes = html! {
+        details.fold open[is_complaint] {
+            summary { (say("letter-change")) }
+            (context.part_form(format!("{home}/write"), html! {
+                (hidden_field("what", asked.what.word()))
                 (TextArea::new("text", "letter-own-words", &asked.text).max_length(4000))
-                @if step.what == StepKind::Complaint && !view.proceeding.is_about_contract() {
-                    div.choice {
-                        input #named type="checkbox" name="named" checked[asked.named];
-                        label for="named" { (hinted_label("letter-named")) }
-                    }
+                @if is_complaint && !view.proceeding.is_about_contract() {
+                    (Choice::checkbox("named", "named", "on")
+                        .checked(asked.named)
+                        .label(with_hint("letter-named", "letter-named-hint")))
                 }
-                div.actions { (value_button("what", &asked.what.word(), "letter-update")) }
+                (secondary_submit("letter-update"))
             }))
-        }
-        form.stack.unprinted method="post" action=(context.form_action(action)) {
-            (hidden(&sent, &["what", "text", "named"]))
-            (cautions(&view, step))
-            (ways(&view, step))
-            div.actions {
-                @if view.over_allod {
-                    @for format in FORMATS {
-                        (value_button("format", format, say(format!("letter-as-{format}"))))
-                    }
-                } @else {
-                    (main_button("letter-get-ready"))
-                }
-                (link_to(&home, "page-not-now"))
-            }
         }
     };
 
-    Ok(screen(
+    let action = if view.over_allod { "write" } else { "step" };
+    let confirmation = html! {
+        (no_default_button())
+        (hidden(&sent, &["what", "text", "named"]))
+        (render_ways(&view, step))
+        @if view.over_allod {
+            div.actions { @for (format, name) in DOWNLOADS { (value_button("format", format, name)) } }
+        } @else {
+            (submit_or("page-go-on", &home, "page-not-now"))
+        }
+    };
+
+    let controls = cautions_card(&view, step)
+        .part(changes)
+        .part(context.part_form(format!("{home}/{action}"), confirmation));
+    Ok(letter_screen(
         &context,
         &view,
         place,
-        &format!("letter-offer-{}", step.what.word()),
-        &controls,
+        Menu::new(title_id(step)),
+        controls,
     ))
 }
 
-fn screen(
-    context: &PageContext,
-    view: &LetterJson,
-    place: usize,
-    title: &str,
-    controls: &Markup,
-) -> Response {
-    let proceeding = &view.proceeding;
-    let lang = lang();
-    let step = &proceeding.steps[place];
-    let enclosed = proceeding.enclosures(place);
-    let title = wording::sentence(view, lang, title, step.on);
-    let letter = step.letter.clone().unwrap_or_default();
-    let missing = letter_format::unprintable_characters(&letter);
-    context.question_screen(Tab::Companies, &title).response(html! {
-        @if view.standing.state == RequestState::Draft { (way_back(view)) }
-        @else { (back_link(path(&proceeding.request), "letter-back")) }
-        div.top.unprinted data-still {
-            h1 { (title) }
-            p { (link_to(crate::rights::company_of(view), msg!("company-page-see", name = &proceeding.who))) }
-            @if place > 0 && view.standing.state == RequestState::Overdue {
-                p.late { (wording::title(view, lang)) "." }
-            }
-            @let lead = if step.what == StepKind::Complaint { "letter-complaint-lead" } else { "letter-lead" };
-            p { (wording::sentence(view, lang, lead, step.on)) }
-        }
-        @if place == proceeding.newest_letter_index() { (mail::mishap(context, view)) }
-        @if view.standing.state == RequestState::Draft { (mail::replies(context, view)) }
-        (letter_format::markup(&letter))
-        p.soft.unprinted { (wording::law_note(view, lang)) }
-        @if !missing.is_empty() { p.note.unprinted { (msg!("letter-font-lacks", letters = missing)) } }
-        @if !enclosed.is_empty() {
-            section.part.unprinted {
-                h2 { (msg!("letter-enclosed", count = enclosed.len())) }
-                @for copy in &enclosed {
-                    details open[view.outgoing.is_some()] { summary { (copy.subject) } (letter_format::markup(copy)) }
-                }
-            }
-        }
-        (controls)
-    })
-}
-
-/// Renders what the user must know before the letter goes out.
-fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
-    let lang = lang();
-    let notice = if step.what == StepKind::Request {
-        view.proceeding.notice.as_ref()
-    } else {
-        None
-    };
-    html! {
-        @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
-        @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }
+fn title_id(step: &LetterStep) -> &'static str {
+    match step.what {
+        StepKind::Request => "letter-title-request",
+        StepKind::Reminder => "letter-title-reminder",
+        _ => "letter-title-complaint",
     }
 }
 
+/// Shows a letter and its enclosures, with `controls` beside it. Only the letter is printed.
+fn letter_screen(
+    context: &PageContext,
+    view: &LetterJson,
+    place: usize,
+    menu: Menu,
+    controls: Card,
+) -> Response {
+    let proceeding = &view.proceeding;
+    let step = &proceeding.steps[place];
+    let letter = step.letter.clone().unwrap_or_default();
+    let is_draft = view.standing.state == RequestState::Draft;
+
+    let company = name_link(company_of(view), &proceeding.who);
+    let line = html! { (company) @if is_draft { " " (StateLabel::of_letter(view)) } };
+    let mishap = if place == proceeding.newest_letter_index() {
+        mail::mishap_notice(context, view)
+    } else {
+        None
+    };
+
+    let main = html! {
+        (letter_format::markup(&letter))
+        div.stack.unprinted {
+            (enclosures_card(view, place))
+            @if is_draft { (mail::emails_card(context, view)) }
+        }
+    };
+    let controls = controls
+        .padded(render_font_note(&letter))
+        .part(render_law_fold(view, step));
+
+    context.screen(Tab::Companies, title_id(step)).response(html! {
+        @if is_draft { (render_back_link(view)) } @else { (back_link(path(&proceeding.request), "letter-back")) }
+        div.stack.unprinted data-still {
+            (PageHeader::new(title_id(step)).line(line).menu(menu))
+            @if let Some(notice) = mishap { (notice) }
+        }
+        (sides(main, html! { div.unprinted { (controls) } }))
+    })
+}
+
+fn enclosures_card(view: &LetterJson, place: usize) -> Card {
+    let mut section = Card::new("letter-enclosed");
+    for copy in view.proceeding.enclosures(place) {
+        section = section.part(html! {
+            details.fold open[view.outgoing.is_some()] {
+                summary { (copy.subject) }
+                div.part { (letter_format::markup(&copy)) }
+            }
+        });
+    }
+    section
+}
+
+/// Says which characters of a letter its PDF can't show, if there are any.
+pub fn render_font_note(letter: &Letter) -> Markup {
+    let missing = letter_format::unprintable_characters(letter);
+    html! { @if !missing.is_empty() { (footnote(msg!("letter-font-lacks", letters = missing))) } }
+}
+
+fn render_law_fold(view: &LetterJson, step: &LetterStep) -> Markup {
+    let content = html! {
+        @if let (StepKind::Request, Some(notice)) = (step.what, &view.proceeding.notice) {
+            p.small { (contracts::rule_note(notice, lang())) }
+        }
+        p.hint { (wording::law_note(view, lang())) }
+    };
+    fold("letter-rule", content)
+}
+
+/// Begins the card that sends a letter with what the user must know first.
+fn cautions_card(view: &LetterJson, step: &LetterStep) -> Card {
+    let authority = &view.proceeding.authority;
+    Card::new("letter-sending").padded(html! {
+        @if step.what == StepKind::Complaint { p.small { (msg!("letter-complaint-lead", authority)) } }
+        @for warning in wording::warnings(view, lang(), step) { p.small { (warning) } }
+    })
+}
+
 /// Renders a choice for each known way to send the letter.
-fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
+fn render_ways(view: &LetterJson, step: &LetterStep) -> Markup {
     let email = step.letter.as_ref().map_or("", |letter| &letter.email);
     let mut ways = vec![
         (Medium::Email, email),
@@ -238,139 +273,142 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
             .collect();
     }
 
-    choice_group(
-        "letter-how-out",
-        html! {
-            @for (place, (by, to)) in ways.into_iter().enumerate() {
-                @let id = way_id(by, paper.is_some());
-                @let title = say_text(msg!(id, to = to.replace('\n', ", ")));
+    html! {
+        fieldset aria-label=(say_text("letter-sending")) {
+            @for (index, (by, to)) in ways.into_iter().enumerate() {
+                @let [name, _] = way_message_ids(by, paper.is_some());
                 (Choice::radio("by", by.word(), by.word())
-                    .checked(place == 0)
-                    .label_with_title(title.render(), say(format!("{id}-hint"))))
+                    .checked(index == 0)
+                    .label(say_text(msg!(name, to = to.replace('\n', ", "))).render()))
             }
-        },
-    )
-}
-
-/// The id of the sentence about a way. A notice that must be on paper goes by registered post.
-fn way_id(by: Medium, is_paper: bool) -> String {
-    format!(
-        "letter-by-{}",
-        if is_paper && by == Medium::Post {
-            "registered"
-        } else {
-            by.word()
-        }
-    )
-}
-
-/// A text to select, which the script gives a button that copies it.
-fn to_copy(id: &str, text: &str, lang: &str) -> Markup {
-    html! {
-        div.field data-copy=(say_text("letter-do-copy")) data-copied=(say_text("letter-copied")) {
-            label for=(id) { (say(format!("letter-{id}"))) }
-            textarea id=(id) readonly rows=(if text.contains('\n') { 12 } else { 2 }) lang=(lang) { (text) }
         }
     }
 }
 
-/// Opens the letter in the mail program, or has it copied into webmail.
-pub fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
-    html! {
-        div.part {
-            (action_row_to(letter_format::mailto(letter), "letter-open-mail"))
-            (muted_paragraph(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" }))
-            (collapsible("letter-webmail", html! {
-                (to_copy("copy-to", &letter.email, &letter.lang))
-                (to_copy("copy-subject", &letter.subject, &letter.lang))
-                (to_copy("copy", &letter.text(), &letter.lang))
-            }))
+/// The ids of a way's name and of its instructions. A notice that must be on paper goes by
+/// registered post.
+const fn way_message_ids(by: Medium, is_paper: bool) -> [&'static str; 2] {
+    match by {
+        Medium::Email => ["letter-by-email", "letter-by-email-hint"],
+        Medium::Post if is_paper => ["letter-by-registered", "letter-by-registered-hint"],
+        Medium::Post => ["letter-by-post", "letter-by-post-hint"],
+        Medium::Hand => ["letter-by-hand", "letter-by-hand-hint"],
+        Medium::Form | Medium::Button | Medium::Insurer => {
+            ["letter-by-form", "letter-by-form-hint"]
         }
     }
 }
 
-fn downloads(view: &LetterJson, place: usize, best: &str) -> Markup {
+/// Renders a text to select, which the script gives a button that copies it.
+fn render_copyable(id: &str, label: &'static str, text: &str, lang: &str) -> Markup {
+    let line_count = if text.contains('\n') { 8 } else { 2 };
+    let area = html! { textarea id=(id) readonly rows=(line_count) lang=(lang) { (text) } };
+    html! {
+        div.part data-copy=(say_text("letter-do-copy")) data-copied=(say_text("letter-copied")) {
+            (labelled_control(id, &say(label), area))
+        }
+    }
+}
+
+/// Renders the link that opens the letter in the mail program, and its texts for webmail.
+pub fn render_email_options(letter: &Letter, has_enclosures: bool) -> Markup {
+    html! {
+        (secondary_action_row_to(letter_format::mailto(letter), "letter-open-mail"))
+        @if has_enclosures { (footnote("letter-open-mail-enclosed")) }
+        (fold("letter-webmail", html! {
+            (render_copyable("copy-to", "letter-own-to", &letter.email, &letter.lang))
+            (render_copyable("copy-subject", "letter-copy-subject", &letter.subject, &letter.lang))
+            (render_copyable("copy", "letter-copy", &letter.text(), &letter.lang))
+        }))
+    }
+}
+
+fn render_downloads(view: &LetterJson, place: usize) -> Markup {
     let is_paper = standing::paper_ways(&view.proceeding, place).is_some();
-    let formats = FORMATS
-        .into_iter()
-        .filter(|format| !is_paper || *format == "pdf");
     html! {
         div.actions {
-            @for format in formats.sorted_by_key(|format| *format != best) {
-                a.button[format == best] href={ (letter_path(view, place)) "?format=" (format) } {
-                    (say(format!("letter-as-{format}")))
+            @for (format, name) in DOWNLOADS {
+                @if !is_paper || format == "pdf" {
+                    a.button.quiet href={ (letter_path(view, place)) "?format=" (format) } { (say(name)) }
                 }
             }
         }
     }
 }
 
-/// Offers the newest letter in the chosen format, and asks when it was sent.
-pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let view = load(&context, &id).await?;
+/// Offers the newest letter in the chosen way, and asks when it was sent.
+pub async fn show_sending(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let view = load_letter(&context, &id).await?;
     let proceeding = &view.proceeding;
-    let home = path(&id);
     let place = proceeding.newest_letter_index();
-    let step = &proceeding.steps[place];
-    let before = proceeding.sent_step(place);
-    let by = step_of(&id, &sent)
-        .by
-        .or(before.and_then(|step| step.by))
-        .unwrap_or(Medium::Email);
+    let earlier = proceeding.sent_step(place);
+
+    let chosen_way = step_of(&id, &sent).by.or(earlier.and_then(|step| step.by));
+    let mut by = chosen_way.unwrap_or(Medium::Email);
     let paper = standing::paper_ways(proceeding, place);
-    let letter = step.letter.clone().unwrap_or_default();
-    let by = paper
-        .filter(|ways| !ways.contains(&by))
-        .map_or(by, |ways| ways[0]);
-    let is_printed = matches!(by, Medium::Post | Medium::Hand);
-    let on = String::from(before.map_or(view.standing.today, |step| step.on));
-    let received = before
-        .and_then(|step| step.received)
-        .map(String::from)
-        .unwrap_or_default();
-    let title = say_text(if before.is_some() {
+    if let Some(ways) = paper.filter(|ways| !ways.contains(&by)) {
+        by = ways[0];
+    }
+
+    let title = if earlier.is_some() {
         "letter-when"
     } else {
         "letter-send-now"
-    });
+    };
+    let mut header = PageHeader::new(title);
+    if earlier.is_none() && !by.needs_no_letter() {
+        let [_, instructions] = way_message_ids(by, paper.is_some());
+        header = header.line(instructions);
+    }
 
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(format!("{home}/letter/{place}"), "letter-read"))
-        div.top data-still {
-            h1 { (title) }
-            @if before.is_none() && !by.needs_no_letter() {
-                (lead_line(say(format!("{}-hint", way_id(by, paper.is_some())))))
+    let sent_on = String::from(earlier.map_or(view.standing.today, |step| step.on));
+    let received = earlier.and_then(|step| step.received).map(String::from);
+    let fields = html! {
+        (hidden_field("by", by.word()))
+        div.fields data-still {
+            (Field::date("on", "letter-sent-on", &sent_on))
+            @if by == Medium::Post || earlier.is_some() {
+                (Field::date("received", "letter-came-on", &received.unwrap_or_default()))
             }
         }
-        @if before.is_none() {
-            @if by == Medium::Form {
-                (to_copy("copy", &letter.text(), &letter.lang))
-                @if step.web.starts_with("https://") {
-                    p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
-                }
-            }
-            @if by == Medium::Email { (by_email(&letter, !proceeding.enclosures(place).is_empty())) }
-            @if is_printed && place == 0 && letter.from.len() < 3 {
-                p.note {
-                    (say("letter-no-return")) " "
-                    (link_to(format!("/requests/new?return=yes&draft={}", proceeding.request), "letter-return"))
-                }
-            }
-            (downloads(&view, place, if is_printed { "pdf" } else { "" }))
-        }
-        (context.part_form(format!("{home}/step"), html! {
-            @if before.is_none() { (subheading("letter-when")) }
-            (paragraph("letter-when-why"))
-            (hidden_field("by", by.word()))
-            (Field::date("on", "letter-sent-on", &on))
-            @if by == Medium::Post || before.is_some() {
-                @let hint = wording::sentence(&view, lang(), "letter-came-on-hint", step.on);
-                (Field::date("received", with_hint("letter-came-on", hint.render()), &received))
-            }
-            div.actions {
-                button name="what" value="sent" { (say("letter-i-sent")) }
-                (link_to("/requests", "page-not-now"))
-            }
-        }))
+        (decision(
+            Markup::default(),
+            secondary_button_to("/requests", "page-not-now"),
+            html! { button name="what" value="sent" { (say("letter-i-sent")) } },
+        ))
+    };
+
+    context.sheet(title).show(html! {
+        (back_link(letter_path(&view, place), "letter-read"))
+        (header)
+        @if earlier.is_none() { (render_handover(&view, place, by)) }
+        (context.form(path_below(&view, "step"), fields))
     })
+}
+
+/// Renders the letter in the form that the user needs in order to send it this way.
+fn render_handover(view: &LetterJson, place: usize, by: Medium) -> Markup {
+    let proceeding = &view.proceeding;
+    let step = &proceeding.steps[place];
+    let letter = step.letter.clone().unwrap_or_default();
+    let is_printed = matches!(by, Medium::Post | Medium::Hand);
+
+    let options = html! {
+        @if by == Medium::Form {
+            (render_copyable("copy", "letter-copy", &letter.text(), &letter.lang))
+            @if step.web.starts_with("https://") {
+                p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
+            }
+        }
+        @if by == Medium::Email { (render_email_options(&letter, !proceeding.enclosures(place).is_empty())) }
+    };
+    let downloads = html! { span.hint { (say("label-download")) } (render_downloads(view, place)) };
+
+    html! {
+        @if is_printed && place == 0 && letter.from.len() < 3 {
+            @let change_path = format!("/requests/new?return=yes&draft={}", proceeding.request);
+            (Notice::new(Icon::Mail, "letter-no-return").link(change_path, "letter-change"))
+        }
+        (Card::untitled().padded(options).footer(downloads))
+    }
 }

@@ -1,15 +1,15 @@
 //! The parts of a request's screens that send its letter and show its replies.
 
 use allod_api::{
-    LetterJson, LetterReply, MailingOutcome, OutgoingMail, ReplyKind, RequestState, SEND_DEADLINE,
-    SendLetter, SetReplyAside, Url,
+    LetterJson, LetterReply, MailingOutcome, OutgoingMail, OwnReply, ReplyKind, RequestState,
+    SEND_DEADLINE, SendLetter, SetReplyAside, Url,
 };
 use allod_client::ClientError;
 use allod_formats::text::plain_lines;
-use allod_messages::{letter_format::long_date, letters::wording, rights::path};
+use allod_messages::{letters::wording, rights::path};
 use maud::{Markup, Render, html};
 
-use super::{below, file_link};
+use super::{path_below, render_file_link};
 use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, parts::*, redirect};
 
 pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -48,175 +48,164 @@ pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> Page
     Ok(redirect(path(&id)))
 }
 
-/// Says where a mail goes, and asks from which mailbox if there are several.
-pub fn route(mailboxes: &[String], to: &str) -> Markup {
+/// Says where an email goes, and asks from which mailbox if there are several.
+pub fn render_route(mailboxes: &[String], to: &str) -> Markup {
     html! {
         @if let [from] = mailboxes {
             (hidden_field("from", from))
-            (lead_line(msg!("letter-mail-goes", from = bdi(from), to = bold(bdi(to)))))
+            (paragraph(msg!("letter-mail-goes", from = bdi(from), to = bold(bdi(to)))))
         } @else {
             (choice_group(msg!("letter-mail-which", to = bdi(to)), html! {
-                @for (place, from) in mailboxes.iter().enumerate() {
-                    (Choice::radio("from", &format!("from{place}"), from).checked(place == 0).label(from.render()))
+                @for (index, from) in mailboxes.iter().enumerate() {
+                    (Choice::radio("from", &format!("from{index}"), from).checked(index == 0).label(from.render()))
                 }
             }))
         }
     }
 }
 
-/// The form that sends the letter which stands above it.
-pub fn send_form(
+/// Renders the form that sends the letter through the mailbox.
+pub fn render_send_form(
     context: &PageContext,
     view: &LetterJson,
     outgoing: &OutgoingMail,
-    cautions: &Markup,
 ) -> Markup {
     let proceeding = &view.proceeding;
     let is_in_doubt = proceeding.is_in_doubt();
-    let has_bounced =
-        !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
-    html! {
-        form.stack.unprinted method="post" action=(context.form_action(below(view, "send"))) {
-            (cautions)
-            (hidden_field("fingerprint", &outgoing.fingerprint))
-            @if is_in_doubt { (hidden_field("again", "yes")) }
-            (route(&outgoing.from, &outgoing.to))
-            div.actions {
-                @if has_bounced {
-                    (button_to(correction(view), "letter-mail-correct"))
-                    (secondary_button("letter-mail-do-same"))
-                } @else {
-                    (main_button(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" }))
-                }
-                (secondary_button_to("/requests", "page-not-now"))
-            }
-        }
-    }
+    let (line, button) = if is_in_doubt {
+        (
+            say("letter-mail-twice"),
+            main_button("letter-mail-do-again"),
+        )
+    } else if proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced) {
+        (Markup::default(), secondary_button("letter-mail-do-again"))
+    } else {
+        (Markup::default(), main_button("label-send"))
+    };
+
+    let content = html! {
+        (hidden_field("fingerprint", &outgoing.fingerprint))
+        @if is_in_doubt { (hidden_field("again", "yes")) }
+        (render_route(&outgoing.from, &outgoing.to))
+        (decision(line, secondary_button_to("/requests", "page-not-now"), button))
+    };
+    context.part_form(path_below(view, "send"), content)
 }
 
 /// The form that changes the company's address.
-pub fn correction(view: &LetterJson) -> Url {
+pub fn correction_path(view: &LetterJson) -> Url {
     Url::new("/companies/add").with_param("name", &view.proceeding.addressee())
 }
 
-/// Says that the letter was refused, came back or may have left, and what the user can do about it.
-pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
+/// The warning that the letter was refused, came back or may have left, with what the user can do.
+pub fn mishap_notice(context: &PageContext, view: &LetterJson) -> Option<Notice> {
     let proceeding = &view.proceeding;
-    let to = view.outgoing.as_ref().map(|outgoing| &outgoing.to);
-    let refused = to.filter(|to| {
-        !proceeding.is_in_doubt() && proceeding.outcome_at(to) == Some(MailingOutcome::Refused)
-    });
-    let refused = refused.map(|address| say_text(msg!("letter-mail-refused", address)));
-    let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else {
-        return html! {};
-    };
-
-    let in_doubt = if proceeding.is_in_doubt() {
-        proceeding.failed_mailing()
-    } else {
-        None
-    };
-    html! {
-        div.note.bad.unprinted {
-            p { (note) }
-            @if let Some(mailing) = in_doubt {
-                (context.actions_form(below(view, "step"), html! {
-                    (hidden_field("by", "email"))
-                    (hidden_field("on", String::from(mailing.day())))
-                    (value_button("what", "sent", "letter-mail-it-left"))
-                }))
-            } @else {
-                (link_line(correction(view), "letter-mail-correct"))
-            }
-        }
+    if proceeding.is_in_doubt() {
+        let fields = html! {
+            (hidden_field("what", "sent"))
+            (hidden_field("by", "email"))
+            (hidden_field("on", String::from(proceeding.failed_mailing()?.day())))
+            button.quiet { (say("letter-mail-it-left")) }
+        };
+        let notice = Notice::warning(wording::mishap_note(view, lang())?.render());
+        return Some(notice.action(context.post_form(path_below(view, "step"), fields)));
     }
+
+    let text = match &view.outgoing {
+        Some(outgoing) if proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Refused) => {
+            say_text(msg!("letter-mail-refused", address = &outgoing.to))
+        }
+        _ => wording::mishap_note(view, lang())?,
+    };
+    Some(Notice::warning(text.render()).link(correction_path(view), "label-correct-the-address"))
 }
 
-/// The replies, those that the company surely wrote first, each with what the user can do about it.
-pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
+/// A card with the emails about a request. Those that the company surely wrote come first, and the
+/// user's own last.
+pub fn emails_card(context: &PageContext, view: &LetterJson) -> Card {
     let proceeding = &view.proceeding;
     let mut replies = proceeding.replies_by_arrival();
     replies.sort_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
-    html! {
-        @if !proceeding.replies.is_empty() {
-            section.part.unprinted #replies {
-                (subheading("letter-replies"))
-                (ledger(replies, |reply| html! {
-                    (about(view, reply))
-                    details open[proceeding.is_open(reply)] {
-                        (summary_line("letter-reply-read"))
-                        div.opened { (words(reply)) (actions(context, view, reply)) }
-                    }
-                }))
-                @if view.is_full() { (paragraph("letter-replies-full")) }
-            }
-        }
+
+    let received = replies.into_iter().map(|reply| {
+        let content = html! { (render_text(reply)) (render_actions(context, view, reply)) };
+        sender_row(view, reply).below(fold_open_if(
+            "letter-reply-read",
+            proceeding.is_open(reply),
+            content,
+        ))
+    });
+    let own = proceeding
+        .sent_own_replies()
+        .map(|own| own_reply_row(view, own));
+
+    Card::new("letter-replies")
+        .id("replies")
+        .part(rows(received.chain(own)))
+        .padded(html! { @if view.is_full() { (footnote("letter-replies-full")) } })
+}
+
+/// A row that says who wrote a reply, when, and how far that can be trusted.
+pub fn sender_row(view: &LetterJson, reply: &LetterReply) -> Row {
+    let is_verified = reply.may_answer() && reply.sure;
+    let mut row = Row::new(bdi(&wording::reply_title(lang(), reply))).line(html! {
+        (locale().date_text(reply.day().0)) " "
+        @if is_verified { (tag(Tone::Good, "letter-sender-verified")) }
+        @else if reply.may_answer() { (tag(Tone::Doubt, "page-domain-unverified")) }
+    });
+
+    // For a verified sender, the tag takes the place of the first note.
+    let notes = wording::reply_notes(view, lang(), reply);
+    for note in notes.iter().skip(usize::from(is_verified)) {
+        row = row.line(note.render());
     }
+    row
 }
 
-/// Who wrote a reply, when, and how far that can be trusted.
-pub fn about(view: &LetterJson, reply: &LetterReply) -> Markup {
-    html! {
-        p { b { (bdi(&wording::reply_title(lang(), reply))) } }
-        p.soft { (long_date(reply.day().0, lang())) }
-        @for note in wording::reply_notes(view, lang(), reply) { p { (note) } }
-    }
+fn own_reply_row(view: &LetterJson, own: &OwnReply) -> Row {
+    let text = render_quotation(&own.subject, &own.text, &own.files, &own.kept);
+    Row::new(bdi(&wording::own_reply_title(view, lang(), own)))
+        .line(locale().date_text(own.mailing.day().0).render())
+        .below(fold("letter-reply-read", text))
 }
 
-pub fn words(reply: &LetterReply) -> Markup {
-    quotation(&reply.subject, &reply.text, &reply.files, &reply.kept)
+/// Renders a reply's subject, text and attachments.
+pub fn render_text(reply: &LetterReply) -> Markup {
+    render_quotation(&reply.subject, &reply.text, &reply.files, &reply.kept)
 }
 
-fn quotation(subject: &str, text: &str, names: &[String], records: &[String]) -> Markup {
+fn render_quotation(subject: &str, text: &str, names: &[String], records: &[String]) -> Markup {
     html! {
         blockquote.mail { b { (bdi(subject)) } "\n\n" bdi { (plain_lines(text)) } }
         @for (name, record) in names.iter().zip(records) {
-            p { (bdi(name)) " " (file_link(record.rsplit('/').next().unwrap_or_default(), name)) }
+            p { (bdi(name)) " " (render_file_link(record.rsplit('/').next().unwrap_or_default(), name)) }
         }
     }
 }
 
-/// The screen on which the user replies to this mail.
+/// The screen on which the user replies to this email.
 pub fn reply_path(view: &LetterJson, reply: &str) -> Url {
-    Url::new(&below(view, "reply")).with_param("reply", reply)
+    Url::new(&path_below(view, "reply")).with_param("reply", reply)
 }
 
 fn can_reply(view: &LetterJson) -> bool {
+    let posted = view.proceeding.posted_letters();
     view.standing.state != RequestState::Withdrawn
-        && view
-            .proceeding
-            .posted_letters()
-            .iter()
-            .any(|posted| posted.written.letter.is_some())
+        && posted.iter().any(|posted| posted.written.letter.is_some())
 }
 
-fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
+/// Whether the user can write to the company although Allod has no email of its to reply to.
+pub fn can_write_unprompted(view: &LetterJson) -> bool {
+    let is_from_company = |reply: &LetterReply| reply.kind == ReplyKind::Reply && reply.sure;
+    can_reply(view) && !view.proceeding.replies.iter().any(is_from_company)
+}
+
+fn render_actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
     let buttons = html! {
-        @if can_reply(view) { (secondary_button_to(reply_path(view, &reply.reply), "letter-own-do")) }
+        @if can_reply(view) { (secondary_button_to(reply_path(view, &reply.reply), "label-reply")) }
         @if view.proceeding.can_file(reply) && !reply.aside {
             (value_button("reply", &reply.reply, "letter-reply-do-aside"))
         }
     };
-    html! { @if reply.may_answer() { (context.actions_form(below(view, "aside"), buttons)) } }
-}
-
-/// What the user wrote back, and the way to reply where Allod has no mail of the company's.
-pub fn own_replies(view: &LetterJson) -> Markup {
-    let lang = lang();
-    let proceeding = &view.proceeding;
-    html! {
-        @if proceeding.sent_own_replies().next().is_some() {
-            section.part {
-                (subheading("letter-own-replies"))
-                (ledger(proceeding.sent_own_replies(), |own| html! {
-                    p { b { (bdi(&wording::own_reply_title(view, lang, own))) } }
-                    p.soft { (long_date(own.mailing.day().0, lang)) }
-                    (collapsible("letter-reply-read", quotation(&own.subject, &own.text, &own.files, &own.kept)))
-                }))
-            }
-        }
-        @if can_reply(view) && !proceeding.replies.iter().any(|reply| reply.kind == ReplyKind::Reply && reply.sure) {
-            (link_line(below(view, "reply"), "letter-own-do-other"))
-        }
-    }
+    html! { @if reply.may_answer() { (context.actions_form(path_below(view, "aside"), buttons)) } }
 }

@@ -10,16 +10,27 @@ use allod_api::{
 use allod_client::{Body, ClientError, letters};
 use allod_messages::{letter_format, rights::path};
 use axum::extract::{Multipart, Path};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use super::{below, letter_screens::by_email, load, mail};
+use super::{
+    letter_screens::{render_email_options, render_font_note},
+    load_letter, mail, path_below, render_file_field,
+};
 use crate::{
     computer::file_downloads,
     framework::{
-        Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, parts::*, redirect,
+        Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, marked, parts::*, redirect,
         warning_span,
     },
+    rights::company_of,
 };
+
+/// How far the user is with a reply.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    Writing,
+    Checking,
+}
 
 fn draft_of(sent: &FormData) -> ReplyDraft {
     let [reply, to, text] = ["reply", "to", "text"].map(|name| sent.value(name).to_owned());
@@ -32,16 +43,11 @@ fn draft_of(sent: &FormData) -> ReplyDraft {
 }
 
 pub async fn write(context: PageContext, id: String, sent: FormData) -> PageResult {
-    screen(
-        context,
-        &id,
-        ReplyDraft {
-            reply: sent.value("reply").to_owned(),
-            ..ReplyDraft::default()
-        },
-        false,
-    )
-    .await
+    let draft = ReplyDraft {
+        reply: sent.value("reply").to_owned(),
+        ..ReplyDraft::default()
+    };
+    show(context, &id, draft, Stage::Writing).await
 }
 
 pub async fn preview(
@@ -68,12 +74,17 @@ pub async fn preview(
         }
     }
 
-    let is_empty = draft.text.is_empty() && draft.files.is_empty();
-    context.flash = fault
-        .or_else(|| is_empty.then(|| say_text("letter-own-empty")))
-        .map(warning_span);
-    let is_ready = context.flash.is_none();
-    screen(context, &id, draft, is_ready).await
+    if fault.is_none() && draft.text.is_empty() && draft.files.is_empty() {
+        fault = Some(say_text("letter-own-empty"));
+    }
+
+    let stage = if fault.is_some() {
+        Stage::Writing
+    } else {
+        Stage::Checking
+    };
+    context.flash = fault.map(warning_span);
+    show(context, &id, draft, stage).await
 }
 
 pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -112,7 +123,7 @@ pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageR
         }
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            screen(context, &id, draft, true).await
+            show(context, &id, draft, Stage::Checking).await
         }
     }
 }
@@ -139,19 +150,19 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
     ))
 }
 
-/// Shows the form, or the reply as it would leave if it `is_ready`.
-async fn screen(
+/// Shows the form, or the reply as it would leave.
+async fn show(
     mut context: PageContext,
     id: &str,
     draft: ReplyDraft,
-    mut is_ready: bool,
+    mut stage: Stage,
 ) -> PageResult {
-    let view = load(&context, id).await?;
+    let view = load_letter(&context, id).await?;
     let shown = match context.try_call(PreviewReply::new(id, draft.clone())).await {
         Ok(shown) => shown,
         Err(error) if matches!(&error, ClientError::Rejected(error) if error.id == "letter-own-guessed") =>
         {
-            let confirm = link_to(mail::correction(&view), "letter-own-confirm");
+            let confirm = link_to(mail::correction_path(&view), "letter-own-confirm");
             return Ok(context.redirect_with_message(
                 path(id),
                 html! { (warning_span(context.refusal_text(&error)?)) " " (confirm) },
@@ -160,7 +171,7 @@ async fn screen(
         // The text stays in the form, and the files are chosen again.
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));
-            is_ready = false;
+            stage = Stage::Writing;
             let blank = ReplyDraft {
                 reply: draft.reply.clone(),
                 ..ReplyDraft::default()
@@ -170,97 +181,127 @@ async fn screen(
                 .await?
         }
     };
-    let peer = &view.proceeding.who;
-    let answered = view.proceeding.find_reply(&draft.reply);
-    let title = say_text(if is_ready {
-        "letter-own-check"
-    } else {
-        "letter-own-title"
-    });
-    let form = form(&context, &view, &draft, &shown);
 
-    context.question_screen(Tab::Companies, &title).show(html! {
-        (back_link(path(id), "letter-back"))
-        div.top data-still { h1 { (title) } p.lead { (name_link(crate::rights::company_of(&view), peer)) } }
-        @if is_ready {
-            (letter_format::markup(&shown.letter))
-            @if !shown.files.is_empty() {
-                section.part {
-                    (subheading(msg!("letter-enclosed", count = shown.files.len())))
-                    @for file in &shown.files {
-                        p {
-                            mark { (bdi(&file.name)) } " "
-                            (link_to(file_downloads::link(&file.fingerprint), with_screen_reader_text("letter-open-file", &file.name)))
-                        }
-                    }
-                }
-            }
-            @if let Some(stranger) = answered.filter(|mail| !shown.recipients.contains(&mail.from)) {
-                p.note { (msg!("letter-own-not-to", from = bdi(&stranger.from))) }
-            }
-            (ways(&context, &view, &draft, &shown))
-            (collapsible("letter-change", form))
-        } @else {
-            @if let Some(answered) = answered { div.part { (mail::about(&view, answered)) (mail::words(answered)) } }
-            (form)
-        }
-    })
+    match stage {
+        Stage::Writing => show_form(&context, &view, &draft, &shown),
+        Stage::Checking => show_preview(&context, &view, &draft, &shown),
+    }
 }
 
-fn form(
+fn show_form(
     context: &PageContext,
     view: &LetterJson,
     draft: &ReplyDraft,
     shown: &ReplyPreviewJson,
-) -> Markup {
-    let limit = msg!(
-        "letter-own-files-hint",
-        megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000
+) -> PageResult {
+    let home = path(&view.proceeding.request);
+    let company = name_link(company_of(view), &view.proceeding.who);
+    let button = html! { button name="do" value="preview" { (say("letter-own-preview")) } };
+    let buttons = decision(
+        Markup::default(),
+        secondary_button_to(home, "page-not-now"),
+        button,
     );
+
+    context.sheet("page-queue-answer").show(html! {
+        (heading("page-queue-answer", company))
+        @if let Some(answered) = view.proceeding.find_reply(&draft.reply) {
+            (Card::untitled().part(rows([mail::sender_row(view, answered)])).padded(mail::render_text(answered)))
+        }
+        (render_form(context, view, draft, shown, buttons))
+    })
+}
+
+fn show_preview(
+    context: &PageContext,
+    view: &LetterJson,
+    draft: &ReplyDraft,
+    shown: &ReplyPreviewJson,
+) -> PageResult {
+    let files = shown.files.iter().map(|file| {
+        let download = file_downloads::link(&file.fingerprint);
+        Row::plain(marked(bdi(&file.name))).action(row_link(
+            download,
+            "label-download",
+            bdi(&file.name),
+        ))
+    });
+    let update = html! { div.actions { (value_button("do", "preview", "letter-update")) } };
+    let main = html! {
+        (letter_format::markup(&shown.letter))
+        (Card::new("letter-enclosed").part(rows(files)))
+        (card(html! {
+            details.fold { summary { (say("letter-change")) } (render_form(context, view, draft, shown, update)) }
+        }))
+    };
+
+    let answered = view.proceeding.find_reply(&draft.reply);
+    let stranger = answered.filter(|email| !shown.recipients.contains(&email.from));
+    let sending =
+        Card::new("letter-sending").part(render_sending_form(context, view, draft, shown));
+
+    context
+        .screen(Tab::Companies, "letter-own-check")
+        .show(html! {
+            (back_link(path(&view.proceeding.request), "letter-back"))
+            (heading("letter-own-check", name_link(company_of(view), &view.proceeding.who)))
+            @if let Some(stranger) = stranger {
+                (Notice::new(Icon::Mail, msg!("letter-own-not-to", from = bdi(&stranger.from))))
+            }
+            (sides(main, sending.render()))
+        })
+}
+
+fn render_form(
+    context: &PageContext,
+    view: &LetterJson,
+    draft: &ReplyDraft,
+    shown: &ReplyPreviewJson,
+    buttons: Markup,
+) -> Markup {
+    let action = context.form_action(path_below(view, "reply/preview"));
+    let megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000;
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.form_action(below(view, "reply/preview"))) {
+        form.part method="post" enctype="multipart/form-data" action=(action) data-still {
             (hidden_field("reply", &draft.reply))
             @if !shown.recipients.is_empty() {
                 (choice_group("letter-own-to", html! {
-                    @for (place, to) in shown.recipients.iter().enumerate() {
-                        (Choice::radio("to", &format!("to{place}"), to)
+                    @for (index, to) in shown.recipients.iter().enumerate() {
+                        (Choice::radio("to", &format!("to{index}"), to)
                             .checked(*to == shown.letter.email)
                             .label(bdi(to)))
                     }
                 }))
             }
-            (TextArea::new("text", with_hint("letter-own-text", "letter-own-text-hint"), &draft.text).rows(8))
-            @for (place, file) in shown.files.iter().enumerate() {
-                (Choice::checkbox("attached", &format!("file{place}"), &file.fingerprint)
+            (TextArea::new("text", "rights-column-text", &draft.text).rows(6))
+            @for (index, file) in shown.files.iter().enumerate() {
+                (Choice::checkbox("attached", &format!("file{index}"), &file.fingerprint)
                     .checked(true)
                     .label(bdi(&file.name)))
             }
-            div.field {
-                label for="file" { (with_hint("letter-own-files", limit)) }
-                input type="file" id="file" name="file" multiple;
-            }
-            div.actions { button name="do" value="preview" { (say("letter-own-preview")) } }
+            (render_file_field(msg!("letter-own-files", megabytes)))
+            (footnote("letter-own-files-hint"))
+            (buttons)
         }
     }
 }
 
-/// The button that sends the reply, and the ways in which the user can send it instead.
-fn ways(
+/// Renders the button that sends the reply, and the ways in which the user can send it instead.
+fn render_sending_form(
     context: &PageContext,
     view: &LetterJson,
     draft: &ReplyDraft,
     shown: &ReplyPreviewJson,
 ) -> Markup {
     let to = &shown.letter.email;
-    let missing = letter_format::unprintable_characters(&shown.letter);
     let by_hand = html! {
-        @if !to.is_empty() { (by_email(&shown.letter, !shown.files.is_empty())) }
+        @if !to.is_empty() { (render_email_options(&shown.letter, !shown.files.is_empty())) }
         div.actions {
             @if !to.is_empty() { (value_button("format", "eml", "letter-as-eml")) }
             (value_button("format", "pdf", "letter-as-pdf"))
         }
-        @if !shown.files.is_empty() { (muted_paragraph("letter-own-pdf-alone")) }
-        @if !missing.is_empty() { p.note { (msg!("letter-font-lacks", letters = missing)) } }
+        @if !shown.files.is_empty() { (footnote("letter-own-pdf-alone")) }
+        (render_font_note(&shown.letter))
         div.actions { (value_button("by_hand", "yes", "letter-i-sent")) }
     };
 
@@ -269,13 +310,13 @@ fn ways(
         @for file in &shown.files { (hidden_field("attached", &file.fingerprint)) }
         (hidden_field("fingerprint", &shown.fingerprint))
         @if shown.from.is_empty() {
-            @if !to.is_empty() { (lead_line(msg!("letter-own-send-it", to = bold(bdi(to))))) }
+            @if !to.is_empty() { (paragraph(msg!("letter-own-send-it", to = bold(bdi(to))))) }
             (by_hand)
         } @else {
-            (mail::route(&shown.from, to))
-            (submit_or("letter-own-send", path(&view.proceeding.request), "letter-own-discard"))
-            (collapsible("letter-own-yourself", by_hand))
+            (mail::render_route(&shown.from, to))
+            (submit_or("label-send", path(&view.proceeding.request), "letter-discard"))
+            (fold("letter-own-yourself", by_hand))
         }
     };
-    context.part_form(below(view, "reply/send"), fields)
+    context.part_form(path_below(view, "reply/send"), fields)
 }

@@ -6,7 +6,7 @@ use maud::html;
 
 use crate::{
     computer::companies,
-    framework::{FormData, PageContext, PageResult, Tab, parts::*},
+    framework::{FormData, PageContext, PageResult, Tab, bdi, parts::*},
 };
 
 pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
@@ -31,16 +31,20 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
             .with_param("terms", terms)
             .with_param("format", format)
     };
+    let sending = Card::new("letter-sending").padded(html! {
+        p.small { (say("terms-page-letter-lead")) }
+        @if company.guessed { p.small { (say_about("letter-guessed", &company.company)) } }
+        div.actions {
+            (button_to(file("eml"), "letter-as-eml"))
+            (secondary_button_to(file("pdf"), "letter-as-pdf"))
+        }
+    });
+
     context
-        .question_screen(Tab::Companies, "terms-page")
+        .screen(Tab::Companies, "letter-title-request")
         .show(html! {
             (back_link("/terms", "terms-page"))
-            (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
-            (letter_format::markup(&letter))
-            @if company.guessed { p.note { (say_about("letter-guessed", &company.company)) } }
-            div.actions {
-                (button_to(file("eml"), "terms-page-letter-mail"))
-                (secondary_button_to(file("pdf"), "terms-page-letter-print"))
-            }
+            div.unprinted { (heading("letter-title-request", bdi(&company.company))) }
+            (sides(letter_format::markup(&letter), html! { div.unprinted { (sending) } }))
         })
 }

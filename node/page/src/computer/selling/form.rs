@@ -5,19 +5,22 @@
 
 use allod_api::SellingJson;
 use allod_client::ClientError;
-use allod_formats::{offer::facts, time_text};
+use allod_formats::offer::facts::for_category;
 use allod_messages::{
     answers,
     customers::{labels, purpose_name},
 };
-use allod_protocol::model::{limits::NAME_MAX_BYTES, market::Category, value::Type};
+use allod_protocol::model::{
+    market::{Category, ComputedAnswer},
+    value::Type,
+};
 use maud::{Markup, Render, html};
 
 use super::draft::{Rest, bound_name, bounded};
 use crate::{
     computer::{
         offer_file::OfferFile,
-        offer_form::{Mistake, select},
+        offer_form::{FilledForm, Input, Mistake, duration_text},
     },
     framework::{
         Choice, FormData, PageContext, PageError,
@@ -29,132 +32,172 @@ use crate::{
 /// How long the company may keep what it asks for.
 const KEEPS: [&str; 3] = ["30d", "1y", "3y"];
 
-/// Words a mistake with the control's own sentence, or else with that of the fault.
-pub fn mistake(control: &str, fault: &str) -> Mistake {
-    let ids = [control, fault].map(|end| format!("offers-wrong-{end}"));
-    Mistake::at(
-        control,
-        say(ids
-            .iter()
-            .find(|id| locale().has(id))
-            .map_or("offers-wrong-other", String::as_str)),
-    )
-}
-
-/// Words the route's refusal.
-pub fn refused(context: &PageContext, error: &ClientError) -> Result<Mistake, PageError> {
+/// Words the route's refusal with the control's own sentence, or else with that of the fault.
+pub fn mistake_of_refusal(
+    context: &PageContext,
+    error: &ClientError,
+) -> Result<Mistake, PageError> {
     match error {
         ClientError::Rejected(error) if error.id == "node-bad-offer" => {
             let member = error.fact("member").split('[').next().unwrap_or_default();
-            Ok(mistake(&member.replace('.', "-"), error.fact("fault")))
+            let control = member.replace('.', "-");
+            let id = mistake_id(&control).or_else(|| mistake_id(error.fact("fault")));
+            Ok(Mistake::at(&control, id.unwrap_or("offers-wrong-other")))
         }
         error => Mistake::refused(context, error),
     }
 }
 
-/// One showing of the form.
-pub struct Form<'f> {
+fn mistake_id(control_or_fault: &str) -> Option<&'static str> {
+    Some(match control_or_fault {
+        "name" => "offers-wrong-name",
+        "areas" => "offers-wrong-areas",
+        "price" => "wishes-page-price-wrong",
+        "price-currency" => "wishes-page-currency-wrong",
+        "price-zone" => "wishes-page-zone-wrong",
+        "hours" => "wishes-page-hours-wrong",
+        "valid" => "offers-wrong-valid",
+        "requires" => "offers-wrong-requires",
+        "missing" => "offers-wrong-missing",
+        "number" => "offers-wrong-number",
+        "integer" => "offers-wrong-integer",
+        _ => return None,
+    })
+}
+
+/// The message with the unit of an answer's bounds.
+pub const fn unit_id(answer: ComputedAnswer) -> Option<&'static str> {
+    match answer {
+        ComputedAnswer::AgeBand => Some("offers-unit-age-band"),
+        ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => Some("offers-unit-monthly"),
+        ComputedAnswer::EnergyYearly => Some("offers-unit-energy-yearly"),
+        ComputedAnswer::NightShare => Some("offers-unit-energy-night-share"),
+        _ => None,
+    }
+}
+
+/// The fields of an offer.
+pub struct OfferForm<'f> {
     pub category: Category,
-    pub sent: &'f FormData,
+    pub filled: FilledForm<'f>,
     pub rest: &'f Rest,
-    pub wrong: Option<&'f Mistake>,
     /// Whether it answers one wish, and so names no areas.
     pub is_quote: bool,
 }
 
-impl Form<'_> {
-    /// Says what is wrong. It stands above the form.
-    pub fn alert(&self) -> Markup {
-        html! { @if let Some(wrong) = self.wrong { div.note.bad #wrong role="alert" { p { b { (wrong.said) } } } } }
-    }
+impl Render for OfferForm<'_> {
+    fn render(&self) -> Markup {
+        let form = &self.filled;
+        let options = Card::untitled()
+            .part(self.render_fold(
+                "offers-form-facts",
+                |name| name.starts_with("facts"),
+                self.render_facts(),
+            ))
+            .part(self.render_fold("offers-form-requires", is_criterion, self.render_criteria()));
 
-    pub fn controls(&self) -> Markup {
         html! {
-            @if !self.rest.is_empty() { p.note { (say("offers-form-rest")) } }
-            div.part {
-                (self.line("name", "text"))
-                @if !self.is_quote { (self.line("areas", "text")) }
+            @if !self.rest.is_empty() { (Notice::new(Icon::Upload, "offers-form-rest")) }
+            div.fields {
+                (form.field(Input::Name, "name", "offers-column-name"))
+                @if !self.is_quote { (form.text("areas", with_hint("offers-form-areas", "offers-form-areas-how"))) }
+                (form.field(Input::Date, "valid", "column-expires"))
             }
-            (self.price())
-            (self.asks())
-            div.tight {
-                (self.drawer("offers-form-facts", |name| name.starts_with("facts"), self.facts()))
-                (self.drawer("offers-form-requires", is_criterion, self.requires()))
-            }
-            (self.line("valid", "date"))
-            (muted_paragraph("offers-form-terms"))
+            (self.render_price())
+            (self.render_asked_details())
+            (options)
         }
     }
+}
 
-    fn price(&self) -> Markup {
+impl OfferForm<'_> {
+    fn render_price(&self) -> Markup {
+        let form = &self.filled;
+        let has_energy_prices = self.category == Category::Energy && self.rest.energy.is_none();
+        let off_peak = html! {
+            div.fields {
+                (form.number("price-rates", "offers-form-price-rates"))
+                (form.text("hours", with_hint("wishes-page-hours", "wishes-page-hours-hint")))
+                (form.text("price-zone", "wishes-page-zone"))
+            }
+        };
+        let off_peak_controls = ["price-rates", "hours", "price-zone"];
+        let is_off_peak_open = form.typed.has("price-rates")
+            || form.typed.has("hours")
+            || form
+                .wrong_control
+                .as_deref()
+                .is_some_and(|name| off_peak_controls.contains(&name));
+
         html! {
-            fieldset.part {
+            fieldset {
                 (legend("offers-form-price"))
-                (muted_paragraph("offers-form-price-how"))
-                div.filters {
-                    (self.line("price-once", "decimal")) (self.line("price-monthly", "decimal"))
-                    (self.line("price-currency", "text"))
+                div.fields {
+                    (form.number("price-monthly", "wishes-page-monthly"))
+                    @if has_energy_prices {
+                        (form.number("price-kwh", with_hint("offers-form-price-kwh", "offers-form-kwh-how")))
+                    }
+                    div.pair {
+                        (form.text("price-currency", "label-currency"))
+                        (form.number("price-once", "offers-form-price-once"))
+                    }
                 }
-                @if self.category == Category::Energy && self.rest.energy.is_none() {
-                    div.filters { (self.line("price-kwh", "decimal")) (self.line("price-rates", "decimal")) }
-                    p.hint { (say("offers-form-kwh-how")) }
-                    div.filters { (self.line("hours", "text")) (self.line("price-zone", "text")) }
-                }
+                @if has_energy_prices { (fold_open_if("wishes-page-hours", is_off_peak_open, off_peak)) }
             }
         }
     }
 
-    fn asks(&self) -> Markup {
-        let is_ticked = |name: &str| self.sent.values("asks").contains(&name);
-        let tick = |(name, selectors): &(String, Vec<String>)| {
+    fn render_asked_details(&self) -> Markup {
+        let is_ticked = |name: &str| self.filled.typed.values("asks").contains(&name);
+        let checkbox = |(name, selectors): &(String, Vec<String>)| {
             let label = labels(&locale(), selectors).concat().render();
             Choice::checkbox("asks", &format!("asks-{name}"), name)
                 .checked(is_ticked(name))
                 .label(label)
         };
-        let (answers, things): (Vec<_>, Vec<_>) = ask_form::askable_details()
+        let (answers, details): (Vec<_>, Vec<_>) = ask_form::askable_details()
             .into_iter()
             .partition(|(_, selectors)| selectors[0].starts_with("answer/"));
+        let has_answer = answers.iter().any(|(name, _)| is_ticked(name));
 
         html! {
-            fieldset.part {
-                (legend("offers-form-asks"))
-                (muted_paragraph("offers-form-asks-how"))
-                div.choices { @for thing in &things { (tick(thing)) } }
-                details open[answers.iter().any(|(name, _)| is_ticked(name))] {
-                    summary { span { (say("answers-asking")) } }
-                    div.choices { @for answer in &answers { (tick(answer)) } }
+            fieldset {
+                (legend(with_hint("offers-you-get", "offers-form-asks-how")))
+                div.card {
+                    @for detail in &details { (checkbox(detail)) }
+                    (fold_open_if("answers-asking", has_answer, html! {
+                        div { @for answer in &answers { (checkbox(answer)) } }
+                    }))
                 }
-                div.filters {
-                    (self.usual_or_own("purpose", "page-asking-purpose", &PURPOSES, |one| purpose_name(&locale(), one)))
-                    (self.usual_or_own("keeps", "page-asking-days", &KEEPS, span))
-                }
+            }
+            div.fields {
+                (self.render_usual_or_own("purpose", "column-purpose", &PURPOSES, |code| {
+                    purpose_name(&locale(), code)
+                }))
+                (self.render_usual_or_own("keeps", "offers-form-keeps", &KEEPS, duration_text))
             }
         }
     }
 
     /// A list of the usual values, followed by the offer's own if that is another.
-    fn usual_or_own(
+    fn render_usual_or_own(
         &self,
         name: &str,
         label: impl Phrase,
         usual: &[&str],
         text: fn(&str) -> String,
     ) -> Markup {
-        let all = usual
-            .iter()
-            .copied()
-            .chain(self.sent.non_empty(name).filter(|own| !usual.contains(own)));
-        select(
-            self.sent,
-            name,
-            label.markup(),
-            &Vec::from_iter(all.map(|value| (value, text(value)))),
-            false,
-        )
+        let own = self
+            .filled
+            .typed
+            .non_empty(name)
+            .filter(|own| !usual.contains(own));
+        let values = usual.iter().copied().chain(own);
+        self.filled
+            .select(name, label, values.map(|value| (value, text(value))))
     }
 
-    fn facts(&self) -> Markup {
+    fn render_facts(&self) -> Markup {
         let answers = [
             ("", "offers-not-stated"),
             ("true", "page-yes"),
@@ -162,33 +205,32 @@ impl Form<'_> {
         ];
         let answers = answers.map(|(value, id)| (value, say_text(id)));
         html! {
-            (muted_paragraph("offers-form-facts-how"))
-            @for fact in facts::for_category(self.category) {
-                @let name = format!("facts-{}", fact.name);
-                @let label = fact.label(lang()).render();
-                @match fact.of {
-                    Type::Boolean => (select(self.sent, &name, label, &answers, false)),
-                    Type::Text => (self.input(&name, "text", label)),
-                    _ => (self.input(&name, "decimal", label)),
+            div.fields {
+                @for kind in for_category(self.category) {
+                    @let name = format!("facts-{}", kind.name);
+                    @let label = kind.label(lang()).render();
+                    @match kind.of {
+                        Type::Boolean => (self.filled.select(&name, label, answers.clone())),
+                        Type::Text => (self.filled.text(&name, label)),
+                        _ => (self.filled.number(&name, label)),
+                    }
                 }
             }
         }
     }
 
-    fn requires(&self) -> Markup {
+    fn render_criteria(&self) -> Markup {
+        let form = &self.filled;
         html! {
-            (muted_paragraph("offers-form-requires-how"))
-            (Choice::checkbox("adult", "adult", "yes").checked(self.sent.has("adult"))
-                .label("offers-form-adult"))
+            (footnote("offers-form-requires-how"))
+            (Choice::checkbox("adult", "adult", "yes").checked(form.typed.has("adult")).label("offers-form-adult"))
             @for answer in bounded(self.category) {
-                fieldset.tight {
-                    legend.label {
-                        (answers::label(lang(), *answer)) " "
-                        span.hint { (say(format!("offers-unit-{}", answers::id_suffix(*answer)))) }
-                    }
-                    div.filters {
-                        (self.input(&bound_name(*answer, "min"), "decimal", "offers-form-min"))
-                        (self.input(&bound_name(*answer, "max"), "decimal", "offers-form-max"))
+                @let unit = unit_id(*answer).map(say).unwrap_or_default();
+                fieldset {
+                    (legend(with_hint(answers::label(lang(), *answer).render(), unit)))
+                    div.inline {
+                        (form.number(&bound_name(*answer, "min"), "offers-form-min"))
+                        (form.number(&bound_name(*answer, "max"), "offers-form-max"))
                     }
                 }
             }
@@ -197,37 +239,15 @@ impl Form<'_> {
 
     /// A part that most offers do without. It is open if one of its controls holds something, or is
     /// wrong.
-    fn drawer(&self, title: &str, is_its: fn(&str) -> bool, content: Markup) -> Markup {
-        let is_open = self
-            .sent
+    fn render_fold(&self, title: &'static str, is_its: fn(&str) -> bool, fields: Markup) -> Markup {
+        let has_value = self
+            .filled
+            .typed
             .filled_fields("")
             .iter()
-            .any(|(name, _)| is_its(name))
-            || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
-        html! { details open[is_open] { summary { span { (say(title)) } } div.opened { (content) } } }
-    }
-
-    /// A control whose label and hint are named after it.
-    fn line(&self, name: &str, kind: &str) -> Markup {
-        self.input(
-            name,
-            kind,
-            label_with_hint(&format!("offers-form-{name}"), "how"),
-        )
-    }
-
-    /// `kind` is `text`, `date` or `decimal`.
-    fn input(&self, name: &str, kind: &str, label: impl Phrase) -> Markup {
-        let is_wrong = self.wrong.is_some_and(|wrong| wrong.control == name);
-        html! {
-            div.field {
-                label for=(name) { (label.markup()) }
-                input type=(if kind == "date" { kind } else { "text" }) id=(name) name=(name) autocomplete="off"
-                    inputmode=[(kind == "decimal").then_some(kind)] value=(self.sent.value(name))
-                    maxlength=[(name == "name").then_some(NAME_MAX_BYTES)] autofocus[is_wrong]
-                    aria-invalid=[is_wrong.then_some("true")] aria-describedby=[is_wrong.then_some("wrong")];
-            }
-        }
+            .any(|(name, _)| is_its(name));
+        let has_mistake = self.filled.wrong_control.as_deref().is_some_and(is_its);
+        fold_open_if(title, has_value || has_mistake, fields)
     }
 }
 
@@ -237,24 +257,8 @@ fn is_criterion(control: &str) -> bool {
         || control.ends_with("-max")
 }
 
-/// A duration of a file, such as `30d`, in words.
-pub fn span(typed: &str) -> String {
-    let Some(span) = time_text::parse_duration(typed) else {
-        return typed.to_owned();
-    };
-
-    let units = [(365 * 86_400, "offers-years"), (86_400, "offers-days")];
-    match units
-        .into_iter()
-        .find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds))
-    {
-        Some((seconds, id)) => say_text(msg!(id, count = span.as_secs() / seconds)),
-        None => time_text::format_duration(span, lang()),
-    }
-}
-
-/// A new form. The currency and the areas are those of the newest standing offer.
-pub fn empty(selling: &SellingJson, name: &str) -> FormData {
+/// The values of a new form. The currency and the areas are those of the newest standing offer.
+pub fn initial_values(selling: &SellingJson, name: &str) -> FormData {
     let last = selling.standing.last().map(OfferFile::of);
     let zone = jiff::tz::TimeZone::system();
     let last_day = locale().day_ahead(30).to_string();

@@ -5,13 +5,11 @@ use std::time::Duration;
 use allod_api::{ListOwnOffers, OwnChoiceJson, OwnOfferJson, SellingJson, ShowSelling};
 use allod_client::ClientError;
 use allod_formats::time_text::now;
-use maud::{Markup, Render, html};
+use allod_messages::customers::name;
+use maud::{Markup, Render};
 
-use super::{WISHES, path};
-use crate::{
-    computer::customers::link,
-    framework::{NewsContext, NewsItem, Rank, customer_path, parts::*},
-};
+use super::{WISHES_PATH, offer_path};
+use crate::framework::{NewsContext, NewsItem, Rank, bdi, customer_path, parts::*};
 
 /// A choice stays on Today for this long, unless it is marked as done.
 const RECENT: Duration = Duration::from_secs(30 * 86_400);
@@ -25,56 +23,52 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     Ok(today(reader).await?.0)
 }
 
-fn waiting(selling: &SellingJson) -> Option<NewsItem> {
-    let title = say_text(msg!("offers-today-wishes", count = selling.unanswered));
-    let line = "offers-today-how";
-    let item = NewsItem::new(
-        Rank::Waits,
-        title.render(),
-        format!("{WISHES}?from=customers"),
-        line,
-    )
-    .without_done_button();
-    (selling.unanswered > 0).then(|| item.notification(title, line))
+fn unanswered_item(selling: &SellingJson) -> Option<NewsItem> {
+    if selling.unanswered == 0 {
+        return None;
+    }
+
+    let path = format!("{WISHES_PATH}?from=customers");
+    let line = say_text(msg!("offers-today-wishes", count = selling.unanswered));
+    let item = NewsItem::new(Rank::Waits, "offers-place-wishes", &path, line.render())
+        .icon(Icon::Offer)
+        .action(&path, "label-reply")
+        .cause(selling.unanswered)
+        .without_done_button()
+        .notification("offers-place-wishes", line);
+    Some(item)
 }
 
 /// An item for each recent choice of an offer, or one for all if they are many.
-fn chosen(offer: &OwnOfferJson) -> Vec<NewsItem> {
+fn choice_items(offer: &OwnOfferJson) -> Vec<NewsItem> {
     let recent = Vec::from_iter(
         offer
             .choices
             .iter()
             .filter(|choice| now().since(choice.at.0) < RECENT),
     );
-    let item = |count: usize, newest: &OwnChoiceJson, line: Markup| {
-        NewsItem::new(
-            Rank::Waits,
-            msg!("offers-today-chosen", count, offer = &offer.name),
-            path(&offer.offer),
-            line,
-        )
-        .trailing_text(locale().day(&newest.at).render())
-        .cause(&newest.who.person)
-        .caveat("offers-chosen-next")
-        .notification("offers-notice-chosen", "offers-notice-chosen-how")
+    let item = |name: Markup, line: Markup, newest: &OwnChoiceJson| {
+        NewsItem::new(Rank::Waits, name, offer_path(&offer.offer), line)
+            .icon(Icon::Offer)
+            .tag(Tone::Plain, locale().day(&newest.at).render())
+            .cause(&newest.who.person)
+            .notification("offers-notice-chosen", "offers-notice-chosen-how")
     };
 
     if recent.len() > CHOICES_APART {
-        return vec![item(
-            recent.len(),
-            recent[0],
-            join_short_list(recent.iter().map(|choice| link(&choice.who))),
-        )];
+        let line = say(msg!("offers-today-chosen-many", count = recent.len()));
+        return vec![item(bdi(&offer.name), line, recent[0])];
     }
 
-    let one = |choice: &OwnChoiceJson| {
-        item(1, choice, link(&choice.who))
+    let single_item = |choice: &OwnChoiceJson| {
+        let line = say(msg!("offers-today-chosen", offer = &offer.name));
+        item(name(&locale(), &choice.who), line, choice)
             .action(customer_path(&choice.who.person), "offers-today-customer")
     };
-    recent.into_iter().map(one).collect()
+    recent.into_iter().map(single_item).collect()
 }
 
-/// What waits for the company, and a section with what does not: the wishes of strangers.
+/// What waits for the company, and a card with what does not: the wishes of strangers.
 pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader
@@ -84,14 +78,22 @@ pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup
         .standing
         .iter()
         .chain(newest.iter().filter(|offer| offer.followers.is_none()));
-    let section = html! {
-        section.part {
-            (subheading("offers-place"))
-            (link_line(format!("{WISHES}?from=markets"), msg!("offers-today-markets", count = selling.on_boards)))
-        }
-    };
-    Ok((
-        offers.flat_map(chosen).chain(waiting(&selling)).collect(),
-        (selling.on_boards > 0).then_some(section),
-    ))
+    let items = offers
+        .flat_map(choice_items)
+        .chain(unanswered_item(&selling))
+        .collect();
+    Ok((items, render_market_card(selling.on_boards)))
+}
+
+fn render_market_card(wish_count: usize) -> Option<Markup> {
+    if wish_count == 0 {
+        return None;
+    }
+
+    let link = link_to(
+        format!("{WISHES_PATH}?from=markets"),
+        "offers-today-markets",
+    );
+    let row = Row::new(link).tag(Tone::Plain, wish_count.render());
+    Some(card(rows([row])))
 }

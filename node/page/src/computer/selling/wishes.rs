@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
-use allod_api::{IntentJson, ListIntents, MakeQuote, OwnOfferJson, QuoteRequest, ShowIntent, Url};
+use allod_api::{
+    IntentJson, IntentsJson, ListIntents, MakeQuote, OwnOfferJson, QuoteRequest, ShowIntent, Url,
+};
 use allod_client::ClientError;
-use allod_messages::{customers::name, selling as wording};
+use allod_messages::{customers::name, selling};
 use allod_protocol::model::market::Category;
 use axum::response::Response;
 use maud::{Markup, Render, html};
@@ -12,136 +14,148 @@ use serde_json::Value;
 use strum::IntoEnumIterator;
 
 use super::{
-    WISHES, category_of,
+    WISHES_PATH, category_of,
     draft::{self, Rest},
-    fetch,
-    form::{self, Form},
-    markets, more, path, places, selling,
+    form::{self, OfferForm},
+    load_offer, load_selling, next_page_link, offer_path, reach_card, render_offers, render_top,
 };
 use crate::{
-    computer::{customers::link, offer_form::Mistake},
+    computer::{
+        customers::link,
+        offer_form::{FilledForm, Mistake},
+    },
     framework::{
-        Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Select, Tab, bdi,
-        parts::*,
+        Choice, Field, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Select, Tab,
+        bdi, parts::*,
     },
     terms,
 };
 
 const FILTERS: [&str; 3] = ["category", "area", "from"];
 
-fn here(wish: &str) -> Url {
-    Url::new(WISHES).segment(wish)
+fn wish_path(wish: &str) -> Url {
+    Url::new(WISHES_PATH).segment(wish)
 }
 
-pub async fn list(context: PageContext, asked: FormData) -> PageResult {
-    let selling = selling(&context).await?;
-    let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| {
-        url.with_optional_param(name, asked.non_empty(name))
-    });
+pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
+    let selling = load_selling(&context).await?;
     let [category, area, from] = FILTERS.map(|name| asked.non_empty(name));
     let request = ListIntents::new()
         .category(category)
         .area(area)
         .from(from)
         .newest(true)
-        .offline(true);
-    let page = context
-        .call_or_redirect(
-            request
-                .limit(LINES_PER_PAGE)
-                .after(asked.non_empty("after")),
-            WISHES,
-        )
-        .await?;
+        .offline(true)
+        .limit(LINES_PER_PAGE)
+        .after(asked.non_empty("after"));
+    let page = context.call_or_redirect(request, WISHES_PATH).await?;
+
     let is_filtered = FILTERS.iter().any(|name| asked.has(name));
-    let title = if is_filtered {
-        "offers-wishes-found"
-    } else {
-        "offers-wishes-title"
-    };
+    let filtered_path = FILTERS.iter().fold(Url::new(WISHES_PATH), |url, name| {
+        url.with_optional_param(name, asked.non_empty(name))
+    });
+    let list = Card::with_count("offers-place-wishes", page.found)
+        .padded(html! { @if page.found > 1 || is_filtered { (render_filters(&asked)) } })
+        .part(render_wishes(&page.items));
 
     context
         .screen(Tab::Offers, "offers-place-wishes")
         .show(html! {
-            div.top { h1 { (msg!(title, count = page.found)) } (places(WISHES)) }
-            @for market in &page.behind { p.note { (msg!("offers-behind", market)) } }
-            @if page.cut { p.note { (say("offers-cut")) } }
-            @if page.found > 1 || is_filtered { (filters(&asked)) }
-            (ledger(&page.items, row))
-            (more(filtered, page.next))
-            section.part {
-                (subheading("offers-wishes-whence"))
-                (paragraph("offers-wishes-whence-how"))
-                (markets(&selling))
-            }
+            (render_top(WISHES_PATH))
+            (render_gaps(&page))
+            (list)
+            (next_page_link(filtered_path, page.next))
+            @if page.found == 0 && !is_filtered { (reach_card(&selling)) }
         })
 }
 
-fn filters(asked: &FormData) -> Markup {
-    let select = |name| {
-        Select::new(name, say(format!("offers-filter-{name}")))
+/// Says why some wishes may be missing from the list.
+fn render_gaps(page: &IntentsJson) -> Markup {
+    let text = html! {
+        @for market in &page.behind { (msg!("offers-behind", market)) " " }
+        @if page.cut { (say("offers-cut")) }
+    };
+    html! { @if !text.0.is_empty() { (Notice::new(Icon::Clock, text)) } }
+}
+
+fn render_filters(asked: &FormData) -> Markup {
+    let select = |name: &'static str, label: &'static str| {
+        Select::new(name, label)
             .option("", "offers-filter-any")
             .selected(asked.value(name))
     };
-    let categories = Category::iter().map(|one| {
-        (
-            one.as_str(),
-            wording::category(lang(), one.as_str()).render(),
-        )
-    });
-    let sources = ["customers", "markets"]
-        .map(|word| (word, say_text(format!("offers-from-{word}")).render()));
+    let sources = [
+        ("customers", "offers-from-customers"),
+        ("markets", "page-markets-title"),
+    ];
+    let categories = Category::iter()
+        .map(Category::as_str)
+        .map(|word| (word, selling::category(lang(), word).render()));
 
     html! {
-        form.filters role="search" action=(WISHES) {
-            (select("from").options(sources)) (select("category").options(categories))
-            div.field {
-                label for="area" { (say("offers-filter-area")) }
-                input #area type="text" name="area" maxlength="5" autocomplete="off" value=(asked.value("area"));
-            }
-            (secondary_button("customers-show"))
+        form.inline action=(WISHES_PATH) {
+            (select("from", "offers-column-from").options(sources))
+            (select("category", "wishes-column-category").options(categories))
+            (Field::text("area", "offers-filter-area", asked.value("area")))
+            (secondary_button("label-filter"))
         }
     }
 }
 
-fn title(wish: &IntentJson) -> Markup {
+fn render_wishes(wishes: &[IntentJson]) -> Markup {
+    if wishes.is_empty() {
+        return empty_state(Icon::Message, "offers-wishes-none", Markup::default());
+    }
+
+    Table::new("offers-place-wishes", "offers-column-wish")
+        .column("offers-column-from")
+        .column("offers-column-tells")
+        .column("wishes-last-day")
+        .state_column("page-status")
+        .lines(wishes.iter().map(wish_line))
+        .render()
+}
+
+fn wish_line(wish: &IntentJson) -> TableLine {
+    let answers = selling::shared_answers(lang(), wish);
+    let sender = html! {
+        @if let Some(who) = &wish.who { (name(&locale(), who)) } @else { (say("offers-wish-of-stranger")) }
+    };
+
+    TableLine::new(link_to(wish_path(&wish.intent), render_title(wish)))
+        .line(wish.says.as_deref().map(quoted).unwrap_or_default())
+        .cell(sender)
+        .cell(html! { @for (label, value) in answers { p { (label) (say("label-colon")) (bdi(&value)) } } })
+        .cell(last_day(wish))
+        .cell(state_tag(wish))
+}
+
+fn render_title(wish: &IntentJson) -> Markup {
     say(msg!(
         "offers-wish-title",
-        category = wording::category(lang(), &wish.category),
+        category = selling::category(lang(), &wish.category),
         area = &wish.area
     ))
 }
 
-fn until(wish: &IntentJson) -> Markup {
+fn last_day(wish: &IntentJson) -> String {
     // It ends with its last day in UTC, which is the next day further east.
-    say(msg!(
-        "page-until",
-        day = locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))
-    ))
+    locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))
 }
 
-fn row(wish: &IntentJson) -> Markup {
-    let told = Vec::from_iter(
-        wording::shared_answers(lang(), wish)
-            .into_iter()
-            .map(|(_, value)| value),
-    );
-    html! {
-        (titled_row(link_to(here(&wish.intent), title(wish)), until(wish)))
-        @if let Some(says) = &wish.says { p { (quoted(says)) } }
-        @if !told.is_empty() { p { (msg!("offers-wish-tells", answers = join_all_names(told))) } }
-        p.soft {
-            @match &wish.who {
-                Some(who) => (msg!("offers-wish-of-customer", who = name(&locale(), who))),
-                None => (say("offers-wish-of-stranger")),
-            }
-        }
-        @if !wish.quotes.is_empty() { p { (success_text("offers-wish-answered")) } }
+fn state_tag(wish: &IntentJson) -> Markup {
+    if wish.quotes.is_empty() {
+        tag(Tone::Ask, "offers-wish-unanswered")
+    } else {
+        tag(Tone::Good, "offers-wish-answered")
     }
 }
 
-/// An open wish. One that is over leads back to the list.
-async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category), PageError> {
+/// Loads an open wish. One that is over leads back to the list.
+async fn load_open_wish(
+    context: &PageContext,
+    id: &str,
+) -> Result<(IntentJson, Category), PageError> {
     match context.try_call(ShowIntent::new(id)).await {
         Ok(wish) => {
             let category = Category::parse(&wish.category).unwrap_or(Category::Other);
@@ -151,140 +165,155 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
             if matches!(error.code.as_str(), "expired" | "not_found") =>
         {
             Err(context
-                .redirect_with_message(WISHES, failure_text("offers-wish-gone"))
+                .redirect_with_message(WISHES_PATH, failure_text("offers-wish-gone"))
                 .into())
         }
         Err(error) => Err(context.error_screen(&error)),
     }
 }
 
-pub async fn one(context: PageContext, id: String) -> PageResult {
-    answering(&context, &id, None).await
+pub async fn show(context: PageContext, id: String) -> PageResult {
+    render_screen(context, &id, None).await
 }
 
-/// The wish, and below it the ways to answer. `tried` is a form that was refused.
-async fn answering(
-    context: &PageContext,
+/// The wish, and beside it the form that answers it. `refused` is a form that was turned down.
+async fn render_screen(
+    mut context: PageContext,
     id: &str,
-    tried: Option<(&FormData, &Mistake)>,
+    refused: Option<(&FormData, Mistake)>,
 ) -> PageResult {
-    let selling = selling(context).await?;
-    let (wish, category) = open(context, id).await?;
-    let empty = form::empty(&selling, &say_text("offers-plain-name"));
-    let (sent, wrong) = tried.unzip();
-    let sent = sent.unwrap_or(&empty);
-    let form = Form {
-        category,
-        sent,
-        rest: &Rest::default(),
-        wrong,
-        is_quote: true,
-    };
+    let selling = load_selling(&context).await?;
+    let (wish, category) = load_open_wish(&context, id).await?;
     let mut quotes = Vec::new();
     for quote in &wish.quotes {
-        quotes.push(fetch(context, quote).await?);
+        quotes.push(load_offer(&context, quote).await?);
     }
 
+    let initial = form::initial_values(&selling, &say_text("offers-plain-name"));
+    let (typed, mistake) = refused.unzip();
+    let form = OfferForm {
+        category,
+        filled: FilledForm::new(&mut context, typed.unwrap_or(&initial), mistake),
+        rest: &Rest::default(),
+        is_quote: true,
+    };
     let fitting = Vec::from_iter(
         selling
             .standing
             .iter()
             .filter(|offer| category_of(offer) == category),
     );
-    context.question_screen(Tab::Offers, "offers-place-wishes").bad_request_if(wrong.is_some()).show(html! {
-        (back_link(WISHES, "offers-place-wishes"))
-        div.top data-still { h1 { (title(&wish)) } p.until { (until(&wish)) } }
-        (form.alert())
-        (details(&wish))
-        @if !quotes.is_empty() {
-            section.part {
-                (subheading("offers-wish-answered"))
-                (ledger(&quotes, super::row))
-            }
-        }
+
+    context.screen(Tab::Offers, "offers-column-wish").bad_request_if(form.filled.has_mistake()).show(html! {
+        (back_link(WISHES_PATH, "offers-place-wishes"))
+        div data-still { (heading(render_title(&wish), state_tag(&wish))) }
+        @if !quotes.is_empty() { (Card::new("offers-column-quotes").part(render_offers(quotes.iter()))) }
         @if wish.quotes_left == Some(0) {
-            p.note { (say("offers-wish-full")) }
+            (details_card(&wish).footer(footnote("offers-wish-full")))
         } @else {
-            @if !fitting.is_empty() { (reusing(context, &wish, &fitting)) }
-            form.stack #answer method="post" action=(context.form_action(here(&wish.intent))) {
-                (subheading("offers-answer-title"))
-                (form.controls())
-                (terms_choice(&wish, sent, "terms"))
-                div.part {
-                    (paragraph(if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" }))
-                    (submit("offers-answer"))
-                }
-            }
+            (even_sides(
+                html! { (details_card(&wish)) (render_reuse_form(&context, &wish, &fitting)) },
+                render_answer_form(&context, &wish, &form),
+            ))
         }
     })
 }
 
 /// All that the wish holds.
-fn details(wish: &IntentJson) -> Markup {
-    html! {
-        div.part {
-            dl.record {
-                (definition_row("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
-                @if let Some(says) = &wish.says { (definition_row("offers-column-says", quoted(says))) }
-                @for (label, value) in wording::shared_answers(lang(), wish) { (definition_row(label.render(), bdi(&value))) }
-            }
-            @if !wish.tells.is_empty() { (muted_paragraph("offers-wish-unproven")) }
+fn details_card(wish: &IntentJson) -> Card {
+    let details = facts(html! {
+        (fact("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
+        (fact("wishes-last-day", last_day(wish)))
+        @if let Some(says) = &wish.says { (fact("offers-column-says", quoted(says))) }
+        @for (label, value) in selling::shared_answers(lang(), wish) {
+            (fact(label.render(), html! { (bdi(&value)) " " (tag(Tone::Doubt, "offers-wish-unproven")) }))
         }
-        @if let Some(accepts) = wish.accepts_terms {
-            section.part {
-                (subheading("offers-wish-terms"))
-                (terms::numbered(&wish.clauses))
-                (paragraph(if accepts { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" }))
-            }
+    });
+    let terms = html! {
+        @if let Some(is_accepted) = wish.accepts_terms {
+            @let summary = if is_accepted { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" };
+            (fold_open_if(summary, !is_accepted, terms::numbered(&wish.clauses)))
         }
+    };
+    Card::untitled().part(details).part(terms)
+}
+
+fn render_answer_form(context: &PageContext, wish: &IntentJson, form: &OfferForm<'_>) -> Markup {
+    let answer = context.part_form(
+        wish_path(&wish.intent),
+        html! {
+            (no_default_button())
+            (form)
+            (render_terms_choice(wish, "terms", form.filled.typed.has("terms")))
+            (footnote(who_reads_id(wish)))
+            (submit("offers-answer"))
+        },
+    );
+    Card::new("offers-write").id("answer").part(answer).render()
+}
+
+/// The message that says who sees an answer to the wish.
+const fn who_reads_id(wish: &IntentJson) -> &'static str {
+    if wish.who.is_some() {
+        "offers-answer-how"
+    } else {
+        "offers-answer-market-how"
     }
 }
 
-fn terms_choice(wish: &IntentJson, sent: &FormData, id: &str) -> Markup {
+fn render_terms_choice(wish: &IntentJson, id: &str, is_checked: bool) -> Markup {
     html! {
         @if wish.accepts_terms == Some(false) {
-            (Choice::checkbox("terms", id, "yes").checked(sent.has("terms"))
-                .label("offers-take-terms"))
+            (Choice::checkbox("terms", id, "yes").checked(is_checked).label("offers-take-terms"))
         }
     }
 }
 
-fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) -> Markup {
-    html! {
-        form.part #reuse method="post" action=(context.form_action(here(&wish.intent).literal_segment("reuse"))) {
-            fieldset {
-                (legend("offers-reuse-title"))
-                @for offer in fitting {
-                    (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
-                        .label_with_title(bdi(&offer.name), wording::price(lang(), &offer.file).render()))
-                }
-            }
-            (terms_choice(wish, &FormData::default(), "reused-terms"))
-            (secondary_submit("offers-reuse"))
-        }
+/// The form that answers with one of the company's standing offers.
+fn render_reuse_form(context: &PageContext, wish: &IntentJson, offers: &[&OwnOfferJson]) -> Markup {
+    if offers.is_empty() {
+        return Markup::default();
     }
+
+    let form = context.part_form(wish_path(&wish.intent).literal_segment("reuse"), html! {
+        (no_default_button())
+        fieldset {
+            legend.unseen { (say("offers-column-offer")) }
+            @for offer in offers {
+                (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
+                    .label_with_title(bdi(&offer.name), selling::price(lang(), &offer.file).render()))
+            }
+        }
+        (render_terms_choice(wish, "reused-terms", false))
+        (footnote(who_reads_id(wish)))
+        (secondary_submit("offers-answer"))
+    });
+    Card::new("offers-reuse-title")
+        .id("reuse")
+        .part(form)
+        .render()
 }
 
 pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (_, category) = open(&context, &id).await?;
-    let wrong = match draft::file(category, &sent, Rest::default()) {
-        None => form::mistake("hours", ""),
-        Some(file) => match send(&context, &id, file.to_json(), &sent).await {
-            Ok(done) => return Ok(done),
-            Err(error) => form::refused(&context, &error)?,
+    let (_, category) = load_open_wish(&context, &id).await?;
+    let mistake = match draft::file(category, &sent, Rest::default()) {
+        None => Mistake::at("hours", "wishes-page-hours-wrong"),
+        Some(file) => match send_quote(&context, &id, file.to_json(), &sent).await {
+            Ok(response) => return Ok(response),
+            Err(error) => form::mistake_of_refusal(&context, &error)?,
         },
     };
-    answering(&context, &id, Some((&sent, &wrong))).await
+    render_screen(context, &id, Some((&sent, mistake))).await
 }
 
 pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let offer = fetch(&context, sent.value("offer")).await?;
-    send(&context, &id, offer.file, &sent)
+    let offer = load_offer(&context, sent.value("offer")).await?;
+    send_quote(&context, &id, offer.file, &sent)
         .await
-        .map_err(|error| context.redirect_with_refusal(here(&id), &error))
+        .map_err(|error| context.redirect_with_refusal(wish_path(&id), &error))
 }
 
-async fn send(
+async fn send_quote(
     context: &PageContext,
     id: &str,
     file: Value,
@@ -296,5 +325,5 @@ async fn send(
         ..QuoteRequest::default()
     };
     let quote = context.try_call(MakeQuote::new(id, body)).await?;
-    Ok(context.redirect_with_success(path(&quote.offer), "offers-saved"))
+    Ok(context.redirect_with_success(offer_path(&quote.offer), "page-saved"))
 }

@@ -15,7 +15,7 @@ use tokio::task::spawn_blocking;
 
 use crate::{
     computer::insights::detected_contracts::sections,
-    framework::{PageContext, locked, parts::*, redirect},
+    framework::{PageContext, labelled_control, locked, parts::*, redirect},
     server::{Upload, first_visit::Stage},
 };
 
@@ -33,7 +33,7 @@ struct Preview {
 }
 
 /// The name that the person gave, while a trial is possible.
-fn name(context: &PageContext) -> Option<String> {
+fn given_name(context: &PageContext) -> Option<String> {
     match &*context.page.first_visit().stage() {
         Stage::NoHome { name, .. } if !name.is_empty() && !context.is_company() => {
             Some(name.clone())
@@ -43,61 +43,58 @@ fn name(context: &PageContext) -> Option<String> {
 }
 
 pub(super) async fn show(context: PageContext) -> Response {
-    if name(&context).is_none() {
+    if given_name(&context).is_none() {
         return redirect("/first/name");
     }
 
     let tried = context.page.screen_state::<Tried>();
     let content = match &*locked(&tried.0) {
-        Some((_, preview)) => result(&context, preview),
+        Some((_, preview)) => render_preview(&context, preview),
         None => html! {
-            (heading("page-first-try", "page-first-try-how"))
-            (form(&context))
-            (link_line("/first/passphrase", "page-first-try-skip"))
+            (heading("page-first-try", "page-import-lead"))
+            (context.said_first())
+            (render_file_form(&context, submit_or("page-go-on", "/first/passphrase", "page-first-try-skip")))
         },
     };
 
-    let content = html! { (back_link("/first/name", "page-first-your-name")) (context.said_first()) (content) };
+    let content = html! { (back_link("/first/name", "page-first-back")) (content) };
     super::screen("page-first-try", &content)
 }
 
-fn form(context: &PageContext) -> Markup {
+fn render_file_form(context: &PageContext, buttons: Markup) -> Markup {
+    let input = html! { input #file type="file" name="file" required; };
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) {
-            div.field {
-                label for="file" { (with_hint("page-first-try-file", "page-first-try-where")) }
-                input #file type="file" name="file" required;
-            }
-            (submit("page-first-try-see"))
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) {
+            (labelled_control("file", &say("page-first-try-file"), input))
+            (footnote("page-first-try-where"))
+            (buttons)
         }
     }
 }
 
-fn result(context: &PageContext, preview: &Preview) -> Markup {
+fn render_preview(context: &PageContext, preview: &Preview) -> Markup {
     let count = preview.payments;
+    let skip = context.post_form("/first/try/drop", secondary_button("page-first-try-skip"));
+    let keep = button_to("/first/passphrase", "page-first-try-keep");
+
     html! {
         @if let Some(found) = ContractSummary::new(&locale(), &preview.contracts) {
-            div.top { h1 { (found.title()) } (lead_line(msg!("page-first-try-read", count))) }
+            (heading("page-first-try", html! { (found.title()) }))
             (sections(&found, None))
         } @else if count > 0 {
-            (heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
+            (heading("page-first-try", msg!("page-records-transaction", count)))
+            (card(empty_state(Icon::Contract, "insights-none-renews", Markup::default())))
         } @else {
-            (heading("page-first-try-unsure", "page-first-try-later"))
+            (headline("page-first-try"))
+            (card(empty_state(Icon::Question, "page-first-try-later", Markup::default())))
         }
-        section.note {
-            (subheading("page-first-try-not-kept"))
-            (paragraph("page-first-try-keep-how"))
-            (action_row_to("/first/passphrase", "page-first-try-keep"))
-        }
-        (collapsible("page-first-try-other", html! {
-            (form(context))
-            (context.post_button("", "plain", "/first/try/drop", "page-first-try-skip"))
-        }))
+        (decision("page-first-try-not-kept", skip, keep))
+        (fold("page-first-try-other", render_file_form(context, secondary_submit("page-go-on"))))
     }
 }
 
 pub(super) async fn read(context: PageContext, form: Request) -> Response {
-    let Some(name) = name(&context) else {
+    let Some(name) = given_name(&context) else {
         return redirect("/first/name");
     };
 

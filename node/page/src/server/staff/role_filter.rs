@@ -10,6 +10,20 @@ use axum::http::Method;
 use super::roles;
 use crate::framework::shards::SHARD_PREFIX;
 
+/// The containers that are removed once they are empty, each by its name and its opening tag without
+/// the `>`.
+const CONTAINERS: [(&str, &str); 9] = [
+    ("li", "<li"),
+    ("p", "<p"),
+    ("p", "<p class=\"hint\""),
+    ("div", "<div"),
+    ("div", "<div class=\"part\""),
+    ("div", "<div class=\"actions\""),
+    ("footer", "<footer"),
+    ("ul", "<ul class=\"rows\""),
+    ("span", "<span class=\"hint\""),
+];
+
 /// An element that was found in a screen's HTML.
 struct Element<'s> {
     /// All HTML before the element.
@@ -17,6 +31,8 @@ struct Element<'s> {
     /// The opening tag, without its `>`.
     tag: &'s str,
     content: &'s str,
+    /// All HTML after the element.
+    after: &'s str,
 }
 
 impl Element<'_> {
@@ -37,7 +53,18 @@ impl Element<'_> {
     /// Whether this link is a button or stands alone, unlike a name within a sentence or a list.
     fn is_control(&self) -> bool {
         let is_in_navigation = self.before.rfind("<nav") > self.before.rfind("</nav>");
-        self.tag.contains(" class=") || is_in_navigation || self.before.ends_with("<p>")
+        let fills_paragraph = self.after.starts_with("</p>")
+            && (self.before.ends_with("<p>") || self.before.ends_with("<p class=\"hint\">"));
+        let is_in_footer = self.before.ends_with("<footer>") || self.after.starts_with("</footer>");
+        self.tag.contains(" class=") || is_in_navigation || fills_paragraph || is_in_footer
+    }
+
+    /// Whether nothing follows this element's title, which is an element called `title_name`.
+    fn has_only_title(&self, title_name: &str) -> bool {
+        self.content
+            .split_once(&format!("</{title_name}>"))
+            .map_or(self.content, |(_, rest)| rest)
+            .is_empty()
     }
 }
 
@@ -54,18 +81,35 @@ pub fn remove_forbidden_controls(role: Role, routes: &[String], html: &str) -> S
     let html = replace_elements(html, "form", |form| {
         is_forbidden(form, " action=\"").then_some("")
     });
-    let html = replace_elements(&html, "a", |link| {
+    let mut html = replace_elements(&html, "a", |link| {
         let replacement = if link.is_control() { "" } else { link.content };
         is_forbidden(link, " href=\"").then_some(replacement)
     });
 
-    // Containers that are empty now go too.
+    // A container may hold nothing but another empty one, so this repeats until nothing is left.
+    loop {
+        let shorter = remove_empty_containers(&html);
+        if shorter.len() == html.len() {
+            return html;
+        }
+        html = shorter;
+    }
+}
+
+/// Removes empty lists and tabs, and the menus, disclosures and cards that have only a title.
+fn remove_empty_containers(html: &str) -> String {
+    let mut html = html.to_owned();
+    for (name, tag) in CONTAINERS {
+        html = html.replace(&format!("{tag}></{name}>"), "");
+    }
+
+    let html = replace_elements(&html, "nav", |tabs| tabs.content.is_empty().then_some(""));
     let html = replace_elements(&html, "details", |details| {
-        details.content.ends_with("</summary>").then_some("")
+        details.has_only_title("summary").then_some("")
     });
-    html.replace("<li></li>", "")
-        .replace("<p></p>", "")
-        .replace("<div class=\"actions\"></div>", "")
+    replace_elements(&html, "section", |card| {
+        card.has_only_title("header").then_some("")
+    })
 }
 
 /// Finds the route that serves a path. As in the router, a literal segment wins over a variable
@@ -113,12 +157,13 @@ fn replace_elements<'s>(
         let is_whole_name = rest[opening.len()..].starts_with([' ', '>']);
         if start >= copied_until
             && is_whole_name
-            && let Some((element, _)) = rest.split_once(&closing)
+            && let Some((element, after)) = rest.split_once(&closing)
             && let Some((tag, content)) = element.split_once('>')
             && let Some(replacement) = replacement_for(&Element {
                 before,
                 tag,
                 content,
+                after,
             })
         {
             output.push_str(&html[copied_until..start]);
@@ -127,4 +172,63 @@ fn replace_elements<'s>(
         }
     }
     output + &html[copied_until..]
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::sharing::staff::Role;
+
+    use super::remove_forbidden_controls;
+
+    #[test]
+    fn a_forbidden_button_goes_and_a_forbidden_name_stays_as_text() {
+        assert_eq!(filtered(r#"<a class="button" href="/staff">Add</a>"#), "");
+        assert_eq!(filtered(r#"<p><a href="/staff">Add</a></p>"#), "");
+        assert_eq!(
+            filtered(r#"<span class="name"><a href="/staff?by=Sam">Sam</a></span>"#),
+            r#"<span class="name">Sam</span>"#
+        );
+        assert_eq!(
+            filtered(r#"<p><a href="/staff">Sam</a> looked.</p>"#),
+            "<p>Sam looked.</p>"
+        );
+    }
+
+    #[test]
+    fn menus_tabs_and_cards_go_with_their_last_control() {
+        let tabs = r#"<nav class="local"><a href="/staff">Employees</a></nav>"#;
+        let card = format!(
+            r#"<section class="card"><header><h2>A</h2></header>{}{}</section>"#,
+            r#"<details class="fold"><summary>B</summary><form method="post" action="/staff"></form></details>"#,
+            r#"<footer><a href="/staff">See all</a></footer>"#
+        );
+
+        assert_eq!(
+            filtered(&format!(r#"<div class="actions">{FORBIDDEN_MENU}</div>"#)),
+            ""
+        );
+        assert_eq!(filtered(tabs), "");
+        assert_eq!(filtered(&card), "");
+    }
+
+    #[test]
+    fn a_disclosure_keeps_its_text_when_a_menu_in_it_goes() {
+        let fold =
+            |content: &str| format!("<details><summary>A</summary><p>B</p>{content}</details>");
+        assert_eq!(filtered(&fold(FORBIDDEN_MENU)), fold(""));
+    }
+
+    #[test]
+    fn what_the_role_may_use_stays() {
+        let card = r#"<section class="card"><p><a class="item" href="/customers/c-1">Ana</a></p></section>"#;
+        assert_eq!(filtered(card), card);
+    }
+
+    const FORBIDDEN_MENU: &str = r#"<details class="more"><summary>More</summary><div><a class="item" href="/staff">Add</a></div></details>"#;
+
+    /// Returns what an employee who only looks gets of this HTML.
+    fn filtered(html: &str) -> String {
+        let routes = ["/staff", "/customers/{id}"].map(str::to_owned);
+        remove_forbidden_controls(Role::View, &routes, html)
+    }
 }

@@ -13,6 +13,7 @@ pub const PUBLIC_PATHS: [&str; 4] = ["/style.css", "/page.js", "/icon.svg", "/al
 const VIEW_ROUTES: &[&str] = &[
     "GET /",
     "GET /live",
+    "GET /help",
     "GET /activity",
     "GET /customers",
     "GET /customers/{id}",

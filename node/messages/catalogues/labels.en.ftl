@@ -1,0 +1,40 @@
+
+# Buttons, tags and headings that several screens share.
+
+label-back-up = Back up
+label-choose = Choose
+label-company = Company
+label-compare = Compare
+label-connect = Connect
+label-correct-the-address = Correct the address
+label-currency = Currency
+label-details = Details
+label-download = Download
+label-downloads = Downloads
+label-edit = Edit
+label-ended = Ended
+label-filter = Filter
+label-history = History
+label-import = Import
+label-import-a-file = Import a file
+label-lent = Lent
+label-name = Name
+label-no = No
+label-nothing = Nothing
+label-offers = Offers
+label-overdue = Overdue
+label-payments = Payments
+label-phone = Phone
+label-reply = Reply
+label-requests = Requests
+label-review = Review
+label-say-no = Say no
+label-send = Send
+label-show = Show
+label-something-else = Something else
+label-stop-reading = Stop reading
+label-taking-back = Taking back
+label-unchecked = Unchecked
+label-use-this-address = Use this address
+label-waiting = Waiting
+label-withdraw = Withdraw

@@ -1,0 +1,40 @@
+
+# Buttons, tags and headings that several screens share.
+
+label-back-up = Sauvegarder
+label-choose = Choisir
+label-company = Entreprise
+label-compare = Comparer
+label-connect = Relier
+label-correct-the-address = Corriger l’adresse
+label-currency = Devise
+label-details = Détails
+label-download = Télécharger
+label-downloads = Téléchargements
+label-edit = Modifier
+label-ended = Terminé
+label-filter = Filtrer
+label-history = Historique
+label-import = Importer
+label-import-a-file = Importer un fichier
+label-lent = Prêté
+label-name = Nom
+label-no = Non
+label-nothing = Rien
+label-offers = Offres
+label-overdue = En retard
+label-payments = Paiements
+label-phone = Téléphone
+label-reply = Répondre
+label-requests = Demandes
+label-review = Examiner
+label-say-no = Refuser
+label-send = Envoyer
+label-show = Afficher
+label-something-else = Autre chose
+label-stop-reading = Ne plus lire
+label-taking-back = Reprise en cours
+label-unchecked = À vérifier
+label-use-this-address = Utiliser cette adresse
+label-waiting = En attente
+label-withdraw = Retirer

@@ -1,0 +1,369 @@
+//! The screen of one bill or other document.
+
+use std::slice;
+
+use allod_api::{
+    BillState, CorrectDocument, DocumentJson, PayDocument, ShowDocument, Subtype, Url,
+};
+use allod_messages::{
+    bills::{Worded, id_of},
+    fields::split_path,
+    plain,
+};
+use maud::{Markup, Render, html};
+
+use super::{
+    bill::{Bill, LIST_PATH, Status, TrustedSenders, WAITING_PATH, is_typed},
+    correction::{self, Refused},
+    debt, senders,
+};
+use crate::framework::{
+    FormData, OpenGrants, PageContext, PageResult, Tab, bdi, call_with_index, company_page_link,
+    company_path, parts::*, record_path,
+};
+
+pub async fn show(context: PageContext, id: String) -> PageResult {
+    let document = call_with_index(&context, ShowDocument::new(id_of(&id))).await?;
+    show_document(&context, &document, None).await
+}
+
+async fn show_document(
+    context: &PageContext,
+    document: &DocumentJson,
+    refused: Option<Refused<'_>>,
+) -> PageResult {
+    let trusted = TrustedSenders::load_for(context, slice::from_ref(document)).await?;
+    let grants = OpenGrants::load_all(context).await?;
+    let locale = locale();
+    let bill = Bill::assess(document, &trusted, &locale);
+
+    let details = build_details(context, &bill, &grants).part(correction::render_form(
+        context,
+        &bill,
+        refused.as_ref(),
+    ));
+    let confirmation = senders::render_confirmation(context, &bill);
+    let main = html! {
+        @if bill.status == Status::Scam {
+            (details) (confirmation)
+        } @else {
+            (figures(build_figures(&bill))) (confirmation) (render_payment_question(context, &bill)) (details)
+        }
+        (debt::render_join_question(context, &bill))
+        (debt::render_history(context, &bill))
+    };
+
+    context
+        .screen(Tab::Bills, plain(&bill.listed_name()))
+        .show(html! {
+            (back_link(LIST_PATH, "documents-place"))
+            (build_header(context, &bill))
+            @if let Some(notice) = find_notice(&bill) { (notice) }
+            (even_sides(main, debt::render_text(&bill)))
+        })
+}
+
+fn build_header(context: &PageContext, bill: &Bill<'_>) -> PageHeader {
+    let line = html! {
+        @if bill.is_bill_or_credit() || bill.listed_name() == bill.title {
+            (bill.type_name())
+        } @else {
+            (quoted(&bill.title))
+        }
+        @if let Some(day) = bill.formatted("date") { " · " (day) }
+        @if !matches!(bill.status, Status::NoBill | Status::Scam) {
+            @let (tone, status) = bill.status_tag();
+            " " (tag(tone, status))
+        }
+    };
+
+    let paid_form = |button: Markup| context.post_form(bill.path() + "/paid", button);
+    let undo_button =
+        |text: &'static str| html! { (hidden_field("undo", "true")) (main_button(text)) };
+    let mut header = PageHeader::new(bdi(&bill.listed_name()))
+        .badge(bill.render_badge())
+        .line(line);
+    let mut menu = Menu::new(bdi(&bill.listed_name()));
+    match bill.state {
+        BillState::None => {}
+        _ if bill.state == BillState::Credit || bill.reminded.is_some() => {
+            header = header.action(paid_form(secondary_button("documents-mark-settled")));
+        }
+        BillState::Paid => {}
+        _ if bill.is_in_doubt() => menu = menu.item(paid_form(main_button("documents-mark-paid"))),
+        _ if bill.is_to_pay() => {
+            header = header.action(paid_form(main_button("documents-mark-paid")))
+        }
+        _ => header = header.action(paid_form(secondary_button("documents-mark-paid"))),
+    }
+
+    if bill.state == BillState::Paid
+        && (bill.marked_paid || bill.is_settled() || bill.payable.is_some())
+    {
+        menu = menu.item(paid_form(undo_button("documents-mark-unpaid")));
+    }
+    if bill.confirmed {
+        menu = menu.item(context.post_form(
+            bill.path() + "/confirm",
+            undo_button("documents-confirm-undo"),
+        ));
+    }
+
+    if is_typed(bill) {
+        menu = menu.link(record_path(&bill.document), "page-edit-details");
+    }
+
+    let remove_path = Url::new("/remove").with_param("path", &bill.document);
+    if bill.status == Status::Scam {
+        return header
+            .action(secondary_button_to(remove_path, "page-remove"))
+            .menu(menu);
+    }
+    header.menu(menu.link(remove_path, "page-remove"))
+}
+
+/// The most important thing to know about it, if there is one.
+fn find_notice(bill: &Bill<'_>) -> Option<Notice> {
+    if bill.status == Status::Scam {
+        return Some(senders::render_scam_notice(bill));
+    }
+    if bill.waiting {
+        return Some(
+            Notice::new(Icon::Clock, "documents-waiting-why")
+                .link(WAITING_PATH, "documents-review"),
+        );
+    }
+
+    let id = match bill.subtype {
+        _ if bill.reminded.is_some() => "documents-reminded",
+        Some(Subtype::PriceNotice) if bill.state == BillState::None => "documents-price-notice",
+        Some(Subtype::Unread) if bill.original.is_some() => "documents-unread-file",
+        Some(Subtype::Unread) => "documents-unread-mail",
+        _ => return None,
+    };
+    Some(Notice::new(Icon::Mail, bill.say(id)))
+}
+
+fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if let Some(amount) = bill.formatted(bill.main_field()) {
+        let label = match bill.state {
+            BillState::Credit => "documents-tag-credit",
+            BillState::Due => "documents-label-payable",
+            BillState::Open if bill.has_other_rest() => "documents-label-payable",
+            _ => "documents-label-amount",
+        };
+        let figure = Figure::new(label, bdi(&amount));
+        figures.push(if bill.is_in_doubt() {
+            figure.hint("documents-not-counted")
+        } else {
+            figure
+        });
+    }
+
+    if let (BillState::Due | BillState::Open, Some(day)) = (bill.state, bill.formatted("due")) {
+        let figure = Figure::new("documents-label-due", day);
+        figures.push(match bill.days_left() {
+            Some(days) if bill.is_surely_late() => figure
+                .late()
+                .hint(msg!("documents-days-late", count = days.unsigned_abs())),
+            _ => figure,
+        });
+    }
+    figures
+}
+
+/// Renders the question whether a payment that fits is this bill's.
+fn render_payment_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
+    let Some(payment) = &bill.paid_by else {
+        return Markup::default();
+    };
+    if !bill.is_guessed("paid_by") {
+        return Markup::default();
+    }
+
+    let buttons = html! {
+        (value_button("undo", "true", "documents-is-not-payment"))
+        (value_button("payment", payment, "documents-is-payment"))
+    };
+    let content = html! {
+        (paragraph(bill.say("documents-maybe-paid")))
+        (context.actions_form(bill.path() + "/paid", buttons))
+    };
+    Card::new("documents-ask-paid")
+        .id("paid")
+        .link(record_path(payment), "documents-see-payment")
+        .padded(content)
+        .render()
+}
+
+fn build_details(context: &PageContext, bill: &Bill<'_>, grants: &OpenGrants) -> Card {
+    let list = html! {
+        (render_amount_facts(bill))
+        (render_origin_facts(bill))
+        (render_payment_fact(bill))
+        (render_holders_fact(bill, grants))
+    };
+    let mut card = Card::new("label-details").part(facts(list));
+    if let Some(id) = bill.why_not_due_id() {
+        card = card.padded(footnote(id));
+    }
+    if bill.status == Status::Scam || !bill.has_guessed_details() && !bill.is_guessed("left") {
+        return card;
+    }
+
+    card = card.hint(tag(Tone::Doubt, "label-unchecked"));
+    if bill.has_guessed_details() {
+        let button = html! { button.quiet { (say("documents-correct-do")) } };
+        let form = context.post_form(bill.path() + "/correct", button);
+        card = card.part(rows([
+            Row::plain(footnote("documents-correct-guessed")).action(form)
+        ]));
+    }
+    card
+}
+
+fn render_amount_facts(bill: &Bill<'_>) -> Markup {
+    let field = |name: &str, label: &'static str| {
+        html! { @if let Some(value) = bill.formatted(name) { (fact(label, bdi(&value))) } }
+    };
+    html! {
+        @if bill.status == Status::Scam {
+            @if let Some(amount) = bill.formatted(bill.main_field()) {
+                (fact("documents-asks-for", with_hint(bdi(&amount), "documents-not-counted")))
+            }
+        } @else if bill.has_other_rest() || bill.state == BillState::Credit {
+            (field("amount", "page-total"))
+        }
+        @if bill.discount.is_some() { (fact("documents-label-discounted", bill.say("documents-discount"))) }
+        (field("vat", "documents-label-vat"))
+        @if bill.status == Status::Scam || bill.state == BillState::Paid { (field("due", "documents-label-due")) }
+        (field("reference", "documents-label-reference"))
+        @if let Some(account) = bill.formatted("iban") {
+            @let is_wrong = bill.status == Status::Scam && bill.has_other_account();
+            (fact("documents-label-iban", html! { span.late[is_wrong] { (bdi(&account)) } }))
+        }
+    }
+}
+
+/// Renders whom it is from. A sender who only uses a company's name gets no link to that company.
+fn render_origin_facts(bill: &Bill<'_>) -> Markup {
+    html! {
+        @if bill.is_only_claimed() {
+            @if let Some(name) = bill.author.as_ref().or(bill.company.as_ref()) {
+                (fact("documents-claims", quoted(name)))
+            }
+        } @else {
+            @if let Some((id, name)) = bill.company_id.as_ref().zip(bill.company.as_ref()) {
+                (fact("label-company", name_link(company_path(id), name)))
+            }
+            @if let Some(author) = &bill.author {
+                @if author != bill.name() { (fact("documents-label-author", bdi(author))) }
+            }
+        }
+        @if let Some(sender) = bill.sent_from() {
+            @let is_wrong = bill.status == Status::Scam && bill.imitated.is_some();
+            (fact("documents-label-sender", html! {
+                span.late[is_wrong] { (bdi(sender)) }
+                @if let Some(usual) = bill.imitated {
+                    " " span.hint { (msg!("documents-usually", usual = &usual.address)) }
+                }
+            }))
+        }
+        @if let Some(time) = &bill.received { (fact("documents-label-received", bill.locale.day(time))) }
+    }
+}
+
+fn render_payment_fact(bill: &Bill<'_>) -> Markup {
+    let is_unpaid = matches!(bill.state, BillState::Due | BillState::Open);
+    let value = match (bill.paid_id(), &bill.paid_by) {
+        (Some(id), Some(payment)) if bill.is_settled() => {
+            link_to(record_path(payment), bill.say(id))
+        }
+        (Some(id), _) => bill.say(id),
+        _ if is_unpaid && bill.direct_debit => say("documents-label-direct_debit"),
+        (_, None) if is_unpaid && bill.status != Status::Scam => say("documents-no-payment"),
+        _ => return Markup::default(),
+    };
+    fact("documents-label-payment", value)
+}
+
+/// Renders the companies that have some of its details.
+fn render_holders_fact(bill: &Bill<'_>, grants: &OpenGrants) -> Markup {
+    let (kind, id, _) = split_path(&bill.document);
+    let holdings = grants.holdings_matching(|selector| {
+        let (lent_kind, lent_id, _) = split_path(selector);
+        lent_kind == kind && [id, "*"].contains(&lent_id)
+    });
+    if holdings.is_empty() {
+        return Markup::default();
+    }
+    fact(
+        "documents-lent-to",
+        join_short_list(
+            holdings
+                .iter()
+                .map(|holding| company_page_link(&holding.peer)),
+        ),
+    )
+}
+
+pub async fn correct(context: PageContext, id: String, form: FormData) -> PageResult {
+    let document = context.call(ShowDocument::new(id_of(&id))).await?;
+    let reason = match correction::read_changes(&form, &document) {
+        None => say_text("documents-bad-amount"),
+        Some(values) => {
+            let request = CorrectDocument {
+                id: id_of(&id).to_owned(),
+                values,
+                rest_is_right: true,
+            };
+            match context.try_call(request).await {
+                Err(error) => context.refusal_text(&error)?,
+                Ok(_) => {
+                    let path = Worded::new(&document, &locale()).path();
+                    return Ok(context.redirect_with_success(path, "documents-corrected"));
+                }
+            }
+        }
+    };
+    show_document(
+        &context,
+        &document,
+        Some(Refused {
+            form: &form,
+            reason,
+        }),
+    )
+    .await
+}
+
+pub async fn mark_paid(context: PageContext, id: String, form: FormData) -> PageResult {
+    let undo = form.has("undo");
+    let request = PayDocument::new(id_of(&id))
+        .payment(form.non_empty("payment"))
+        .undo(undo);
+    let document = context.call(request).await?;
+
+    let locale = locale();
+    let bill = Worded::new(&document, &locale);
+    let message = bill.say(if undo {
+        "documents-noted-unpaid"
+    } else {
+        "documents-noted-paid"
+    });
+    if !form.has("then") {
+        return Ok(context.redirect_with_success(bill.path(), message));
+    }
+
+    // The bill has left the screen that comes next, so the way back stands in the message.
+    let undo_fields = html! {
+        (hidden_field("then", form.return_path()))
+        button.plain name="undo" value="yes" { (say("page-undo")) }
+    };
+    let message = html! {
+        (success_text(message))
+        @if !undo { (context.post_form(bill.path() + "/paid", undo_fields)) }
+    };
+    Ok(context.redirect_with_message(form.return_path(), message))
+}

@@ -1,0 +1,27 @@
+//! Compares names as they look, since a forger can write them with letters of another script.
+
+use allod_formats::import::mail::name_key;
+
+/// Cyrillic and Greek letters, each with the Latin ones that they can pass for.
+const TWINS: [(&str, &str); 4] = [
+    ("АВЕЁКМНОРСТУХЅІЇЈԚԜҮӀ", "ABEEKMHOPCTYXSIIJQWYI"),
+    ("аеёкорсухѕіїјԁһԛԝӏ", "aeekopcyxsiijdhqwl"),
+    ("ΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABEZHIKMNOPTYX"),
+    ("αικνορυχ", "aikvopux"),
+];
+
+/// Returns a key that is the same for names that look alike.
+pub fn look_alike_key(name: &str) -> String {
+    name_key(&name.chars().map(to_latin).collect::<String>())
+}
+
+fn to_latin(letter: char) -> char {
+    if letter.is_ascii() {
+        return letter;
+    }
+    TWINS
+        .iter()
+        .flat_map(|(others, latin)| others.chars().zip(latin.chars()))
+        .find(|(other, _)| *other == letter)
+        .map_or(letter, |(_, latin)| latin)
+}

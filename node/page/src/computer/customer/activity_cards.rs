@@ -1,0 +1,205 @@
+//! The cards of a customer's screen with what each side has asked for and what the company gives.
+
+use allod_api::{
+    AskJson, AskWay, CHECK_KIND, DealingsJson, FieldJson, GrantDirection, GrantJson, INVOICE_KIND,
+    PeerJson, RequestJson,
+};
+use allod_messages::{
+    fields::{self, kind_label, split_path},
+    rights,
+};
+use allod_protocol::step::command::{AskState, Mode};
+use itertools::Itertools;
+use maud::{Markup, Render, html};
+
+use super::{group_into_details, render_purpose, subpath};
+use crate::{
+    asks::needs,
+    framework::{
+        LINES_PER_PAGE, PageContext, bdi, list_peer_details, open_grants::is_grant_open, parts::*,
+        record_path, revoke_path, selector_covers,
+    },
+    rights::summary::{StateLabel, deadline_text},
+    terms,
+};
+
+/// How many values of one of the company's own records are shown in its row.
+const RECORD_VALUES_SHOWN: usize = 5;
+
+/// Renders the customer's requests about their data, and their terms.
+pub fn render_requests(dealings: &DealingsJson) -> Markup {
+    let requests = dealings
+        .requests
+        .iter()
+        .filter(|request| !request.is_ours())
+        .map(request_row);
+    let proposals = dealings.proposals.iter().map(|proposal| {
+        Row::new(link_to(
+            terms::path(&proposal.proposal),
+            "page-serve-their-terms",
+        ))
+        .line(say_about(&proposal.state_message_id(), &proposal.who))
+    });
+
+    Card::new("page-serve-requests")
+        .id("requests")
+        .part(rows(requests.chain(proposals)))
+        .render()
+}
+
+fn request_row(request: &RequestJson) -> Row {
+    let right = say(request.right.message("right"));
+    let state = html! {
+        @if request.state.is_running() { (msg!("request-due", day = deadline_text(request))) " " }
+        (StateLabel::of(request))
+    };
+    Row::new(link_to(rights::path(&request.request), right)).line(state)
+}
+
+/// Renders what the customer asks of the company and still waits for.
+pub fn render_their_asks(asks: &[AskJson]) -> Markup {
+    let open: Vec<AskJson> = asks
+        .iter()
+        .filter(|ask| ask.direction != AskWay::Out && ask.state == AskState::Open)
+        .cloned()
+        .collect();
+    html! { @if !open.is_empty() { (needs(&open)) } }
+}
+
+/// Renders what the company has asked the customer for.
+pub fn render_our_asks(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
+    let ours = asks.iter().filter(|ask| ask.direction == AskWay::Out);
+    Card::new("page-serve-asked")
+        .id("asked")
+        .part(rows(ours.map(|ask| ask_row(context, peer, ask))))
+        .render()
+}
+
+fn ask_row(context: &PageContext, peer: &PeerJson, ask: &AskJson) -> Row {
+    let selectors = ask
+        .selectors
+        .iter()
+        .map(|asked| &asked.selector)
+        .collect_vec();
+    let details = list_peer_details(&selectors);
+    let mut row = Row::new(details.clone())
+        .line(html! { (render_purpose(&ask.purpose)) " · " (locale().day(&ask.at)) });
+    if let Some(reason) = &ask.declined_because {
+        row = row.line(quoted(&fields::shortened(reason)));
+    }
+
+    match ask.state.known() {
+        Some(AskState::Open) => {
+            let withdraw = html! {
+                (hidden_field("ask", &ask.ask))
+                (row_button("label-withdraw", details))
+            };
+            row.tag(Tone::Ask, "label-waiting")
+                .action(context.post_form(subpath(peer, "withdraw"), withdraw))
+        }
+        Some(AskState::Granted) => row.tag(Tone::Good, "label-lent"),
+        Some(AskState::Partly) => row.tag(Tone::Good, "page-serve-ask-partly"),
+        Some(AskState::Declined) => row.tag(Tone::Plain, "page-serve-ask-declined"),
+        Some(AskState::Withdrawn) => row.tag(Tone::Plain, "page-serve-ask-withdrawn"),
+        None => row,
+    }
+}
+
+/// Renders the company's records about the customer, besides its contact record and its checks.
+pub fn render_records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
+    let is_shown_elsewhere = |first: &FieldJson| {
+        split_path(&first.path).0 == CHECK_KIND
+            || dealings
+                .contact
+                .iter()
+                .any(|field| field.path == first.path)
+    };
+    let others = dealings.records.iter().filter(|record| {
+        record
+            .first()
+            .is_some_and(|first| !is_shown_elsewhere(first))
+    });
+    let has_more = dealings.record_count > dealings.records.len() as u64;
+
+    Card::new("page-serve-records")
+        .id("records")
+        .part(rows(others.map(|record| record_row(record, grants))))
+        .footer(html! { @if has_more { (link_to("/data", "page-see-all")) } })
+        .render()
+}
+
+/// The row of a record, which has at least one field.
+fn record_row(record: &[FieldJson], grants: &[GrantJson]) -> Row {
+    let (kind, id, _) = split_path(&record[0].path);
+    // An invoice's id is made up by Allod, and its number is among the values.
+    let title =
+        html! { (bdi(&kind_label(&locale(), kind))) @if kind != INVOICE_KIND { " · " (bdi(id)) } };
+    let values = group_into_details(record)
+        .iter()
+        .take(RECORD_VALUES_SHOWN)
+        .map(|detail| fields::shortened(&detail.value))
+        .join(" · ");
+
+    let row = Row::new(link_to(record_path(&format!("{kind}/{id}")), title)).line(bdi(&values));
+    if is_given(grants, record) {
+        row.tag(Tone::Plain, "page-serve-given")
+    } else {
+        row
+    }
+}
+
+/// Whether a running gift to the customer covers one of these fields.
+fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
+    let gifts = grants.iter().filter(|grant| {
+        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_grant_open(grant)
+    });
+    gifts.flat_map(|gift| &gift.selectors).any(|selector| {
+        fields
+            .iter()
+            .any(|field| selector_covers(selector, &field.path))
+    })
+}
+
+/// Renders what the company lends or gives, while changes go to the customer or where the customer
+/// refused it.
+pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
+    let shown = grants
+        .iter()
+        .filter(|grant| grant.direction == GrantDirection::Given)
+        .filter(|grant| is_grant_open(grant) || grant.given_back)
+        .take(LINES_PER_PAGE);
+
+    Card::new("page-serve-gives")
+        .id("given")
+        .part(rows(shown.map(|grant| given_row(peer, grant))))
+        .render()
+}
+
+fn given_row(peer: &PeerJson, grant: &GrantJson) -> Row {
+    let kinds = grant
+        .selectors
+        .iter()
+        .map(|selector| split_path(selector).0);
+    let kinds = join_all_names(
+        kinds
+            .sorted()
+            .dedup()
+            .map(|kind| kind_label(&locale(), kind)),
+    );
+
+    let row = Row::new(kinds.clone());
+    let row = match grant.mode.known() {
+        _ if grant.given_back => row.tag(Tone::Plain, "page-serve-ask-declined"),
+        Some(Mode::Give) => row.line("page-serve-gift"),
+        _ => row.tag(Tone::Plain, "label-lent"),
+    };
+    if is_grant_open(grant) {
+        row.action(row_link(
+            revoke_path(&peer.peer, &grant.selectors),
+            "page-stop",
+            kinds,
+        ))
+    } else {
+        row
+    }
+}

@@ -1,0 +1,281 @@
+//! What a customer lends or has lent, and the screen that shows the values.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    hash::{DefaultHasher, Hash, Hasher},
+};
+
+use allod_api::{
+    FieldJson, GrantDirection, GrantJson, ListGrants, PeerJson, ReadLent, ReadLentJson,
+    ShowDealings, Url,
+};
+use allod_formats::time_text::now;
+use allod_messages::{
+    fields::{self, split_path},
+    purpose_id,
+};
+use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
+use axum::{http::StatusCode, response::IntoResponse};
+use maud::{Markup, Render, html};
+
+use super::{
+    back_to_customer, group_into_details, load_customer, record, render_lent_values,
+    render_purpose, subpath,
+};
+use crate::framework::{
+    Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Routes, Tab, bdi,
+    customer_path, history::render_marks, labelled_control, list_peer_details,
+    open_grants::is_grant_open, parts::*, redirect, timestamp_of,
+};
+
+/// How many lent values are shown at once.
+const VALUES_SHOWN: usize = 200;
+
+pub fn routes() -> Routes {
+    Routes::new().get_post("/customers/{id}/values", refresh_values, show_values)
+}
+
+/// Renders the running loans, and the form that shows their values.
+pub fn render_running(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+    let card = Card::new("page-serve-lends").id("lent");
+    if loans.is_empty() {
+        let ask = html! {
+            @if peer.state == PeerState::Paired {
+                (secondary_button_to(subpath(peer, "ask"), "page-serve-ask"))
+            }
+        };
+        return card
+            .part(empty_state(Icon::Person, "page-has-nothing", ask))
+            .render();
+    }
+
+    let shown = loans.iter().take(LINES_PER_PAGE);
+    card.part(rows(shown.map(|loan| running_row(loan))))
+        .part(render_values_form(context, peer, loans))
+        .render()
+}
+
+fn running_row(loan: &GrantJson) -> Row {
+    let until = match timestamp_of(&loan.until) {
+        None => say("page-serve-no-end"),
+        until => locale().until(until),
+    };
+    let row = Row::plain(render_marks(&loan.selectors))
+        .line(html! { (render_purpose(&loan.purpose)) ", " (until) });
+
+    if timestamp_of(&loan.lease_until).is_some_and(|until| until < now()) {
+        return row
+            .line("page-serve-unheard")
+            .tag(Tone::Bad, "page-serve-unreadable");
+    }
+    match loan.mode.known() {
+        Some(Mode::Follow) => row.tag(Tone::Plain, "page-serve-mode-follow"),
+        Some(Mode::Once) => row.tag(Tone::Plain, "page-serve-mode-once"),
+        Some(Mode::Reference) => row.tag(Tone::Plain, "page-serve-mode-reference"),
+        Some(Mode::Give) | None => row,
+    }
+}
+
+/// Renders the form that names a purpose. It offers a choice only if the loans have several.
+fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+    let mut purposes: BTreeSet<&str> = loans.iter().map(|loan| loan.purpose.as_str()).collect();
+    purposes.retain(|purpose| locale().has(&purpose_id(purpose)));
+    let Some(first) = purposes.first() else {
+        return Markup::default();
+    };
+
+    let note = html! { input #reason type="text" name="reason" autocomplete="off" maxlength="60"; };
+    context.part_form(subpath(peer, "values"), html! {
+        @if purposes.len() == 1 {
+            (hidden_field("purpose", first))
+        } @else {
+            (choice_group("page-asking-purpose", html! {
+                @for purpose in &purposes {
+                    (Choice::radio("purpose", purpose, purpose).required(true).label(render_purpose(purpose)))
+                }
+            }))
+        }
+        (footnote(say_about("page-serve-show-counts", &peer.peer)))
+        div.inline {
+            (labelled_control("reason", &say("page-serve-show-why"), note))
+            (main_button("label-show"))
+        }
+    })
+}
+
+/// Renders what was taken back or has run out, and which systems have yet to delete their copies.
+pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) -> Markup {
+    let ended = held
+        .iter()
+        .filter(|grant| !is_grant_open(grant) || !grant.taken_back.is_empty())
+        .take(LINES_PER_PAGE);
+    let waiting = html! {
+        @if !waits_for.is_empty() {
+            (footnote(msg!("page-serve-waits", peer = &peer.peer, systems = join_all_names(waits_for))))
+        }
+    };
+
+    Card::new("page-serve-ended")
+        .id("ended")
+        .part(rows(ended.map(|grant| ended_row(grant))))
+        .footer(waiting)
+        .render()
+}
+
+fn ended_row(grant: &GrantJson) -> Row {
+    let selectors = if is_grant_open(grant) {
+        &grant.taken_back
+    } else {
+        &grant.selectors
+    };
+    let how = match grant.state.known() {
+        Some(GrantState::Expired) => "label-ended",
+        _ if grant.given_back => "page-serve-given-back",
+        _ => "page-serve-taken-back",
+    };
+
+    let mut row = Row::new(list_peer_details(selectors)).line(html! {
+        (render_purpose(&grant.purpose)) " · " (say(how))
+        @if grant.ended_at.is_some() { " · " (locale().day(&grant.ended_at)) }
+    });
+    for recipient in grant
+        .recipients
+        .iter()
+        .filter(|recipient| !recipient.passed.is_empty())
+    {
+        row = row.line(msg!(
+            "recipients-was-given",
+            name = &recipient.name,
+            day = recipient.passed_at
+        ));
+    }
+
+    match grant.purge.known() {
+        Some(PurgeState::Confirmed) => row.tag(Tone::Good, "page-serve-dropped"),
+        Some(PurgeState::Awaited) => row.tag(Tone::Bad, "page-serve-dropping"),
+        _ => row,
+    }
+}
+
+/// A digest of the customer's running loans for this purpose, which changes when their values do.
+/// It is `None` if there is no such loan.
+async fn loans_digest(
+    context: &PageContext,
+    peer: &PeerJson,
+    purpose: &str,
+) -> Result<Option<String>, PageError> {
+    let mut loans = context.list_all(ListGrants::new().peer(&peer.id)).await?;
+    loans.retain(|loan| {
+        loan.direction == GrantDirection::Held && loan.purpose == purpose && is_grant_open(loan)
+    });
+    if loans.is_empty() {
+        return Ok(None);
+    }
+
+    let mut digest = DefaultHasher::new();
+    for loan in &loans {
+        (
+            &loan.grant,
+            &loan.selectors,
+            timestamp_of(&loan.last_delivery),
+        )
+            .hash(&mut digest);
+    }
+    Ok(Some(format!("{:x}", digest.finish())))
+}
+
+/// Keeps an open screen of values true. They are read again only after a change, since each reading
+/// counts as a use. Once nothing is lent any more, the customer's screen takes its place.
+async fn refresh_values(context: PageContext, id: String, shown: FormData) -> PageResult {
+    if !context.is_refresh() {
+        return Ok(redirect(customer_path(&id)));
+    }
+    let peer = load_customer(&context, &id).await?;
+    match loans_digest(&context, &peer, shown.value("purpose")).await? {
+        None => Ok(redirect(customer_path(&id))),
+        Some(digest) if digest == shown.value("shown") => {
+            Ok(StatusCode::NO_CONTENT.into_response())
+        }
+        Some(_) => show_values(context, id, shown).await,
+    }
+}
+
+/// Shows what is lent for one purpose, which counts as one use.
+async fn show_values(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
+    let here = customer_path(&peer.id);
+    let Some(wanted) = sent.non_empty("purpose") else {
+        return Ok(context.redirect_with_message(&here, "page-asking-no-purpose"));
+    };
+
+    // It is taken before the values, so that a change in between is not missed.
+    let digest = loans_digest(&context, &peer, wanted).await?;
+    let refresh = Url::new(&subpath(&peer, "values"))
+        .with_param("purpose", wanted)
+        .with_param("reason", sent.value("reason"))
+        .with_optional_param("shown", digest.as_deref());
+    let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
+    let ReadLentJson {
+        values,
+        live,
+        is_cut,
+    } = context
+        .call_or_redirect(
+            ReadLent::new(&peer.id, wanted).reason(sent.value("reason")),
+            &here,
+        )
+        .await?;
+    let is_cut = is_cut || values.len() > VALUES_SHOWN;
+
+    let mut lent = Vec::new();
+    let mut lent_once = BTreeMap::<_, Vec<String>>::new();
+    for value in values.into_iter().take(VALUES_SHOWN) {
+        if let Some(at) = timestamp_of(&value.as_of) {
+            lent_once.entry(at).or_default().push(value.path.clone());
+        }
+        lent.push(FieldJson {
+            path: value.path,
+            r#type: value.r#type,
+            value: value.value,
+            ..FieldJson::default()
+        });
+    }
+
+    let remarks = html! {
+        @for (at, paths) in &lent_once {
+            (footnote(msg!("page-serve-values-as-of", things = list_peer_details(paths), day = *at)))
+        }
+        @if lent.iter().any(|field| split_path(&field.path).0 == "answer") { (footnote("answers-held")) }
+        @if lent.iter().any(|field| allod_api::claims_age(&field.path)) { (paragraph("checked-their-word")) }
+        @if is_cut { (footnote("page-serve-values-cut")) }
+        @if !live.is_empty() { (footnote(msg!("page-serve-values-live", things = list_peer_details(&live)))) }
+    };
+    let only_for = msg!("page-serve-values-only", purpose = render_purpose(wanted));
+
+    context.screen(Tab::Customers, &peer.peer).show(html! {
+        (back_to_customer(&peer))
+        (heading(bdi(&peer.peer), only_for))
+        div.stack data-refresh=(refresh.as_str()) { (values_card(&peer, &contact, &lent).padded(remarks)) }
+    })
+}
+
+/// The card with the `lent` values, beside the company's own `contact` record if it has one.
+fn values_card(peer: &PeerJson, contact: &[FieldJson], lent: &[FieldJson]) -> Card {
+    let card = Card::new("page-serve-lends").id("values");
+    let details = group_into_details(lent);
+    if details.is_empty() {
+        return card.part(empty_state(
+            Icon::Eye,
+            "page-serve-values-none",
+            Markup::default(),
+        ));
+    }
+
+    let values = if contact.is_empty() {
+        render_lent_values(&details, fields::shortened)
+    } else {
+        record::render_comparison(contact, &details, lent)
+    };
+    card.part(values)
+        .footer(footnote(say_about("page-serve-values-counted", &peer.peer)))
+}

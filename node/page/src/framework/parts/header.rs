@@ -1,0 +1,131 @@
+//! The top of a screen, and the figures below it.
+
+use maud::{Markup, Render, html};
+
+use super::{Menu, Phrase};
+
+/// A screen's title, with at most one line and a few actions. The title is a noun, or the question
+/// of a decision.
+#[must_use]
+pub struct PageHeader {
+    badge: Markup,
+    title: Markup,
+    line: Markup,
+    actions: Markup,
+}
+
+impl PageHeader {
+    pub fn new(title: impl Phrase) -> Self {
+        Self {
+            badge: Markup::default(),
+            title: title.markup(),
+            line: Markup::default(),
+            actions: Markup::default(),
+        }
+    }
+
+    /// Sets the badge before the title.
+    pub fn badge(self, badge: Markup) -> Self {
+        Self { badge, ..self }
+    }
+
+    /// Sets the line below the title, which may be or hold a tag.
+    pub fn line(self, line: impl Phrase) -> Self {
+        Self {
+            line: line.markup(),
+            ..self
+        }
+    }
+
+    /// Adds a button, or a form with one. Empty markup adds nothing.
+    pub fn action(mut self, action: Markup) -> Self {
+        self.actions.0.push_str(&action.0);
+        self
+    }
+
+    /// Adds the menu, which belongs after the actions.
+    pub fn menu(self, menu: Menu) -> Self {
+        self.action(menu.render())
+    }
+}
+
+impl Render for PageHeader {
+    fn render(&self) -> Markup {
+        html! {
+            header.top {
+                (self.badge)
+                div {
+                    h1 { (self.title) }
+                    @if !self.line.0.is_empty() { p.hint { (self.line) } }
+                }
+                @if !self.actions.0.is_empty() { div.actions { (self.actions) } }
+            }
+        }
+    }
+}
+
+/// A [`PageHeader`] with only a title.
+pub fn headline(title: impl Phrase) -> Markup {
+    PageHeader::new(title).render()
+}
+
+/// A [`PageHeader`] with a title and one line.
+pub fn heading(title: impl Phrase, line: impl Phrase) -> Markup {
+    PageHeader::new(title).line(line).render()
+}
+
+/// An amount, a count or a date in large type.
+#[must_use]
+pub struct Figure {
+    label: Markup,
+    value: Markup,
+    hint: Markup,
+    is_late: bool,
+}
+
+impl Figure {
+    pub fn new(label: impl Phrase, value: impl Render) -> Self {
+        Self {
+            label: label.markup(),
+            value: value.render(),
+            hint: Markup::default(),
+            is_late: false,
+        }
+    }
+
+    /// Sets the few words after the value, such as "4 bills".
+    pub fn hint(self, hint: impl Phrase) -> Self {
+        Self {
+            hint: hint.markup(),
+            ..self
+        }
+    }
+
+    /// Shows the value in red, since it is overdue.
+    pub fn late(self) -> Self {
+        Self {
+            is_late: true,
+            ..self
+        }
+    }
+}
+
+impl Render for Figure {
+    fn render(&self) -> Markup {
+        html! {
+            div {
+                dt { (self.label) }
+                dd {
+                    b class=[self.is_late.then_some("late")] { (self.value) }
+                    @if !self.hint.0.is_empty() { " " span.hint { (self.hint) } }
+                }
+            }
+        }
+    }
+}
+
+/// Up to three [`Figure`]s side by side. Without any, it renders as nothing.
+pub fn figures(figures: impl IntoIterator<Item = impl Render>) -> Markup {
+    let content = html! { @for figure in figures { (figure) } };
+    html! { @if !content.0.is_empty() { dl.figures { (content) } } }
+}

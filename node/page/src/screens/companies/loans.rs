@@ -1,0 +1,235 @@
+//! The card with what a connected company has.
+
+use std::collections::BTreeMap;
+
+use allod_api::{FieldJson, GrantJson, OptionalWord, PeerJson, Time, UseTotalsJson};
+use allod_messages::{
+    delivery::Progress,
+    fields::{self, FieldGroup, group_fields},
+};
+use allod_protocol::step::command::{Mode, PeerState, PurgeState, UnconfirmedPurge};
+use itertools::Itertools;
+use maud::{Markup, html};
+
+use crate::{
+    framework::{
+        Holding, OpenGrants, PageContext, PageError, bdi, company_path, list_own_details,
+        open_grants::is_grant_open, parts::*, revoke_path, selector_covers,
+    },
+    grants::values,
+};
+
+/// How many of one company's values its page shows.
+const VALUES_SHOWN: usize = 200;
+
+/// Loads the card. `given` are the grants to this peer, in any state.
+pub(super) async fn load_card(
+    context: &PageContext,
+    peer: &PeerJson,
+    given: &[GrantJson],
+    totals: &UseTotalsJson,
+) -> Result<Card, PageError> {
+    let name = &peer.peer;
+    let lent = OpenGrants::load_for_peer(context, name).await?;
+    let holding = lent.by_company().pop();
+    let groups = group_by_loan(&lent, &values(context, &lent).await?);
+    let shared_conditions = holding
+        .as_ref()
+        .and_then(|holding| describe_shared_conditions(&lent, holding));
+
+    let value_rows = groups.iter().take(VALUES_SHOWN).map(|group| {
+        let row = value_row(name, group, totals);
+        match (&shared_conditions, group.selectors.first()) {
+            (None, Some(selector)) => row.below(describe_conditions(&lent, selector)),
+            _ => row,
+        }
+    });
+    let pending = html! {
+        (undelivered_line(peer, given))
+        (unconfirmed_line(name, given))
+        (ended_early_line(name, given, holding.as_ref()))
+    };
+    let take_back = |text: &'static str| row_link(revoke_path(name, &[]), text, bdi(name));
+    let footer = match &holding {
+        Some(_) => html! {
+            @if let Some(conditions) = &shared_conditions { (conditions) }
+            (take_back("page-take-back-all"))
+        },
+        // The other copy may be a thief's, and can lend again.
+        None if peer.all_taken_back.is_some() => html! {
+            (footnote(msg!("loans-all-taken-back", peer = name, day = locale().day(&peer.all_taken_back))))
+            (take_back("page-take-back-since"))
+        },
+        None if peer.may_hold_unlisted => {
+            html! { (footnote("page-has-unlisted")) (take_back("page-take-back-all")) }
+        }
+        None => footnote("page-has-nothing"),
+    };
+
+    Ok(Card::new("company-page-has")
+        .id("lent")
+        .part(rows(value_rows))
+        .padded(pending)
+        .footer(footer))
+}
+
+/// Groups the values, but never joins parts whose purposes or ends differ, nor the current part of
+/// an address with a part that was lent once.
+fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> Vec<FieldGroup> {
+    let following = lent.following_changes();
+    let mut by_loan = BTreeMap::<_, Vec<_>>::new();
+    for (selector, value) in values {
+        let is_fixed = fields::is_of_address(selector) && following.holders(selector).is_empty();
+        let lent_once_at = lent
+            .grants
+            .iter()
+            .filter(|grant| is_fixed && grant.selectors.contains(selector))
+            .max_by_key(|grant| grant.from)
+            .filter(|grant| grant.mode == Mode::Once)
+            .map(|grant| grant.from);
+        by_loan
+            .entry((lent_once_at, describe_conditions(lent, selector).0))
+            .or_default()
+            .push((selector.as_str(), value.as_ref()));
+    }
+
+    let mut groups = Vec::new();
+    for ((lent_once_at, _), fields) in by_loan {
+        for mut group in group_fields(&locale(), fields) {
+            if lent_once_at.is_some() && group.selectors.len() > 1 {
+                group.label = say_text("page-address-as-lent");
+            }
+            groups.push(group);
+        }
+    }
+    groups
+}
+
+fn value_row(peer: &str, group: &FieldGroup, totals: &UseTotalsJson) -> Row {
+    let mut row = Row::labelled(bdi(&group.label), marked_value(&group.value));
+
+    let is_covered = |path: &String| {
+        group
+            .selectors
+            .iter()
+            .any(|selector| selector_covers(selector, path))
+    };
+    if totals.kept.iter().any(is_covered) {
+        row = row.line("page-used-kept");
+    }
+    let count = count_uses_this_month(group, totals);
+    if count > 0 {
+        row = row.end(html! { span.hint { (msg!("page-used-month", count)) } });
+    }
+    row.action(row_link(
+        revoke_path(peer, &group.selectors),
+        "page-take-back",
+        bdi(&group.label),
+    ))
+}
+
+/// The lines of an address are used together, and count once.
+fn count_uses_this_month(group: &FieldGroup, totals: &UseTotalsJson) -> u64 {
+    let now = Time(allod_formats::time_text::now()).to_string();
+    if !totals
+        .months
+        .last()
+        .is_some_and(|newest| now.starts_with(&newest.month))
+    {
+        return 0;
+    }
+
+    let count_uses = |selector: &String| {
+        totals
+            .tallies
+            .iter()
+            .filter(|tally| selector_covers(selector, &tally.path))
+            .map(|tally| tally.count)
+            .fold(0, u64::saturating_add)
+    };
+    group.selectors.iter().map(count_uses).max().unwrap_or(0)
+}
+
+/// Renders for what purposes and until when the company has this selector, with a line for each end.
+fn describe_conditions(lent: &OpenGrants, selector: &str) -> Markup {
+    let mut purposes = lent.purposes(selector);
+    purposes.sort_by_key(|(_, end)| (end.is_none(), *end));
+    let has_same_end = |one, other| locale().until(one).0 == locale().until(other).0;
+
+    let describe = |same_end: &[(&str, _)]| {
+        let until = locale().until(same_end[0].1);
+        let names = same_end
+            .iter()
+            .map(|(purpose, _)| *purpose)
+            .sorted()
+            .map(|purpose| fields::purpose(&locale(), purpose));
+        msg!("page-company-why", until, purposes = join_full_list(names))
+    };
+    html! {
+        @for same_end in purposes.chunk_by(|one, next| has_same_end(one.1, next.1)) {
+            p.hint.sentence { (describe(same_end)) }
+        }
+    }
+}
+
+/// Renders the purposes and ends once for all details, unless they differ.
+fn describe_shared_conditions(lent: &OpenGrants, holding: &Holding) -> Option<Markup> {
+    let mut all = holding
+        .selectors
+        .iter()
+        .map(|selector| describe_conditions(lent, selector));
+    let first = all.next()?;
+    all.all(|other| other.0 == first.0).then_some(first)
+}
+
+/// Says that a change has not reached the company yet, if that is so.
+fn undelivered_line(peer: &PeerJson, given: &[GrantJson]) -> Markup {
+    if peer.state != PeerState::Paired {
+        return Markup::default();
+    }
+    let Some(progress) = Progress::from_grants(given) else {
+        return Markup::default();
+    };
+
+    html! {
+        p.small #undelivered {
+            (progress.with_peer_state(peer).change_message(&peer.peer)) " "
+            (link_to(company_path(&peer.peer), "page-look-again"))
+        }
+    }
+}
+
+/// Says what the company knows to be taken back, while it has not confirmed that its copies are
+/// deleted.
+fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Markup {
+    let mut taken_back = Vec::new();
+    for grant in given {
+        if grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard) {
+            if !is_grant_open(grant) {
+                taken_back.extend(&grant.selectors);
+            }
+            taken_back.extend(&grant.taken_back);
+        }
+    }
+    let taken_back = taken_back.into_iter().unique().collect_vec();
+
+    html! {
+        @if !taken_back.is_empty() {
+            p.small { (msg!("page-company-unconfirmed", peer, things = list_own_details(&taken_back))) }
+        }
+    }
+}
+
+/// Reports the loans that a clock running ahead has ended, unless they were renewed.
+fn ended_early_line(peer: &str, given: &[GrantJson], holding: Option<&Holding>) -> Markup {
+    let ended = given
+        .iter()
+        .filter(|grant| grant.ended_early)
+        .flat_map(|grant| &grant.selectors)
+        .filter(|selector| holding.is_none_or(|holding| !holding.selectors.contains(selector)))
+        .collect_vec();
+
+    html! {
+        @if !ended.is_empty() { p.small { (msg!("page-ended-early", peer, things = list_own_details(&ended))) } }
+    }
+}
