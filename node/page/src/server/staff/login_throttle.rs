@@ -122,12 +122,14 @@ mod tests {
         let guesses = LoginThrottle::default();
         let now = Instant::now();
         let [stranger, tablet] = [[10, 0, 0, 9], [10, 0, 0, 2]].map(IpAddr::from);
-        assert_eq!(
-            (0..50)
-                .filter(|_| guesses.try_begin_attempt(stranger, "lea", now).is_some())
-                .count(),
-            ATTEMPTS_WITHOUT_WAIT as usize
-        );
+
+        let mut admitted = 0;
+        for _ in 0..50 {
+            if guesses.try_begin_attempt(stranger, "lea", now).is_some() {
+                admitted += 1;
+            }
+        }
+        assert_eq!(admitted, ATTEMPTS_WITHOUT_WAIT);
 
         (0..=TRACKED_MAX)
             .for_each(|other| drop(guesses.try_begin_attempt(stranger, &other.to_string(), now)));
