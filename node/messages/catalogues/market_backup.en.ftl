@@ -11,7 +11,7 @@ node-market-backup-of-company = A company can’t keep its backup at a market, b
 
 ## Output and the page.
 
-market-backup-risk = Anyone with your 24 words can fetch and read this backup, without your passphrase. The market can’t read it, but sees your IP address, and could lose it or keep old versions.
+market-backup-risk = Anyone with your 24 words can read this backup, without your passphrase. The market can’t, but could lose it or keep old versions. It sees your IP address.
 market-backup-unchecked = Owner not checked.
 market-backup-question = Back up at a market?
 market-backup-lead = Updated after every change, also at your own markets.

@@ -11,7 +11,7 @@ node-market-backup-of-company = Une entreprise ne peut pas confier sa sauvegarde
 
 ## Sorties et page.
 
-market-backup-risk = Quiconque a vos 24 mots peut récupérer et lire cette sauvegarde, sans votre phrase de passe. Le marché ne peut pas la lire, mais voit votre adresse IP, et peut la perdre ou garder d’anciennes versions.
+market-backup-risk = Quiconque a vos 24 mots peut lire cette sauvegarde, sans votre phrase de passe. Le marché ne peut pas la lire, mais peut la perdre ou garder d’anciennes versions. Il voit votre adresse IP.
 market-backup-unchecked = Propriétaire non vérifié.
 market-backup-question = Sauvegarder sur un marché ?
 market-backup-lead = Mise à jour après chaque changement, aussi sur vos propres marchés.
