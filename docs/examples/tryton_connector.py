@@ -82,7 +82,11 @@ def write_party(person, contact):
         tryton("DELETE", f"/party.contact_mechanism/{mechanism['id']}")
 
     # Invoices may point to the party and its first address, so both stay. Further addresses are the shop's own.
-    address = {"street": contact.get("street"), "postal_code": contact.get("postcode"), "city": contact.get("city")}
+    lines = [str(contact[line]) for line in ("address_extra", "street", "post_office_box") if line in contact]
+    address = {"street": "\n".join(lines) or None, "postal_code": contact.get("postcode"), "city": contact.get("city")}
+    address["country"] = find_id("country.country", contact.get("country"), [])
+    within = [["country", "=", address["country"]]]
+    address["subdivision"] = address["country"] and find_id("country.subdivision", contact.get("region"), within)
     rows = search("party.address", [["party", "=", party]], [])
     first = min(row["id"] for row in rows or [tryton("POST", "/party.address", {"party": party})])
     overwrite(f"/party.address/{first}", address)
@@ -91,6 +95,12 @@ def write_party(person, contact):
         if kind in contact:
             mechanism = {"party": party, "type": kind, "value": contact[kind], "comment": MARK}
             is_accepted("POST", "/party.contact_mechanism", mechanism)
+
+
+def find_id(model, name, within):
+    """The country or region with this name or code, if Tryton has it."""
+    rows = search(model, [["rec_name", "ilike", str(name)], *within], []) if name else []
+    return rows[0]["id"] if rows else None
 
 
 def overwrite(path, values):

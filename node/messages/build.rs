@@ -6,11 +6,12 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 27] = [
+const OF_COMPUTERS: [&str; 28] = [
     "buying",
     "buying.page",
     "collect",
     "corrections",
+    "counter",
     "customer_record",
     "demo",
     "gateway",

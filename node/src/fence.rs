@@ -8,8 +8,9 @@ use std::sync::{Arc, Mutex};
 
 use allod_api::{
     AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain,
-    FindMailServers, LetOthersReach, OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode,
-    Route, ScheduleBackups, SetMarketBackup, SetMirror, SetReach, Unsubscribe, UpdateDirectory,
+    FindMailServers, LetOthersReach, OpenStaffPage, Operation, PreviewCode, ProveDomain,
+    ReportMove, RetryCode, RevokeWithSheet, Route, ScheduleBackups, SetMarketBackup, SetMirror,
+    SetReach, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -22,7 +23,7 @@ use axum::{
 };
 
 /// The operations that reach beyond the demo, open a port or need one, or write outside the home.
-const REFUSED: [Route; 18] = [
+const REFUSED: [Route; 19] = [
     AddKey::ROUTE,
     AddMailbox::ROUTE,
     AddMarket::ROUTE,
@@ -35,6 +36,7 @@ const REFUSED: [Route; 18] = [
     ProveDomain::ROUTE,
     ReportMove::ROUTE,
     RetryCode::ROUTE,
+    RevokeWithSheet::ROUTE,
     ScheduleBackups::ROUTE,
     SetMarketBackup::ROUTE,
     SetMirror::ROUTE,
@@ -42,6 +44,9 @@ const REFUSED: [Route; 18] = [
     Unsubscribe::ROUTE,
     UpdateDirectory::ROUTE,
 ];
+
+/// The operations that dial the addresses of the invitation or code in their `text`.
+const DIALLING: [Route; 2] = [AcceptInvitation::ROUTE, PreviewCode::ROUTE];
 
 /// The fence that all nodes of one demo share.
 #[derive(Clone, Default)]
@@ -66,16 +71,19 @@ impl Fence {
         router.layer(middleware::from_fn_with_state(self, enforce_fence))
     }
 
-    /// Whether a request to accept an invitation would contact somebody outside the demo.
+    /// Whether a request in [`DIALLING`] would contact somebody outside the demo.
     fn leads_outside(&self, request: &Request) -> bool {
         let Some(BufferedBody(body)) = request.extensions().get::<BufferedBody>() else {
             return true;
         };
-        let Ok(accept) = serde_json::from_slice::<AcceptInvitation>(body) else {
+        let Ok(body) = serde_json::from_slice::<serde_json::Value>(body) else {
+            return true;
+        };
+        let Some(text) = body["text"].as_str() else {
             return true;
         };
         // The node itself says what is wrong with a text that is no invitation.
-        let Ok(invitation) = parse_scanned(&accept.text) else {
+        let Ok(invitation) = parse_scanned(text) else {
             return false;
         };
 
@@ -89,7 +97,7 @@ impl Fence {
     }
 }
 
-/// Middleware that refuses the operations in [`REFUSED`], and accepting an invitation that leads
+/// Middleware that refuses the operations in [`REFUSED`], and those in [`DIALLING`] if they lead
 /// outside the demo.
 async fn enforce_fence(
     State(fence): State<Fence>,
@@ -101,7 +109,7 @@ async fn enforce_fence(
         .extensions()
         .get::<MatchedPath>()
         .map_or("", MatchedPath::as_str);
-    let is_refused = if AcceptInvitation::ROUTE.matches(method, path) {
+    let is_refused = if DIALLING.iter().any(|route| route.matches(method, path)) {
         fence.leads_outside(&request)
     } else {
         REFUSED.iter().any(|route| route.matches(method, path))

@@ -9,7 +9,7 @@ use allod_api::{
     Word,
 };
 use allod_app::{
-    pairing::routes::LastViews,
+    pairing::{check_ins::Previews, routes::LastViews},
     peers::problem_json,
     server::{Api, Reply, Routes, bad_parameter},
 };
@@ -246,6 +246,7 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let locking = node.run_to_completion(|node| async move {
         node.lock().await?;
         api.state::<LastViews>().clear();
+        api.state::<Previews>().clear();
         allod_person::mailboxes::notify_change(&api);
         allod_person::letters::own_reply::release_pending_attachments(&api).await;
         allod_app::books::wipe(&api).await;

@@ -17,6 +17,7 @@
 
 mod applying_rules;
 mod census;
+mod checking_in;
 mod command;
 mod delayed_reads;
 mod denials;
@@ -173,6 +174,7 @@ struct EngineState {
     post_scheduler: PostScheduler,
     recall_sender: RecallSender,
     pairings: Pairings,
+    check_in_timers: checking_in::CheckInTimers,
     replies: PendingReplies,
     delayed_reads: DelayedReads,
     cache: ReadCache,
@@ -272,6 +274,7 @@ impl Engine {
             post_scheduler: PostScheduler::new(now.running),
             recall_sender: RecallSender::new(now.running),
             pairings: Pairings::default(),
+            check_in_timers: checking_in::CheckInTimers::default(),
             replies: PendingReplies::default(),
             delayed_reads: DelayedReads::default(),
             cache: ReadCache::default(),
@@ -505,6 +508,7 @@ impl EngineState {
             self.resume_relationships(tx)?;
         }
 
+        self.check_in_timers.restart(tx)?;
         self.recall_sender.resume(tx)?;
         self.review_mailboxes(tx)?;
         Ok(self.pairings.load_stored(tx)?)
@@ -553,7 +557,7 @@ impl EngineState {
                 self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
                 self.post_scheduler.reschedule_all(tx.now.running);
                 self.recall_sender.scheduler.reschedule_all(tx.now.running);
-                Ok(())
+                Ok(self.check_in_timers.restart(tx)?)
             }
 
             Event::LinkUp {
@@ -718,6 +722,7 @@ impl EngineState {
         }
 
         self.redial_counters(tx);
+        self.finish_scans(tx)?;
         // Values that this step took into our own records, such as gifts, go on to their holders.
         let received = std::mem::take(&mut tx.received_fields);
         if !received.is_empty() {

@@ -1,7 +1,8 @@
-//! Exchanges besides lending: data subject rights, standing rules, breach notices, messages, wishes
-//! and offers, key changes, and a person's linked devices.
+//! Exchanges besides lending: data subject rights, standing rules, breach notices, messages,
+//! check-ins, wishes and offers, key changes, and a person's linked devices.
 
 pub mod breach;
+pub mod check_ins;
 pub mod devices;
 pub mod offers;
 pub(crate) mod peer_entries;

@@ -9,6 +9,7 @@ pub mod limit;
 pub mod limits;
 pub mod market;
 pub mod path;
+pub mod postal;
 pub mod purpose;
 pub mod refusal;
 pub mod schema;

@@ -1,6 +1,7 @@
 //! Operations that span several layers: imports, restores, answers to rights requests, and
 //! read-only views.
 
+pub mod addresses;
 pub mod backup;
 pub mod checks;
 pub mod customer_list;
@@ -10,6 +11,7 @@ pub mod import;
 pub(crate) mod layout;
 pub mod peer_overview;
 pub mod pruning;
+pub mod push;
 pub mod restore;
 pub mod review;
 pub mod revision;

@@ -8,6 +8,7 @@ pub(crate) mod budget;
 pub mod capabilities;
 pub mod case;
 pub mod chosen_labels;
+pub mod company_key;
 pub(crate) mod concern;
 pub mod domain;
 pub mod doubts;

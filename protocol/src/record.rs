@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::writing::{insert_record, write_field};
+pub(crate) use self::writing::{insert_record, replace_address, write_field};
 pub use self::writing::{remove, set};
 use crate::{
     model::{
@@ -226,6 +226,12 @@ pub fn current_value(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Versio
         return Ok(None);
     };
     current_value_in(tx, &row, &path.field)
+}
+
+/// Whether a field has a value, or an earlier one in its history.
+pub fn has_history(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<bool> {
+    let versions = Key::versions_of(tx.record_tag(&path.record), tx.field_tag(&path.field));
+    Ok(current_value(tx, path)?.is_some() || tx.has_any(&versions)?)
 }
 
 /// Like [`current_value`], for a record whose row was already read.

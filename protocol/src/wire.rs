@@ -14,6 +14,7 @@ pub mod notice;
 pub mod offer;
 pub mod pair;
 pub mod post;
+pub mod preview;
 pub mod recall;
 pub mod session;
 pub mod statement;

@@ -32,6 +32,8 @@ mod log;
 mod pairing;
 #[path = "vectors/posts.rs"]
 mod posts;
+#[path = "vectors/preview.rs"]
+mod preview;
 #[path = "vectors/reach.rs"]
 mod reach;
 #[path = "vectors/rekey.rs"]

@@ -67,8 +67,9 @@ def connect(customer, shop):
     customer.do("set", f"{CITY}=Villeurbanne")
     s = customer.do("accept", code, "--yes")["peer"]
     customer.do("answer", eventually(lambda: customer.do("asks")[0]["ask"], what="the ask"), "--yes")
-    reads(shop, customer.name, "Villeurbanne")
-    return s, customer.name
+    name = f"customer-{customer.do('peers', 'show', s)['number']}"
+    reads(shop, name, "Villeurbanne")
+    return s, name
 
 
 def forwarded_port(lab):

@@ -75,7 +75,8 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, MARKET and LINKED alone"
+            known.join(", ")
+                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, MARKET, BOXES and LINKED alone"
         ));
     }
 

@@ -59,6 +59,8 @@ def first_visit(browser):
         browser.fill(f"#w{number}", words[int(number) - 1])
     browser.follow()
     browser.follow("main a[href='/first/details']")
+    browser.find("#country")
+    browser.run("document.querySelector('#country').value = 'FR'")
     for field, text in [("street", "3 rue Mégevand"), ("postcode", "25000"), ("city", "Besançon")]:
         browser.fill(f"#{field}", text)
     browser.follow()

@@ -20,8 +20,9 @@ sys.dont_write_bytecode = True
 import frames
 import pairing
 import posts
-from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
-                   SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
+from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PREVIEW_BODY, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
+                   SESSION_REQUEST, SIGNED_PREVIEW, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, is_preview, raw,
+                   read_body, selector_text, write_body)
 from gossip import market_gossip  # noqa: F401 (found by its name)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
@@ -743,6 +744,64 @@ def protocol_counter(check, file, _):
 
     for case in file["answers"]:
         check.refused(case["name"], case["outcome"], fetched, un(case["frame"]))
+
+
+def protocol_preview(check, file, _):
+    code_seed, receiver_seed, scanned_hash = (un(file[name]) for name in ("code_seed", "receiver_seed", "scanned_hash"))
+    receiver, preview = xwing_expand(receiver_seed)[0], file["preview"]
+    name = un(preview["body"]["scanned"])
+    asked, bound_to, domain = name + sha256(receiver), aad(b"preview", name), "allod/pairing-message/1"
+    check.same("look", encode(PAIR_REQUEST, {"Look": {"name": name.hex(), "receiver": receiver.hex()}}), file["look"])
+
+    def tag_of(body):
+        return sha256(b"allod/preview/1", encode(PREVIEW_BODY, body))
+
+    for seed, proof in zip(file["company_seeds"], preview["keys"]):
+        check.same("a company's proof", sign(un(seed), b"allod/company/1", tag_of(preview["body"]) + b"\1"), proof["signature"])
+    dice = Dice(7)
+    ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))
+    sealed = sealed_with(dice.take(32), derive(shared, b"allod/preview/seal/1" + scanned_hash), domain, bound_to,
+                         encode(SIGNED_PREVIEW, preview), "padme")
+    signature = sign(code_seed, b"allod/code/shown/1", asked + ciphertext + sealed)
+    shown = {"ciphertext": ciphertext.hex(), "sealed": sealed.hex(), "signature": signature.hex()}
+    check.same("shown", encode(PAIR_ANSWER, {"Shown": shown}), file["to_code"][0]["frame"])
+
+    def is_genuine(read, key):
+        body, site = read["body"], read["domain"]
+        signed = tag_of(body) + b"\1"
+        return (body["scanned"] == name and body["nonce"] == sha256(receiver) and (body["invitation"] is None) == (key is not None)
+                and is_preview(body) and 1 <= len(read["keys"]) <= 4
+                and all(verifies(one["key"], b"allod/company/1", signed, one["signature"]) for one in read["keys"])
+                and (not site or verifies(site["key"], b"allod/domain/1", site["domain"].encode() + signed + u64(site["until"]), site["signature"])))
+
+    def looked(key, frame):
+        unproved = "code-not-proved" if key else "pairing-failed"
+        answer = decode(PAIR_ANSWER, frame, 16_384)
+        if answer == "NoPreview":
+            return "no-preview"
+        (case, parts), = answer.items()
+        said = parts.get("ciphertext", b""), parts.get("sealed", b"")
+        if key and not (len(parts["signature"]) == 64
+                        and verifies(key, f"allod/code/{case.lower()}/1".encode(), asked + b"".join(said), parts["signature"])):
+            return unproved
+        if case == "Withdrawn":
+            return "code-withdrawn"
+        opening = derive(xwing_decapsulate(receiver_seed, said[0]), b"allod/preview/seal/1" + scanned_hash)
+        try:
+            read = decode(SIGNED_PREVIEW, unseal(opening, domain, bound_to, said[1], "padme"))
+        except Refused:
+            return unproved
+        return "taken" if is_genuine(read, key) else unproved
+
+    for section, key in (("to_code", verify_key(code_seed)), ("to_invitation", None)):
+        for case in file[section]:
+            check.refused(case["name"], case["outcome"], looked, key, un(case["frame"]))
+
+    receipt = file["receipt"]
+    tag = un(receipt["tag"])
+    check.same("number", 1000 + int.from_bytes(sha256(b"allod/short-number/1", tag)[:4], "little") % 9000, receipt["number"])
+    bits = int.from_bytes(sha256(b"allod/receipt-words/1", tag)[:6], "big") >> 6
+    check.same("words", [page_lists()[1][bits >> 35 - 7 * i & 127] for i in range(6)], receipt["words"])
 
 
 def protocol_posts(check, file, _):

@@ -293,10 +293,11 @@ ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
 SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
 PAIR_REQUEST = Enum(First=Struct(noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
                     Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID),
-                    Named=Struct(name=ID, noise=OPEN), Fetch=Struct(code=ID, receiver=OPEN))
+                    Named=Struct(name=ID, noise=OPEN), Fetch=Struct(code=ID, receiver=OPEN), Look=Struct(name=ID, receiver=OPEN))
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
                    Used=None, Expired=None, Failed=None, Issued=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN),
-                   Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None)
+                   Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None,
+                   Shown=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN), NoPreview=None)
 SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=OPEN),
                        Sealed=Struct(session=ID, counter=U64, sealed=OPEN), Recall=Struct(recall=OPEN))
 SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None, Receipt=Struct(sealed=OPEN))
@@ -383,6 +384,13 @@ BODIES = {
     34: Enum(Marked=None, State=None, TakeBack=Struct(grant=ID)),
     35: Struct(),
 }
+RECIPIENTS = Many(Struct(name=STRING, site=STRING, selectors=Many(U16)))
+DOMAIN_PROOF = Struct(domain=STRING, key=HASH, until=U64, signature=OPEN)
+COMPANY_PROOF = Struct(key=HASH, signature=OPEN)
+PREVIEW_BODY = Struct(scanned=ID, nonce=HASH, at=U64, name=STRING, invitation=Maybe(ID), account=Maybe(STRING), accepted_terms=Many(STRING),
+                      ask=Enum(Nothing=None, Follows=None, Here=Struct(asked=BODIES[5], terms=Maybe(TERMS_TEXT), recipients=Maybe(RECIPIENTS))))
+SIGNED_PREVIEW = Struct(body=PREVIEW_BODY, keys=Many(COMPANY_PROOF), domain=Maybe(DOMAIN_PROOF))
+BODIES[36] = Struct(preview=PREVIEW_BODY, proof=COMPANY_PROOF, open=Many(U16))
 
 
 def _fits(text, most):
@@ -477,7 +485,24 @@ def is_offer(offer):
             and len(encode(OFFER, offer)) <= 4096)
 
 
+def is_preview(body):
+    here = body["ask"]["Here"] if isinstance(body["ask"], dict) else None
+    is_ask = not here or (_within_limits(5, here["asked"]) and (not here["terms"] or _is_text(here["terms"]))
+                          and (here["recipients"] is None or _are_recipients(here["recipients"])))
+    return (is_ask and _fits(body["name"], 64) and _fits(body["account"] or "", 128)
+            and EXTRAS[5].within_limits(body["accepted_terms"]) and len(encode(PREVIEW_BODY, body)) <= 12_288)
+
+
+def _is_check_in(body):
+    ask = body["preview"]["ask"]
+    asked = ask["Here"]["asked"] if isinstance(ask, dict) else {"required": [], "optional": []}
+    return (is_preview(body["preview"]) and len(body["proof"]["signature"]) == 64 and _ascends(body["open"])
+            and all(index < len(asked["required"] + asked["optional"]) for index in body["open"]))
+
+
 def _within_limits(kind, body):
+    if kind == 36:
+        return _is_check_in(body)
     if kind == 1:
         return _is_profile(body["profile"])
     if kind == 2:
@@ -599,7 +624,7 @@ def _are_recipients(named):
 
 EXTRAS = {
     1: Extra((1, 21), SPEAKS, _is_speaks),
-    3: Extra((1, 2), Struct(domain=STRING, key=HASH, until=U64, signature=OPEN), _is_domain_proof),
+    3: Extra((1, 2), DOMAIN_PROOF, _is_domain_proof),
     5: Extra((1, 2), Many(STRING), lambda codes: len(codes) <= 64 and all(_fits(code, 64) for code in codes)),
     7: Extra((2,), STRING, lambda account: _fits(account, 128)),
     9: Extra((5,), TERMS_TEXT, _is_text),
@@ -613,7 +638,7 @@ EXTRAS = {
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
     23: Extra((1, 2, 21), Many(Struct(market=STRING, name=ID)), _is_box_list),
-    25: Extra((5, 7), Many(Struct(name=STRING, site=STRING, selectors=Many(U16))), _are_recipients),
+    25: Extra((5, 7), RECIPIENTS, _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
     29: Extra((21,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
     31: Extra((1, 2, 21), HASH, lambda key: True),
@@ -621,6 +646,7 @@ EXTRAS = {
     35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
     39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
+    41: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
 }
 
 

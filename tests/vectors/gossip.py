@@ -1,4 +1,4 @@
-"""Section 26 of docs/PROTOCOL.md: what markets say to each other."""
+"""Section 26 of docs/PROTOCOL.md: what markets say to each other. And a company's proof of section 25."""
 
 import re
 
@@ -41,3 +41,5 @@ def market_gossip(check, file, _):
     check.same("news", encode(REQUEST, "News"), file["news"])
     page = {"market": "https://one.example", "notices": [bytes.fromhex(cases[1]["bytes"])], "next": "5.2b", "more": True}
     check.same("a page", encode(PAGE, page), file["page"])
+    signature = sign(seed, b"allod/market/company/1", (20_800).to_bytes(8, "big") + b"https://two.example")
+    check.same("a company's proof", f"20800.{verify_key(seed).hex()}.{signature.hex()}", file["allowance_proof"])

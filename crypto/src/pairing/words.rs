@@ -50,6 +50,13 @@ impl Sas {
         }
     }
 
+    /// The code of a relationship that has kept none from its pairing. `tag` is the hash of that
+    /// pairing's handshake.
+    pub fn from_tag(tag: &[u8; 32]) -> Sas {
+        let hash = crate::key::sha256(&[b"allod/receipt-words/1", tag]);
+        Sas::from_bytes(*hash.first_chunk().expect("a hash has 32 bytes"))
+    }
+
     /// The code as seven emoji.
     pub fn emoji(&self) -> [&'static Emoji; EMOJI_COUNT] {
         self.emoji.map(|index| &EMOJI[usize::from(index)])

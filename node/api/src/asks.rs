@@ -90,6 +90,8 @@ operations! {
         mode: Option<Word<Mode>>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
+        /// The record whose address the asker gets from now on, such as `address/office`.
+        address: Option<String>,
     } -> GrantedJson;
 
     /// Does not lend.

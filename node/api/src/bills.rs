@@ -15,6 +15,8 @@ pub const DOCUMENT_KIND: &str = "document";
 pub const WAITING_DOCUMENT_KIND: &str = "waiting_document";
 /// The kind under which a shop gives its invoices.
 pub const INVOICE_KIND: &str = "invoice";
+/// The value of `paid_by` if the person marked a bill as paid and named no payment.
+pub const PAID_BY_HAND: &str = "me";
 /// The fields that the person can correct.
 pub const DOCUMENT_FIELDS: [(&str, Type); 11] = [
     ("amount", Type::Decimal),

@@ -6,21 +6,19 @@ operations! {
     /// Makes a counter code with the present addresses, or those of the emptiest shards. A company
     /// may have 32.
     POST "/v1/codes" AddCode {
-        /// What is asked of everybody who connects by it.
+        /// What is asked of everybody who connects by it. A phone must be able to answer, so it
+        /// has no computed answer, no column but `only_for/*/…`, and not the mode `reference`.
         ask: Option<PlannedAskJson>,
         /// Up to eight multiaddrs of a name or a load balancer in front of the company, to be named
         /// instead of its own.
         front: Vec<String>,
-        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a
-        /// `link`.
-        app: Option<String>,
     } -> CodeJson;
 
     /// The counter codes that are not withdrawn, newest first.
     GET "/v1/codes" ListCodes -> Items<CodeJson>;
 
     /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to
-    /// new boxes. Each gets a successor with the same ask, addresses and app, and with the present
+    /// new boxes. Each gets a successor with the same ask and addresses, and with the present
     /// markets. The answer lists these.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
@@ -54,7 +52,8 @@ json_structs! {
         /// The text, which the QR code holds unless there is a `link`. It has no secret, and works
         /// until withdrawn.
         code: String,
-        /// `APP#CODE`, which a phone's camera opens. Allod reads it like the text.
+        /// `APP#CODE`, which a phone's camera opens. Allod reads it like the text. It is missing
+        /// until the app's address is set.
         link?: Option<String>,
         made: Time,
         /// Where its scanner calls.
@@ -64,6 +63,9 @@ json_structs! {
         /// Present if it names markets and none of them is still ours, so that phones can no longer
         /// use it.
         dead_for_phones?: bool,
+        /// Present if it asks for something that a phone can't answer, as a code of an earlier
+        /// release may.
+        too_much_for_phones?: bool,
         /// The id of the code that it has just replaced.
         replaces?: Option<String>,
         /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of
@@ -103,14 +105,16 @@ impl CodeJson {
             Some("code-dead-for-phones")
         } else if self.markets.is_empty() {
             Some("code-no-phones")
+        } else if self.too_much_for_phones {
+            Some("code-too-much-for-phones")
         } else {
             None
         }
     }
 
-    /// Where its link leads.
+    /// The host that its link opens, if it has one.
     #[must_use]
-    pub fn app(&self) -> Option<&str> {
-        self.link.as_deref()?.split('#').next()
+    pub fn app_host(&self) -> Option<&str> {
+        self.link.as_deref()?.split('/').nth(2)
     }
 }

@@ -43,6 +43,9 @@ operations! {
         /// Answers without waiting until a large company is read after a start. The answer may then
         /// be `partial`.
         so_far: bool,
+        /// It is for a screen, which also shows `POST /v1/customers/names`. The search then finds
+        /// whole words of those names, and a value counts once for each employee and day.
+        shown: bool,
     } -> CustomerTableJson;
 
     /// The order of this shard's table, by which a node merges the tables of all shards. It counts
@@ -55,6 +58,8 @@ operations! {
         first: Option<usize>,
         /// As in `GET /v1/customers`.
         so_far: bool,
+        /// As in `GET /v1/customers`.
+        shown: bool,
     } -> CustomerOrderJson;
 
     /// What customers did last, and what waits for the company. It holds no lent value, and counts
@@ -81,6 +86,7 @@ states! {
         Removed = "removed",
         TookBack = "took_back",
         Left = "left",
+        Returned = "returned",
     }
 }
 
@@ -90,6 +96,7 @@ json_structs! {
     pub struct CustomerNameJson {
         /// The whole id of the relationship. It is absent for a customer who has never connected.
         person?: String,
+        /// For a customer who connected by a code, `customer-` and their short number.
         name: String,
         /// The customer chose the name, and the company has typed none. A customer number does not
         /// check a name.
@@ -110,10 +117,12 @@ json_structs! {
         contact?: Option<OwnContactJson>,
         /// Their shard, if the company has several.
         shard?: Option<u8>,
-        /// Whether the company's restore keeps what they lend away for now.
+        /// Whether a restore, on either side, keeps what they lend away for now.
         paused?: bool,
         /// What may be read now. With a purpose, only what is lent for it.
         lent: Vec<ListedLoanJson>,
+        /// The loans that can't be read until the customer is heard again. They have no values.
+        lapsed?: Vec<ListedLoanJson>,
         /// What the customer did last.
         last: Option<DeedJson>,
     }
@@ -132,8 +141,23 @@ json_structs! {
         /// When it was made, if its values do not follow changes.
         as_of?: Option<Time>,
         ends: Option<Time>,
+        /// When it lapses or lapsed because the customer is not heard, if that is before its end.
+        lapses?: Option<Time>,
         /// Empty unless a purpose was named.
         values: Vec<LentValueJson>,
+    }
+}
+
+impl ListedCustomerJson {
+    /// Whether the loans for this purpose name an address and lack one of its lines.
+    #[must_use]
+    pub fn has_incomplete_address(&self, purpose: &str) -> bool {
+        let loans = self.lent.iter().filter(|loan| loan.purpose == purpose);
+        let selectors: Vec<Selector> = loans
+            .flat_map(|loan| &loan.selectors)
+            .filter_map(|selector| selector.parse().ok())
+            .collect();
+        allod_protocol::model::postal::is_incomplete(&selectors)
     }
 }
 
@@ -168,6 +192,10 @@ impl ListedLoanJson {
             selectors,
             as_of: loan.as_of.and_then(Time::unless_never),
             ends: loan.ends.and_then(Time::unless_never),
+            lapses: loan
+                .readable_until
+                .filter(|until| loan.ends.is_none_or(|end| *until < end))
+                .map(Time),
             values,
         }
     }
@@ -220,14 +248,14 @@ json_structs! {
 
     /// What a customer did, without any value.
     pub struct DeedJson from activity: &Activity {
-        /// `joined`, `lent`, `changed`, `removed`, `took_back` or `left`.
+        /// `joined`, `returned`, `lent`, `changed`, `removed`, `took_back` or `left`.
         deed: Word<CustomerDeed> as String = CustomerDeed::from(activity.kind).into(),
         selectors: Vec<String> = activity.selectors.iter().map(Selector::text).collect(),
         at: Time,
     }
 }
 
-same_cases!(ActivityKind => CustomerDeed: Joined, Lent, Changed, Removed, TookBack, Left);
+same_cases!(ActivityKind => CustomerDeed: Joined, Lent, Changed, Removed, TookBack, Left, Returned);
 
 json_structs! {
     /// A deed with its customer.

@@ -3,6 +3,7 @@
 //! What a company holds is written as a category, as a path, or in the person's own words.
 
 use allod_formats::import::mail::name_key;
+use allod_protocol::model::postal::LINE_NAMES;
 
 struct Category {
     name: &'static str,
@@ -37,13 +38,7 @@ const CATEGORIES: [Category; 6] = [
     Category {
         name: "address",
         synonyms: &["adresse", "postaladdress", "adressepostale"],
-        fields: &[
-            "street",
-            "address_extra",
-            "post_office_box",
-            "postcode",
-            "city",
-        ],
+        fields: &LINE_NAMES,
     },
     Category {
         name: "birthday",

@@ -7,7 +7,7 @@ use allod_protocol::{
     step::command::Delivery,
 };
 
-use crate::{Items, Time, ToldJson, Word, convert_all, to_texts};
+use crate::{Items, Secret, Time, ToldJson, Word, convert_all, to_texts};
 
 operations! {
     /// The devices that are linked, wait to be, or were blocked.
@@ -18,6 +18,15 @@ operations! {
 
     /// Asks the linked device that lists this loan to take it back. It does so when it next runs.
     POST "/v1/device-loans/{grant}/revoke" RevokeOnDevice[grant] -> DeviceRequestJson;
+
+    /// Ends all loans of a lost phone, with the backup that its recovery sheet finds at a market.
+    /// It waits a few seconds for the companies' receipts. Nothing is tried again afterwards, and
+    /// neither this home's loans nor that backup change.
+    POST "/v1/lost-device/revoke" RevokeWithSheet(
+        /// The text of the sheet, or the phone's 24 words and then its markets.
+        #[schema(value_type = String)]
+        sheet: Secret,
+    ) -> SheetRevocationJson;
 }
 
 json_structs! {
@@ -60,6 +69,9 @@ json_structs! {
         requested: bool,
         /// Whether that device has taken it back, and the holder has not heard that yet.
         taken_back?: bool,
+        /// Whether it was ended with that device's recovery sheet, and that waits at a market. Once
+        /// the holder has signed that it knows, the loan is not listed.
+        ended_with_sheet?: bool,
         /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at
         /// a market) or `delivered`.
         delivery?: Option<Word<Delivery>> as Option<String>,
@@ -76,6 +88,44 @@ json_structs! {
     pub struct DeviceRequestJson {
         device: String,
         told: Vec<ToldJson>,
+    }
+
+    /// How far the end of a lost phone's loans has come.
+    pub struct SheetRevocationJson {
+        /// When its backup was made. A company that the phone met later is not covered.
+        backup_at: Time,
+        companies: Vec<SweptCompanyJson>,
+    }
+
+    /// A company from which everything was taken back.
+    pub struct SweptCompanyJson {
+        /// Its name on the lost phone.
+        peer: String,
+        /// `delivered` if it has signed a receipt, `kept` (waiting at a market), or `queued`: it was
+        /// not sent, and won't be.
+        delivery: Word<Delivery> as String,
+    }
+}
+
+impl SheetRevocationJson {
+    /// Whether it has reached every company, or that company's market.
+    #[must_use]
+    pub fn is_sent(&self) -> bool {
+        self.companies
+            .iter()
+            .all(|company| company.delivery != Delivery::Queued)
+    }
+}
+
+impl SweptCompanyJson {
+    /// The id of the sentence that says how far it has come, which takes the fact `peer`.
+    #[must_use]
+    pub fn message_id(&self) -> &'static str {
+        match self.delivery.known() {
+            Some(Delivery::Delivered | Delivery::Confirmed) => "devices-lost-delivered",
+            Some(Delivery::Kept) => "devices-lost-kept",
+            Some(Delivery::Queued) | None => "devices-lost-queued",
+        }
     }
 }
 
@@ -122,6 +172,7 @@ impl From<DeviceGrant> for DeviceLoanJson {
             until: grant.until.map(Time),
             requested: listed.is_requested,
             taken_back: listed.is_revoked,
+            ended_with_sheet: false,
             delivery: Some(listed.delivery.into()),
         }
     }

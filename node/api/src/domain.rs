@@ -31,6 +31,7 @@ operations! {
 
 json_structs! {
     /// The domain that a peer names.
+    #[derive(Clone)]
     pub struct DomainJson {
         /// In ASCII, so that letters of other scripts show as punycode.
         name: String,

@@ -302,6 +302,9 @@ json_structs! {
         /// fields may be kept, unused, until the `readable_until` that came with it. Any other copy
         /// must be dropped.
         paused?: Vec<PausedLoanJson>,
+        /// The loans that passed their `readable_until` before their end, because the person was
+        /// not heard. Their copies must be dropped. They return to `lent` once the person is heard.
+        lapsed?: Vec<LapsedLoanJson>,
         /// Present if values were left out, because the person lends more than 16 MiB.
         cut?: bool,
         /// With `read:AgeVerification`: the company's own checks of this person, newest first.
@@ -316,6 +319,17 @@ json_structs! {
         purpose: String,
         /// What it lends, such as `contact/me/city`.
         paths: Vec<String>,
+    }
+
+    /// A loan that can't be read until its lender is heard again.
+    #[schema(as = LapsedLoan)]
+    pub struct LapsedLoanJson {
+        grant: String,
+        purpose: String,
+        /// What it lends, such as `contact/me/city`.
+        paths: Vec<String>,
+        /// When it lapsed.
+        since: Option<Time>,
     }
 
     /// What is handed to a recipient.
@@ -335,12 +349,26 @@ json_structs! {
         record: String,
         /// Decimals and integers beyond 2^53 are strings, and bytes are Base64.
         fields: Map<String, Value> as Object,
+        /// Present if the fields hold a postal address. An empty line has no field.
+        address?: Option<LentAddressJson>,
         /// When these values were lent. Present only if they do not follow changes.
         as_of?: Option<Time>,
         /// When the loan ends as agreed.
         ends: Option<Time>,
         /// A copy must not be read after this, unless a later answer extends it.
         readable_until: Option<Time>,
+    }
+
+    /// A postal address, ready to print.
+    #[schema(as = LentAddress)]
+    pub struct LentAddressJson {
+        /// The lines as its country writes them, with the name if the same loan has it. The last
+        /// one is the country in English, if the person has given one.
+        label: Vec<String>,
+        /// ISO 3166-1, such as `GB`, if the country is known.
+        country_code?: Option<String>,
+        /// The loan lacks a line, such as the flat or the country. The person is asked to add it.
+        incomplete: bool,
     }
 
     /// An ask for whoever pairs by an invitation or a counter code.

@@ -11,6 +11,10 @@ operations! {
     /// What one giver gives of one kind, also where nothing has come yet.
     GET "/v1/gifts/{name}" ShowGift[name](kind: String) -> GiftJson;
 
+    /// The invoices that connected companies sent and we have not refused. Those to pay come first,
+    /// by due date. Of each company, the newest 200 are listed.
+    GET "/v1/invoices" ListInvoices -> Items<InvoiceJson>;
+
     /// Lets what this giver gave and will give of this kind count as our own. A company takes such
     /// gifts only from then on.
     POST "/v1/gifts/{name}/accept" AcceptGift[name, kind] -> GiftJson;
@@ -38,6 +42,43 @@ json_structs! {
         newest?: Vec<String>,
         /// After a no: who was told, if it ended a running gift.
         told?: Vec<ToldJson>,
+    }
+}
+
+json_enums! {
+    /// Where an invoice stands. `credit`: money is owed to us. `settled`: nothing is left of it.
+    #[derive(Default)]
+    pub enum InvoiceState { Due, Credit, Paid, Replaced, #[default] Settled }
+}
+
+json_structs! {
+    /// An invoice or a credit note, as a company sent it. Nobody has checked its texts.
+    #[derive(Default)]
+    pub struct InvoiceJson {
+        /// The id of its record, which is of the kind `invoice`.
+        invoice: String,
+        peer: String,
+        /// The relationship with its sender.
+        id: String,
+        /// Whether we have accepted the invoices of its sender.
+        accepted: bool,
+        #[schema(inline)]
+        state: InvoiceState,
+        number: String,
+        /// As `2026-12-31`.
+        date?: Option<String>,
+        due?: Option<String>,
+        /// A decimal number, below zero for a credit note.
+        total?: Option<String>,
+        /// What is left after deposits, credit notes and what was paid on an invoice that it
+        /// replaces. Below zero, it is owed to us.
+        left?: Option<String>,
+        currency: String,
+        iban?: String,
+        /// The number of the invoice that it replaces or credits.
+        refers_to?: String,
+        /// Whether `/v1/files/{invoice}` has its original, and then its name.
+        file_name?: String,
     }
 }
 

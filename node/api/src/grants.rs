@@ -133,6 +133,9 @@ json_structs! {
         from: Time,
         until: Option<Time>,
         lease_until: Option<Time>,
+        /// When an active grant lapses or lapsed because its lender is not heard, if that is before
+        /// its end. It can be read again once the lender is heard.
+        lapses?: Option<Time>,
         /// `active`, `suspended`, `revoked` or `expired`.
         state: Word<GrantState> as String,
         ended_at: Option<Time>,
@@ -159,6 +162,9 @@ json_structs! {
         uses: u64,
         /// Those to whom the holder may hand some of it.
         recipients?: Vec<RecipientJson>,
+        /// For a grant of ours: the record whose address it lends under the paths of `contact/me`,
+        /// if that is another one.
+        address?: Option<String>,
     }
 }
 
@@ -170,6 +176,12 @@ impl GrantJson {
             self.state.known(),
             Some(GrantState::Active | GrantState::Suspended)
         )
+    }
+
+    /// Whether it can't be read `now`, because its lender has not been heard for too long.
+    #[must_use]
+    pub fn has_lapsed(&self, now: Timestamp) -> bool {
+        self.lapses.is_some_and(|lapse| lapse.0 < now)
     }
 
     #[must_use]

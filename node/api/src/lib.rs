@@ -25,7 +25,9 @@ mod operation;
 #[macro_use]
 mod word;
 
+mod addresses;
 mod answers;
+mod app_address;
 mod asks;
 mod assistants;
 mod backups;
@@ -33,11 +35,13 @@ mod bills;
 mod breaches;
 mod buying;
 mod call;
+mod check_ins;
 mod checks;
 mod codes;
 mod collect;
 mod companies;
 mod corrections;
+mod counter;
 mod customer_list;
 mod customers;
 pub mod data_categories;
@@ -81,11 +85,12 @@ mod url;
 
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
-    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*,
-    checks::*, codes::*, collect::*, companies::*, corrections::*, customer_list::*, customers::*,
-    described::*, devices::*, domain::*, error::*, field::*, files::*, gateway::*, gifts::*,
-    grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*,
-    mirror::*, node::*, operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*,
-    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*,
-    staff::*, terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
+    addresses::*, answers::*, app_address::*, asks::*, assistants::*, backups::*, bills::*,
+    breaches::*, buying::*, call::*, check_ins::*, checks::*, codes::*, collect::*, companies::*,
+    corrections::*, counter::*, customer_list::*, customers::*, described::*, devices::*,
+    domain::*, error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*,
+    insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
+    operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
+    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
+    text::*, threads::*, time::*, today::*, url::*, word::*,
 };

@@ -42,6 +42,10 @@ json_structs! {
         areas: Vec<String>,
         /// The proxy, without its user name and password.
         proxy?: Option<String>,
+        /// A company's key, as `ed25519:HEX`. The market's operator can give it an allowance.
+        company_key?: Option<String>,
+        /// The number of customers for which it has one, if the market has just said so.
+        allowance?: Option<u32>,
     }
 
     /// A customer whose box a market has lost.

@@ -32,9 +32,6 @@ operations! {
         customer: Option<String>,
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,
-        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a
-        /// `link`.
-        app: Option<String>,
         /// It links another device of the same person, which must accept it with `device` too.
         device: bool,
     } -> InvitedJson;
@@ -142,7 +139,8 @@ json_structs! {
         /// The text, which the QR code holds unless there is a `link`. Whoever has it can try to
         /// pair, once.
         invitation: String,
-        /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text.
+        /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text. It is
+        /// missing until the app's address is set (`allod app`), and a camera then opens nothing.
         link?: Option<String>,
         /// It links a device.
         device?: bool,
@@ -188,6 +186,10 @@ json_structs! {
         /// It began with a counter code: nobody compares the words now, and `same` only says
         /// whether to connect.
         by_code?: bool,
+        /// A customer who was connected already has used the invitation. `person` is their existing
+        /// id, the words are those on their receipt, and there are no emoji. They get `customer`
+        /// only if they have neither a number nor an account.
+        returning?: bool = pairing.is_returning,
         /// It was begun here to link a device.
         device?: bool = false,
         /// Why it ended.

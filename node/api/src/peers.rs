@@ -66,6 +66,9 @@ operations! {
     ) {
         /// A few words for the lender, 128 bytes at most.
         reason: String,
+        /// It is for a screen. Without a reason, each field then counts once for each employee and
+        /// day.
+        shown: bool,
     } -> ReadLentJson;
 
     /// Closes the relationship: revokes everything, both ways.
@@ -73,6 +76,13 @@ operations! {
 
     /// Resumes the grants to a peer that a restore suspended.
     POST "/v1/peers/{name}/resume" ResumePeer[name] -> ResumedJson;
+
+    /// The peers whose grants resume as soon as they are reached.
+    GET "/v1/resume" ShowResumption -> ResumptionJson;
+
+    /// After our own restore: resumes the grants to these peers, at once or else as soon as each is
+    /// reached. It never vouches for a peer that has restored a backup itself.
+    POST "/v1/resume" ResumeLoans(peers: Vec<String>) -> ResumptionJson;
 
     /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is
     /// lent goes to it when it next connects.
@@ -120,6 +130,11 @@ json_structs! {
         /// With `by_code`: the six words that both sides keep, to compare before the company links
         /// an account.
         words?: Vec<String>,
+        /// Four digits that both sides show at the counter. Several customers may have the same, and
+        /// it proves nothing.
+        number: u16,
+        /// The six words that both sides show with `number`.
+        receipt_words: Vec<String>,
         domain?: Option<DomainJson> = None,
         restore_check?: Option<RestoreCheckJson>,
         since: Time,
@@ -185,6 +200,14 @@ impl PeerJson {
     #[must_use]
     pub fn is_within_reach(&self) -> bool {
         self.online || self.next_visit.is_some()
+    }
+
+    /// Its addresses, its markets and the domain that it names.
+    #[must_use]
+    pub fn hosts(&self) -> Vec<String> {
+        let domain = self.domain.iter().map(|domain| &domain.name);
+        let hosts = self.addresses.iter().chain(&self.markets).chain(domain);
+        hosts.cloned().collect()
     }
 
     /// Whether it says that it restored a backup, and gets no values for now.
@@ -276,6 +299,8 @@ impl DoubtJson {
     pub const PAUSED: &str = "doubt-paused";
     /// A restored backup of the peer needs approval, which `resume --backup` gives.
     pub const BACKUP_WAITS: &str = "doubt-backup-waits";
+    /// We were restored, and the peer acts on nothing of ours until it confirms us or its pause ends.
+    pub const WE_ARE_PAUSED: &str = "doubt-we-are-paused";
 }
 
 json_structs! {
@@ -361,6 +386,7 @@ json_structs! {
     }
 
     /// What a customer lends for one purpose.
+    #[derive(Default)]
     pub struct ReadLentJson {
         values: Vec<ReadValueJson>,
         /// What is lent without a copy, so that only `/v1/fields` reads it.
@@ -386,6 +412,12 @@ json_structs! {
         told: Vec<ToldJson>,
         /// Those to whom the peer was ever allowed to pass anything on. Ending does not reach them.
         recipients?: Vec<crate::RecipientJson>,
+    }
+
+    /// What is still to be resumed after a restore.
+    pub struct ResumptionJson {
+        /// The ids of the peers whose grants resume as soon as they are reached.
+        when_heard: Vec<String>,
     }
 
     /// The result of resuming after a restore.

@@ -1,6 +1,13 @@
 //! Those to whom a company hands lent values, such as its carrier.
 
-use allod_protocol::{model::purpose::Purpose, step::command::Recipient};
+use allod_protocol::{
+    model::{
+        path::Selector,
+        postal::{self, Line},
+        purpose::Purpose,
+    },
+    step::command::Recipient,
+};
 
 use crate::{Items, OrText, ReadLentJson, Time, to_texts};
 
@@ -91,9 +98,22 @@ impl RecipientJson {
     pub fn unreported(&self) -> Vec<String> {
         self.selectors
             .iter()
-            .filter(|selector| !self.passed.contains(selector))
+            .filter(|selector| !self.passed.contains(selector) && !self.has_address_of(selector))
             .cloned()
             .collect()
+    }
+
+    /// Whether it was handed the address that this is a line of. A handover names no empty line, so
+    /// the street or the PO box stands for them all.
+    fn has_address_of(&self, line: &str) -> bool {
+        let Ok(line) = line.parse::<Selector>() else {
+            return false;
+        };
+        self.passed
+            .iter()
+            .filter_map(|passed| passed.parse::<Selector>().ok())
+            .filter(|passed| matches!(Line::of(passed), Some(Line::Street | Line::PostBox)))
+            .any(|passed| postal::are_of_one_address(&line, &passed))
     }
 }
 
@@ -107,6 +127,22 @@ fn append_missing(selectors: &mut Vec<String>, more: &[String]) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_empty_lines_of_an_address_that_was_handed_over_are_not_unreported() {
+        let own = |names: &str| -> Vec<String> {
+            let path = |name: &str| format!("contact/me/{name}");
+            names.split(' ').map(path).collect()
+        };
+        let carrier = Recipient::new("DPD".into(), "a.example".into(), Vec::new());
+        let mut carrier = RecipientJson::from(carrier);
+        carrier.selectors = own("phone street city region");
+
+        carrier.passed = own("street city");
+        assert_eq!(carrier.unreported(), own("phone"));
+        carrier.passed = own("city");
+        assert_eq!(carrier.unreported(), own("phone street region"));
+    }
 
     #[test]
     fn a_recipient_with_an_invisible_name_is_shown_by_its_site() {

@@ -66,7 +66,10 @@ operations! {
     POST "/v1/remove" RemovePath(
         /// A field or a record.
         path: String,
-    ) -> RemovedJson;
+    ) {
+        /// Removes all lines of the address in the record of `path` at once, and nothing else
+        whole_address: bool,
+    } -> RemovedJson;
 
     /// Whole records with their values.
     GET "/v1/export" ExportRecords {

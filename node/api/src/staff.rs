@@ -139,6 +139,8 @@ json_structs! {
         /// Up to twelve of the paths that were read, the records that were given, or the operations
         /// that were called.
         paths: Vec<String>,
+        /// With `passed`: those to whom the values were handed over.
+        recipients?: Vec<String>,
         count: u64,
         from: Time,
         to: Time,
@@ -168,8 +170,9 @@ impl From<AuditLineView> for AuditJson {
             deed: line.deed.into(),
             person,
             name,
+            paths: line.subjects().cloned().collect(),
+            recipients: line.recipients().map(str::to_owned).collect(),
             purpose: line.purpose.map(|purpose| purpose.to_string()),
-            paths: line.paths,
             count: line.count,
             from: Time(line.from),
             to: Time(line.to),

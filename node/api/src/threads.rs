@@ -9,6 +9,9 @@ operations! {
     GET "/v1/messages" ListThreads {
         /// Only those that await our answer
         awaiting: bool,
+        /// Only those in which a message of ours has been uncollected for a day. The newest
+        /// thousand threads of each shard are searched.
+        unnoticed: bool,
         limit: Option<usize>,
         after: Option<String>,
     } -> Items<ThreadJson>;
@@ -42,7 +45,7 @@ json_structs! {
         /// `received` if the other side wrote it. Ours are `waiting`, `delivered`, `not_delivered`,
         /// or `unconfirmed` if a restore or the end of the relationship came first.
         state: Word<MessageState> as String,
-        /// Plain text that nobody has checked. Escape it, and make no links of it.
+        /// Plain text that nobody has checked. Escape it, and link to no site that it alone names.
         text: String,
     }
 
@@ -66,8 +69,10 @@ json_structs! {
         self_named?: bool,
         awaits_answer: bool,
         muted: bool = thread.is_muted,
-        /// When its newest message came or was written here.
+        /// When its newest message was written.
         at: Time,
+        /// When the oldest of our messages that the other side has not collected was written.
+        uncollected_since?: Option<Time>,
     }
 }
 
@@ -81,6 +86,8 @@ impl ThreadJson {
     pub fn state_message_id(&self) -> Option<&'static str> {
         if self.awaits_answer {
             Some("threads-awaits")
+        } else if self.uncollected_since.is_some() {
+            Some("threads-uncollected")
         } else {
             self.muted.then_some("threads-is-muted")
         }

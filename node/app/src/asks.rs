@@ -1,4 +1,3 @@
 //! Requests for fields, and their answers.
 
 pub mod routes;
-mod similar_values;

@@ -3,10 +3,12 @@
 //!
 //! Only the person's own request makes a pairing that of a device. No code and no peer can.
 
+mod lost;
+
 use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
-    BlockDevice, DeviceJson, DeviceRequestJson, ListDevices, RevokeOnDevice, deliveries_json,
+    BlockDevice, DeviceJson, DeviceRequestJson, Items, ListDevices, RevokeOnDevice, deliveries_json,
 };
 use allod_core::{failure::NodeRefusal, limits::PAIRINGS_SHOWN_MAX, system::locked};
 use allod_protocol::{
@@ -17,6 +19,7 @@ use allod_protocol::{
     step::command::{self, WordsComparison},
 };
 
+use self::lost::{EndedLoans, revoke_with_sheet};
 use crate::server::{Api, Reply, Routes};
 
 /// Changes that follow each other within this time reach a device as one.
@@ -30,12 +33,20 @@ struct DevicePairings(Mutex<VecDeque<InvitationId>>);
 pub fn routes() -> Routes {
     routes!(
         "devices",
-        [
-            devices = |ListDevices {}| Ok(ListDevicesTask),
-            block_device,
-            revoke_on_device
-        ]
+        [devices, block_device, revoke_on_device, revoke_with_sheet]
     )
+}
+
+/// Handles `GET /v1/devices`.
+async fn devices(api: Api, _: ListDevices) -> Reply<Items<DeviceJson>> {
+    let mut devices = Items::<DeviceJson>::from(api.run(ListDevicesTask).await?);
+    if !devices.items.is_empty() {
+        let ended: EndedLoans = api.load_row().await?;
+        for device in &mut devices.items {
+            ended.apply_to(device);
+        }
+    }
+    Ok(devices)
 }
 
 /// Refuses on a company's node, which has no devices.

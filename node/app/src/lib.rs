@@ -14,6 +14,7 @@ extern crate allod_messages;
 #[macro_use]
 pub mod server;
 
+pub mod addresses;
 pub mod asks;
 pub mod books;
 mod breaches;
@@ -37,12 +38,13 @@ pub mod markets;
 pub mod pairing;
 pub mod peers;
 pub mod records;
-mod relationships;
+pub mod relationships;
 pub mod rights;
 mod rules;
 #[cfg(not(target_arch = "wasm32"))]
 mod search;
 pub mod shards;
+mod similar_values;
 pub mod terms;
 pub mod threads;
 mod today;
@@ -58,16 +60,21 @@ pub fn routes() -> Routes {
         devices::routes(),
         domain::routes::routes(),
         events::routes(),
+        files::routes::download_routes(),
         gifts::routes(),
         grants::routes(),
         index::routes(),
         log::routes(),
         market_backup::routes(),
         markets::routes::routes(),
+        pairing::links::routes(),
+        pairing::check_ins::routes(),
+        pairing::market_consent::routes(),
         pairing::retrying::routes(),
         pairing::routes::routes(),
         peers::routes(),
         records::routes::routes(),
+        addresses::routes(),
         relationships::routes::routes(),
         rights::routes::routes(),
         rules::routes(),
@@ -76,7 +83,7 @@ pub fn routes() -> Routes {
         today::routes(),
         #[cfg(not(target_arch = "wasm32"))]
         Routes::from([
-            files::routes::routes(),
+            files::routes::upload_routes(),
             imports::routes::routes(),
             rights::answers::routes(),
             search::routes(),

@@ -1,7 +1,8 @@
 //! Invitations, and the pairing of two nodes.
 
+pub mod check_ins;
 pub mod links;
-mod market_consent;
+pub(crate) mod market_consent;
 mod retry_list;
 pub mod retrying;
 pub mod routes;

@@ -1,5 +1,6 @@
 //! Ending a relationship, and resuming one after a restore. Both act on a peer and on all its
 //! grants.
 
-mod overview;
+pub mod overview;
+mod resumption;
 pub(crate) mod routes;

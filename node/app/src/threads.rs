@@ -48,6 +48,7 @@ async fn list_threads(
     let own = api
         .answer(ListThreadsTask {
             only_awaiting: request.awaiting,
+            only_unnoticed: request.unnoticed,
             page: others.own_page(&page),
         })
         .await?;

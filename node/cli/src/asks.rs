@@ -10,7 +10,11 @@ use allod_api::{
     SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_formats::time_text;
-use allod_messages::{for_shell, plain, terms::mode_id};
+use allod_messages::{
+    fields::{address_around, is_in_filled_address, own_address_selectors},
+    for_shell, plain,
+    terms::mode_id,
+};
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
@@ -112,14 +116,27 @@ impl NewAskArgs {
 
         let purpose = parse_purpose(&purpose)?;
         let until = UntilArg { until }.parse_future()?;
-        Ok(SendAsk::new(peer, selectors, purpose)
-            .optional(optional)
+        Ok(SendAsk::new(peer, expand_address(&selectors), purpose)
+            .optional(expand_address(&optional))
             .reason(reason)
             .benefit(benefit)
             .until(until)
             .mode(mode.as_deref().map(Word::parse))
             .terms(terms))
     }
+}
+
+/// These paths, with the lines of the person's address in place of `contact/me/address`.
+pub fn expand_address(paths: &[String]) -> Vec<String> {
+    let mut expanded = Vec::new();
+    for path in paths {
+        if path == "contact/me/address" {
+            expanded.extend(own_address_selectors());
+        } else {
+            expanded.push(path.clone());
+        }
+    }
+    expanded.into_iter().unique().collect()
 }
 
 async fn ask(session: &Session, args: AskArgs) -> CliResult {
@@ -378,8 +395,15 @@ fn selectors_without_value<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'
     if !is_open_and_incoming(ask) {
         return Vec::new();
     }
-    requested_selectors(ask)
-        .filter(|selector| values.iter().all(|value| selector_of(value) != *selector))
+
+    let asked = requested_selectors(ask).collect_vec();
+    let has_value = |selector: &str| values.iter().any(|value| selector_of(value) == selector);
+    asked
+        .iter()
+        .copied()
+        .filter(|selector| {
+            !has_value(selector) && !is_in_filled_address(selector, &asked, has_value)
+        })
         .collect()
 }
 
@@ -643,14 +667,33 @@ pub async fn choose_selectors(
     only: Vec<String>,
     consent: Consent,
 ) -> CliResult<Vec<String>> {
+    let asked = requested_selectors(ask).collect_vec();
     if !only.is_empty() {
-        return Ok(only);
+        let mut whole = allod_messages::fields::with_whole_addresses(&only);
+        whole.retain(|selector| only.contains(selector) || asked.contains(&selector.as_str()));
+        return Ok(whole);
     }
 
-    let mut chosen = Vec::new();
+    let mut chosen: Vec<String> = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
+        // The answer for the first line of an address counts for all.
+        let lines = address_around(selector, &asked);
+        if let Some(first) = lines.first()
+            && first != selector
+        {
+            if chosen.contains(first) {
+                chosen.push(selector.to_owned());
+            }
+            continue;
+        }
+
         let needs_prompt = !item.required && consent.will_prompt();
+        let question = if lines.is_empty() {
+            msg!("answer-optional-ask", selector)
+        } else {
+            "address-optional-ask".into()
+        };
         if needs_prompt && is_field(selector) && unset.contains(&selector) {
             eprint_message(msg!("answer-left-out", selector));
             continue;
@@ -663,9 +706,7 @@ pub async fn choose_selectors(
             }
             (true, false) => ask_yes_no(msg!("answer-delicate-ask", selector)).await?,
             (false, true) => true,
-            (false, false) => {
-                item.required || ask_yes_no(msg!("answer-optional-ask", selector)).await?
-            }
+            (false, false) => item.required || ask_yes_no(question).await?,
         };
 
         if is_chosen {
@@ -766,4 +807,18 @@ async fn answer_assistant(
         peer = &ask.peer,
         until = granted.until
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{expand_address, own_address_selectors};
+
+    #[test]
+    fn only_the_own_address_stands_for_its_lines() {
+        let own = ["contact/me/address", "contact/me/city"].map(String::from);
+        assert_eq!(expand_address(&own), own_address_selectors());
+
+        let other = ["wallet/main/address".to_owned()];
+        assert_eq!(expand_address(&other), other);
+    }
 }

@@ -48,8 +48,6 @@ enum Action {
         request: Box<PlannedAskArgs>,
         #[arg(long, value_name = "MULTIADDR")]
         front: Vec<String>,
-        #[arg(long, value_name = "URL")]
-        app: Option<String>,
     },
     Show {
         code: String,
@@ -70,15 +68,8 @@ async fn code(session: &Session, args: CodeArgs) -> CliResult {
 
 async fn run_action(session: &Session, args: CodeArgs) -> CliResult {
     let answer = match &args.action {
-        Some(Action::Add {
-            request,
-            front,
-            app,
-        }) => {
-            let request = AddCode::new()
-                .ask(request.to_planned_ask()?)
-                .front(front)
-                .app(app.clone());
+        Some(Action::Add { request, front }) => {
+            let request = AddCode::new().ask(request.to_planned_ask()?).front(front);
             session.call_raw(request).await?
         }
         Some(Action::Show { code }) => find_code(session, Some(code)).await?,
@@ -116,6 +107,10 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
     }
     if let Some(id) = code.phones_message_id() {
         lines.push(translate(id));
+    }
+    match code.app_host() {
+        Some(app) => lines.push(translate(msg!("app-code-opens", app))),
+        None => lines.push(translate("app-none")),
     }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));

@@ -8,9 +8,10 @@ use std::{
 
 use allod_api::{
     CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest,
-    ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord,
-    WrittenFileJson,
+    ForgetDownload, LentValueJson, ListCustomers, ListDownloads, ListedCustomerJson,
+    ListedLoanJson, OptionalWord, WrittenFileJson, value_text,
 };
+use allod_formats::address::{Address, Line};
 use allod_messages::{
     customers::{labels, recorded_name},
     fields, plain,
@@ -141,8 +142,18 @@ fn describe_grant(grant: &ListedLoanJson) -> String {
         return format!("{selectors} ({})", purpose_name(&grant.purpose));
     }
 
+    let is_home_line = |field: &&LentValueJson| {
+        let (_, _, name) = fields::split_path(&field.selector);
+        fields::is_own_detail(&field.selector) && Line::parse(name).is_some()
+    };
+    let (lines, others): (Vec<_>, Vec<_>) = grant.values.iter().partition(is_home_line);
+    let lines = lines
+        .into_iter()
+        .map(|field| (&field.selector, plain(&value_text(&field.value))));
+    let address = Address::from_fields(lines).lines(locale().lang());
+
     let mut values = Vec::new();
-    for field in &grant.values {
+    for field in others {
         let mut value = fields::format_value(
             locale(),
             &field.selector,
@@ -154,6 +165,8 @@ fn describe_grant(grant: &ListedLoanJson) -> String {
         }
         values.push(fields::shortened(&value));
     }
+
+    values.extend(address.iter().map(|line| fields::shortened(line)));
 
     let values = values.join(", ");
     match &grant.as_of {
@@ -172,7 +185,27 @@ fn customer_row(customer: &ListedCustomerJson) -> Row {
     } else if customer.paused {
         translate("customers-paused")
     } else {
-        customer.lent.iter().map(describe_grant).join("; ")
+        let lent = customer.lent.iter().map(|grant| {
+            let is_incomplete = fields::is_incomplete_address(&grant.selectors)
+                && customer.has_incomplete_address(&grant.purpose);
+            if is_incomplete {
+                format!(
+                    "{}, {}",
+                    describe_grant(grant),
+                    translate("address-incomplete")
+                )
+            } else {
+                describe_grant(grant)
+            }
+        });
+        let lapsed = customer.lapsed.iter().map(|grant| {
+            format!(
+                "{}, {}",
+                describe_grant(grant),
+                translate("grant-state-lapsed")
+            )
+        });
+        lent.chain(lapsed).join("; ")
     };
     let connected = if customer.connected {
         "page-yes"

@@ -1,17 +1,23 @@
 //! The `devices` command, which links, lists and blocks the person's other devices, and asks one to
 //! revoke a grant.
 
-use allod_api::{BlockDevice, DeviceJson, LinkState, ListDevices, RevokeOnDevice};
+use std::path::PathBuf;
+
+use allod_api::{
+    BlockDevice, DeviceJson, LinkState, ListDevices, RevokeOnDevice, RevokeWithSheet, Secret,
+};
 use allod_messages::{delivery, for_shell};
+use allod_protocol::model::refusal::Code;
 use clap::Subcommand;
 
 use crate::{
     pairing::link_device,
     terminal::{
-        CliResult, Consent, Session,
+        CliError, CliResult, Consent, Session,
         arguments::ListingArgs,
         formatting::describe_selectors,
         help_notes::HelpNotes,
+        prompt,
         screen::{print, print_message, print_next_page_hint, translate},
     },
 };
@@ -34,6 +40,11 @@ pub enum Action {
     Revoke {
         id: String,
     },
+    Lost {
+        sheet: Option<PathBuf>,
+        #[arg(long, value_name = "URL")]
+        market: Option<String>,
+    },
 }
 
 async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
@@ -44,6 +55,7 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
             print_message(msg!("devices-blocked", peer = &blocked.device))?;
             print_message("devices-blocked-loans")
         }
+        Some(Action::Lost { sheet, market }) => end_lost_loans(session, sheet, market).await,
         Some(Action::Revoke { id }) => {
             let requested = session
                 .call_or_print_json(RevokeOnDevice { grant: id })
@@ -61,35 +73,30 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
     }
 }
 
-/// Prints the grants of these paths that other devices have made. It never asks for the passphrase,
-/// and prints nothing if the node refuses the list.
-pub async fn print_grants_of_other_devices(session: &Session, paths: &[&str]) -> CliResult {
-    let devices = session
-        .client
-        .call(ListDevices::new())
-        .await
-        .map(|listed| listed.items)
-        .unwrap_or_default();
-
-    for device in devices
-        .iter()
-        .filter(|device| device.state == LinkState::Linked)
-    {
-        for grant in &device.loans {
-            let covered = grant.covering(paths);
-            if grant.taken_back || covered.is_empty() {
-                continue;
-            }
-
-            print_message(msg!(
-                "devices-also-lent",
-                device = &device.device,
-                things = describe_selectors(&covered),
-                peer = &grant.peer
-            ))?;
-        }
+/// Ends a lost phone's loans with its recovery sheet, or with its 24 words and a market.
+async fn end_lost_loans(
+    session: &Session,
+    sheet: Option<PathBuf>,
+    market: Option<String>,
+) -> CliResult {
+    let mut text = prompt::read_recovery_phrase(sheet.as_deref()).await?;
+    if let Some(market) = market {
+        text.push(' ');
+        text.push_str(crate::market_server::parse_market_url(&market)?.as_str());
     }
-    Ok(())
+
+    let revocation = session
+        .call_or_print_json(RevokeWithSheet::new(Secret::new(&text)))
+        .await?;
+    for company in &revocation.companies {
+        print_message(msg!(company.message_id(), peer = &company.peer))?;
+    }
+    print_message(msg!("devices-lost-backup", at = revocation.backup_at))?;
+    if revocation.is_sent() {
+        Ok(())
+    } else {
+        Err(CliError::failed(Code::Unreachable, "devices-lost-unsent"))
+    }
 }
 
 /// Prints a device with its grants, and the details of which it has newer values.
@@ -102,6 +109,11 @@ fn print_device(device: &DeviceJson) -> CliResult {
 
     let print_indented = |message| print(&format!("  {}", translate(message)));
     for grant in &device.loans {
+        if grant.ended_with_sheet {
+            print_indented(msg!("devices-lost-kept", peer = &grant.peer))?;
+            continue;
+        }
+
         let id = if grant.taken_back {
             "devices-loan-taken-back"
         } else if device.state != LinkState::Linked {

@@ -2,6 +2,7 @@
 
 mod access;
 mod give_back;
+mod other_devices;
 pub(crate) mod revoke;
 
 use std::collections::BTreeMap;
@@ -88,7 +89,11 @@ pub struct GrantArgs {
 }
 
 /// Lends selectors to a peer, after a preview of the values and a confirmation.
-async fn grant(session: &Session, args: GrantArgs) -> CliResult {
+async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
+    if args.mode.as_deref() != Some(Mode::Give.as_str()) {
+        args.selectors = allod_messages::fields::with_whole_addresses(&args.selectors);
+    }
+
     let consent = args.consent;
     let mode = args.mode.as_deref();
     let purpose = parse_purpose(&args.purpose)?;
@@ -329,6 +334,7 @@ fn describe_direction(grant: &GrantJson) -> String {
 /// Returns a grant's state in words, including which side ended it.
 fn describe_state(grant: &GrantJson) -> String {
     let id = match grant.state.known() {
+        Some(GrantState::Active) if grant.has_lapsed(time_text::now()) => "grant-state-lapsed",
         Some(GrantState::Active) => "grant-state-active",
         Some(GrantState::Suspended) => "grant-state-suspended",
         Some(GrantState::Revoked) if grant.is_gift() && grant.given_back => "grant-state-refused",

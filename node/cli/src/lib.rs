@@ -52,7 +52,9 @@ macro_rules! row {
     };
 }
 
+mod addresses;
 mod answers;
+mod app_address;
 pub mod asks;
 pub mod assistants;
 pub mod backup;
@@ -148,6 +150,7 @@ features! {
     mail,
     pairing,
     reach,
+    app_address,
     codes,
     peers,
     relationships,
@@ -155,6 +158,7 @@ features! {
     markets,
     asks,
     grants,
+    addresses,
     gifts,
     companies,
     customers,

@@ -1,17 +1,20 @@
-//! The commands of a market's operator: `market serve`, `ban`, `link`, `unlink`, `restored` and
-//! `moved`.
+//! The commands of a market's operator: `market serve`, `allow`, `ban`, `link`, `unlink`,
+//! `restored` and `moved`.
 
 use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
 use allod_api::Items;
 use allod_core::{
     computer::tls::Certificate,
+    domain_file::format_key,
     failure::{Failure, NodeRefusal},
+    market::json::from_hex,
 };
 use allod_home::logging;
 use allod_market::{
-    Ban, BoardFilter, Config, Internet, LinkState, Market, MarketError, Operator,
-    limits::{LINKS_MAX, ROUND_MAX},
+    Allowance, Ban, BoardFilter, Config, Internet, LinkState, Market, MarketError, Operator,
+    PushService,
+    limits::{CUSTOMERS_MAX, LINKS_MAX, ROUND_MAX},
 };
 use allod_platform::{
     home::HomeError,
@@ -20,7 +23,6 @@ use allod_platform::{
 };
 use allod_protocol::model::{
     address::is_domain,
-    limits::MARKET_SCALE_MAX,
     market::{Area, Category, MarketUrl, WishId},
     refusal::Code,
 };
@@ -41,6 +43,14 @@ const LINK_WAIT: Duration = Duration::from_secs(5);
 #[derive(Subcommand)]
 pub enum OperatorCommand {
     Serve(Box<ServeArgs>),
+    Allow {
+        key: Option<String>,
+        #[arg(long, value_name = "N", requires = "key")]
+        #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(CUSTOMERS_MAX)))]
+        customers: Option<u32>,
+        #[arg(long, requires = "key", conflicts_with = "customers")]
+        undo: bool,
+    },
     Ban {
         #[arg(value_name = "DOMAIN|REQUEST|URL")]
         what: Option<String>,
@@ -72,13 +82,14 @@ pub struct ServeArgs {
     #[arg(long, value_name = "MIB", default_value_t = 16_384)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..))]
     size: u32,
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(MARKET_SCALE_MAX)))]
-    scale: u32,
     #[arg(long, value_name = "MULTIADDR")]
     gossip: Option<String>,
     #[arg(long, value_name = "IP:PORT")]
     metrics: Option<SocketAddr>,
+    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    push_service: Vec<String>,
+    #[arg(long, conflicts_with = "push_service")]
+    no_push: bool,
     #[arg(long, value_delimiter = ',')]
     country: Vec<String>,
     #[arg(long, value_delimiter = ',')]
@@ -91,6 +102,26 @@ pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
     let open = || Operator::open(&session.home).map_err(to_cli);
     match command {
         OperatorCommand::Serve(args) => serve(session, build_config(session, *args)?).await,
+        OperatorCommand::Allow {
+            key: Some(key),
+            customers,
+            undo,
+        } => {
+            let key = parse_company_key(&key)?;
+            match customers {
+                Some(customers) => {
+                    let allowance = Allowance { customers };
+                    open()?.allow(&key, allowance).map_err(to_cli)?;
+                    let answer = AllowanceJson::new(&key, allowance);
+                    print_json_or_message(&answer, msg!("market-server-allowed", count = customers))
+                }
+                None if undo => end_allowance(session, &mut open()?, &key),
+                None => Err(CliError::usage("market-server-needs-customers")),
+            }
+        }
+        OperatorCommand::Allow { key: None, .. } => {
+            list_allowances(&open()?.allowances().map_err(to_cli)?)
+        }
         OperatorCommand::Ban {
             what: Some(target),
             undo,
@@ -163,7 +194,6 @@ fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
             .transpose()?,
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
-        scale: args.scale,
         carried: BoardFilter {
             countries: args
                 .country
@@ -178,7 +208,20 @@ fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
         },
         gossip: args.gossip,
         metrics: args.metrics,
+        push_services: if args.push_service.is_empty() && !args.no_push {
+            PushService::of_browsers()
+        } else {
+            args.push_service
+                .iter()
+                .map(|text| parse_push_service(text))
+                .try_collect()?
+        },
     })
+}
+
+fn parse_push_service(text: &str) -> CliResult<PushService> {
+    PushService::parse(text)
+        .ok_or_else(|| CliError::usage(msg!("market-server-bad-push-service", name = text)))
 }
 
 fn parse_country(text: &str) -> CliResult<Area> {
@@ -253,6 +296,63 @@ async fn serve(session: &Session, config: Config) -> CliResult {
         Some(ShutdownCause::Requested | ShutdownCause::Terminated) => Ok(()),
         None => Err(CliError::internal("a part of the market ended")),
     }
+}
+
+#[derive(Serialize)]
+struct AllowanceJson {
+    key: String,
+    customers: u32,
+}
+
+impl AllowanceJson {
+    fn new(key: &[u8; 32], allowance: Allowance) -> Self {
+        Self {
+            key: format_key(key),
+            customers: allowance.customers,
+        }
+    }
+}
+
+/// Parses a company's key, as `allod markets` shows it there.
+fn parse_company_key(typed: &str) -> CliResult<[u8; 32]> {
+    let key = typed.trim().to_ascii_lowercase();
+    from_hex(key.strip_prefix("ed25519:").unwrap_or(&key))
+        .ok_or_else(|| CliError::usage(msg!("market-server-bad-key", name = typed)))
+}
+
+fn end_allowance(session: &Session, operator: &mut Operator, key: &[u8; 32]) -> CliResult {
+    let had_one = operator
+        .disallow(key)
+        .map_err(|error| market_error_to_cli(session, error))?;
+    if !had_one {
+        return Err(CliError::failed(
+            Code::NotFound,
+            "market-server-no-such-allowance",
+        ));
+    }
+
+    let answer = AllowanceJson::new(key, Allowance { customers: 0 });
+    print_json_or_message(&answer, "market-server-disallowed")
+}
+
+fn list_allowances(allowances: &[([u8; 32], Allowance)]) -> CliResult {
+    let items: Items<_> = allowances
+        .iter()
+        .map(|(key, allowance)| AllowanceJson::new(key, *allowance))
+        .collect();
+    end_if_json(&items)?;
+
+    if allowances.is_empty() {
+        return print_message("market-server-no-allowances");
+    }
+    for AllowanceJson { key, customers } in &items.items {
+        print_message(msg!(
+            "market-server-allowance",
+            count = *customers,
+            name = key
+        ))?;
+    }
+    Ok(())
 }
 
 #[derive(Serialize)]

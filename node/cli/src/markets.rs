@@ -251,6 +251,12 @@ async fn markets(session: &Session, page: PagingArgs) -> CliResult {
     } else {
         print_table(&markets, market_row)?;
     }
+    if let Some(key) = markets
+        .iter()
+        .find_map(|market| market.company_key.as_ref())
+    {
+        print_message(msg!("markets-company-key", name = key))?;
+    }
 
     for (market, names) in &by_invitation {
         print_message(msg!(
@@ -276,5 +282,6 @@ fn market_row(market: &MarketJson) -> Row {
         "markets-column-sells" => market.sells,
         "markets-column-areas" => market.areas,
         "markets-column-proxy" => market.proxy,
+        "markets-column-allowance" => market.allowance.map(u64::from),
     }
 }

@@ -13,10 +13,10 @@ use allod_api::{
     Secret, ShowStatus, StatusJson, Stop, StoppedJson, Unlock, VaultJson, VaultState,
 };
 use allod_client::ClientError;
-use allod_core::computer::blocking;
+use allod_core::{computer::blocking, own_name::derive_node_name};
 use allod_formats::time_text;
 use allod_home::{
-    InitOptions, config,
+    InitOptions,
     doctor::{examine_defences, examine_offline},
 };
 use allod_messages::{Facts, doctor::report};
@@ -139,8 +139,8 @@ async fn ask_own_name(kind: NodeKind) -> CliResult<String> {
     loop {
         let typed =
             prompt::ask_line(translate(msg!("init-ask-name", kind = kind.as_str()))).await?;
-        if let Some(name) = config::normalize_own_name(&typed) {
-            return Ok(name);
+        if derive_node_name(&typed).is_ok() {
+            return Ok(typed);
         }
         eprint_message("init-ask-name-again");
     }

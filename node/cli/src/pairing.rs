@@ -1,5 +1,6 @@
 //! Invitations, and the pairing of two nodes.
 
+mod check_in;
 pub(crate) mod qr_output;
 
 use std::{
@@ -19,15 +20,16 @@ use allod_messages::Lang;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::{pairing::invitation::parse_scanned, platform::Platform},
-    step::command::Delivery,
+    step::command::{Delivery, NodeKind},
 };
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use serde::Serialize;
 use tokio::{fs::File, io::AsyncReadExt, task::spawn_blocking};
 
-use self::qr_output::QrOutput;
+use self::{check_in::LendArgs, qr_output::QrOutput};
 use crate::{
+    asks::expand_address,
     peers::descriptions,
     terminal::{
         CliError, CliResult, Consent, Session,
@@ -61,7 +63,8 @@ commands! {
     Accept(AcceptArgs) => accept,
         HelpNotes::keys(concat!(
             r#"{"peer","words":[6],"emoji":[7],"confirmed"}; "#,
-            r#"--moved: {"peer","addresses"}"#
+            r#"--moved: {"peer","addresses"}; "#,
+            r#"--lend, or a known company: {"name","number","words","state","delivery","grants"}"#
         ));
     Invitations(ListingArgs<InvitationsAction>) => invitations, HelpNotes::items::<InvitationJson>();
 }
@@ -111,8 +114,6 @@ pub struct InviteArgs {
     account: Option<String>,
     #[arg(long, value_name = "NUMBER")]
     customer: Option<String>,
-    #[arg(long, value_name = "URL")]
-    app: Option<String>,
     #[command(flatten)]
     request: PlannedAskArgs,
     #[command(flatten)]
@@ -153,8 +154,8 @@ impl PlannedAskArgs {
         }
 
         Ok(Some(PlannedAskJson {
-            selectors: self.needed.clone(),
-            optional: self.welcome.clone(),
+            selectors: expand_address(&self.needed),
+            optional: expand_address(&self.welcome),
             purpose: OrText::Value(parse_purpose(purpose)?),
             reason: self.reason.clone(),
             benefit: self.in_return.clone(),
@@ -176,7 +177,6 @@ async fn invite(session: &Session, args: InviteArgs) -> CliResult {
         account: args.account.clone(),
         customer: args.customer.clone(),
         ask: args.request.to_planned_ask()?,
-        app: args.app.clone(),
         device: args.is_device,
     };
     let consent = args.consent.require_node_and_obtainable(session).await?;
@@ -190,6 +190,9 @@ async fn invite(session: &Session, args: InviteArgs) -> CliResult {
     let mut is_local_only = status
         .as_ref()
         .is_some_and(|status| !status.can_be_reached());
+    let is_company = status
+        .as_ref()
+        .is_some_and(|status| status.kind == NodeKind::Company);
     let reach = status.and_then(|status| status.reach.known());
 
     if is_local_only && consent.will_prompt() {
@@ -205,9 +208,10 @@ async fn invite(session: &Session, args: InviteArgs) -> CliResult {
 
     let invitation = session.call(request).await?;
     reject_on_interrupt(session, &invitation.id);
-    let printed = show_invitation(&args, &invitation, is_local_only, reach).and_then(|()| {
-        require_stdout_open().map_err(|_| CliError::failed(Code::Failed, "invite-unseen"))
-    });
+    let printed =
+        show_invitation(&args, &invitation, is_local_only, reach, is_company).and_then(|()| {
+            require_stdout_open().map_err(|_| CliError::failed(Code::Failed, "invite-unseen"))
+        });
     reject_on_error(session, printed).await?;
 
     let pairing = wait_past_stage(session, &invitation.id, PairingState::Open, None).await?;
@@ -286,6 +290,7 @@ fn show_invitation(
     answer: &InvitedJson,
     is_local_only: bool,
     reach: Option<NodeReach>,
+    is_company: bool,
 ) -> CliResult {
     let invitation = answer.invitation.as_str();
     let link = answer.link.as_deref();
@@ -321,6 +326,9 @@ fn show_invitation(
     {
         lines.push(translate("code-no-phones"));
     }
+    if is_company && link.is_none() {
+        lines.push(translate("app-none"));
+    }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
     pictures.print(caption, "invite-too-small")
@@ -336,6 +344,8 @@ pub struct AcceptArgs {
     name: Option<String>,
     #[arg(long, value_name = "PEER", conflicts_with = "name")]
     moved: Option<String>,
+    #[command(flatten)]
+    lending: LendArgs,
     #[command(flatten)]
     consent: Consent,
     #[arg(skip)]
@@ -363,6 +373,18 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
 
     let consent = consent.require_node_and_obtainable(session).await?;
     let markets = confirm_markets(&text, consent).await?;
+
+    // With another name, the person asks for a second connection.
+    if !args.is_device && args.name.is_none() {
+        match check_in::fetch_preview(session, &text, &markets).await? {
+            Some(preview) if preview.known || (args.lending.lend && !preview.needs_words()) => {
+                return check_in::check_in(session, &preview, args.lending, consent).await;
+            }
+            _ if args.lending.lend => return Err(CliError::usage("check-in-needs-words")),
+            _ => {}
+        }
+    }
+
     let request = AcceptInvitation::new(text.trim())
         .name(args.name)
         .markets(markets)
@@ -648,7 +670,12 @@ async fn print_paired(session: &Session, pairing: &PairingJson) -> CliResult {
 /// Returns a sentence that names the other side, and says whether that name is proven.
 async fn describe_peer(session: &Session, id: &str, pairing: &PairingJson) -> String {
     let peer = pairing.peer.as_text();
-    let identity = descriptions::fetch_identity_description(session, peer).await;
+    // A known customer may be another shard's, where this name means somebody else.
+    let identity = if pairing.returning {
+        translate("page-returning")
+    } else {
+        descriptions::fetch_identity_description(session, peer).await
+    };
     format!("{} {identity}", translate(msg!(id, peer)))
 }
 
@@ -662,11 +689,10 @@ fn print_comparison_words(pairing: &PairingJson, consent: Consent) -> CliResult 
         format!("{name} {}", safe_text(&symbol.emoji))
     });
     let words = join_numbered(pairing.words.iter().map(safe_text));
-    let mut lines = vec![
-        translate("pairing-compare"),
-        format!("  {words}"),
-        format!("  {}", join_numbered(emoji)),
-    ];
+    let mut lines = vec![translate("pairing-compare"), format!("  {words}")];
+    if !pairing.emoji.is_empty() {
+        lines.push(format!("  {}", join_numbered(emoji)));
+    }
     if let Some(account) = &pairing.account {
         lines.push(translate(msg!("pairing-account", account)));
     }

@@ -205,9 +205,9 @@ async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
         let is_by_id = relationship.starts_with(&request.who) && request.who.starts_with("c-");
         request.who = peer.to_owned();
         if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
-            request.paths = ["street", "postcode", "city"]
-                .map(|field| format!("contact/me/{field}"))
-                .into();
+            // A correction carries values, so it can't name an empty line.
+            let lines = outcome::load_address_for(session, relationship).await?;
+            request.paths = lines.into_iter().map(|line| line.path).collect();
         }
 
         confirm_request(session, &request, is_by_id, args.consent).await?;
@@ -268,7 +268,7 @@ async fn confirm_request(
             eprint_line(&format!("  {text}"));
         }
 
-        outcome::eprint_corrections(session, request).await?;
+        outcome::eprint_corrections(session, request, &peer.id).await?;
         if let Some(warning) = warning_id(request.right) {
             eprint_message(msg!(warning, ..facts));
         }

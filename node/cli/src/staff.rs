@@ -155,12 +155,17 @@ fn audit_row(entry: &AuditJson) -> Row {
         _ => entry.by.clone(),
     };
     let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), entry);
+    let mut subjects = subjects.unwrap_or_else(|| entry.paths.clone());
+    subjects.extend(allod_messages::audit::recipients(
+        crate::terminal::screen::lang(),
+        entry,
+    ));
     row! {
         "audit-column-when" => entry.from,
         "audit-column-who" => actor,
         "audit-column-deed" => Message::from(action_id(&entry.deed)),
         "audit-column-customer" => entry.name,
-        "column-what" => subjects.unwrap_or_else(|| entry.paths.clone()),
+        "column-what" => subjects,
         "audit-column-count" => entry.count,
     }
 }

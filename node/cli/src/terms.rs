@@ -284,7 +284,7 @@ fn clause_lines(clauses: &[ClauseJson], detail: ClauseDetail) -> Vec<String> {
 }
 
 /// Renders each difference as two lines, with the person's clause above the company's.
-fn change_lines(changes: &[TermsChangeJson]) -> Vec<String> {
+pub fn change_lines(changes: &[TermsChangeJson]) -> Vec<String> {
     let mut lines = Vec::new();
     for change in changes {
         let person = translate(msg!(

@@ -1,7 +1,7 @@
 //! Routes under `/v1/codes`, which make, list and withdraw counter codes (PROTOCOL.md §5.1), and
 //! the task that sets how many customers may pair by them in a day.
 
-use std::time::Duration;
+use std::{str::FromStr, time::Duration};
 
 use allod_api::{
     AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, ReplaceCodes, Time,
@@ -9,12 +9,10 @@ use allod_api::{
 };
 use allod_app::{
     markets::own_markets,
-    pairing::{
-        links::{app_link, parse_app_url},
-        routes::parse_planned_ask,
-    },
+    pairing::{links::app_link, routes::parse_planned_ask},
     server::{Api, Reply, Routes},
 };
+use allod_core::failure::NodeRefusal;
 use allod_daemon::{HasNode, shard_addresses};
 use allod_home::config::normalize_announced;
 use allod_network::{any_public, is_unreachable_from_outside};
@@ -22,9 +20,11 @@ use allod_protocol::{
     model::{
         address::{any_is_open_to_all, group_by_host_and_port},
         limits::BOXES_A_DAY,
+        market::ComputedAnswer,
+        path::{ONLY_FOR, Selector},
     },
     peer::pairing::{code, counter::BoxesADay},
-    step::command::{self, CodeAddresses, CodeView},
+    step::command::{self, CodeAddresses, CodeView, Mode, PairingAsk},
 };
 use allod_store::postgres::Member;
 use futures::future::{join, join_all};
@@ -49,6 +49,7 @@ fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
         id: code.id.to_full_string(),
         front: code.is_front,
         dead_for_phones: code.is_unusable_for_phones(),
+        too_much_for_phones: code.ask.as_ref().and_then(beyond_phones).is_some(),
         replaces: None,
         shards: named_shards.iter().map(|member| member.row.shard).collect(),
         risk: risk.map(Into::into),
@@ -147,12 +148,31 @@ fn omits_an_endpoint(code: &CodeView, shard: &Member) -> bool {
 /// Makes a new counter code.
 pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     let ask = request.ask.map(parse_planned_ask).transpose()?;
-    let app = request.app.as_deref().map(parse_app_url).transpose()?;
+    if let Some(what) = ask.as_deref().and_then(beyond_phones) {
+        return Err(NodeRefusal::CodeBeyondPhones { what }.into());
+    }
     let members = api.node().shards_with_addresses()?;
     let at = choose_addresses(&request.front, members.clone())?;
 
-    let code = api.output(command::AddCode { ask, at, app }).await?;
+    let code = api.output(command::AddCode { ask, at }).await?;
     Ok(code_json(code, &members))
+}
+
+/// The first part of an ask that a customer can't answer by typing on a phone, if there is one. A
+/// phone has no imported records from which to compute an answer or fill a column, and is not
+/// online for live reads.
+fn beyond_phones(ask: &PairingAsk) -> Option<String> {
+    if ask.mode == Mode::Reference {
+        return Some("--mode reference".to_owned());
+    }
+
+    let can_be_typed = |selector: &&Selector| match selector {
+        Selector::Field(path) => ComputedAnswer::from_str(&path.text()).is_err(),
+        _ => selector.kind().as_str() == ONLY_FOR,
+    };
+    let mut selectors = ask.required.iter().chain(&ask.optional);
+    let selector = selectors.find(|selector| !can_be_typed(selector))?;
+    Some(selector.to_string())
 }
 
 /// Chooses the addresses of a new code: `front` if given, or else those of this node or of all
@@ -213,19 +233,21 @@ pub async fn follow_market_limits(api: Api) {
                 tokio::time::sleep(LIMITS_REFRESH_INTERVAL),
             );
             tokio::select! {
-            _ = refresh_and_wait => {}
-                        _ = changes.changed() => {}
-                    }
+                _ = refresh_and_wait => {}
+                _ = changes.changed() => {}
+            }
         }
     };
     api.until_stopped(following).await;
 }
 
-/// Gives the engine the lowest daily limit of boxes among the company's markets. A market that does
-/// not answer is assumed to have the default limit.
+/// Renews the proofs of the company's key, and gives the engine the lowest daily limit of boxes
+/// among its markets. A market that does not answer is assumed to have the default limit.
 async fn refresh_daily_limit(api: &Api) -> Reply<()> {
     let markets = own_markets::clients(api).await?;
     let limits = markets.into_iter().map(|(_, client)| async move {
+        // Without a proof the usual limits apply, until the next refresh.
+        let _ = own_markets::prove_company(api, &client).await;
         let info = client.fetch_info_within(own_markets::WAIT_MAX).await.ok();
         info.and_then(|info| info.limits.get("boxes_a_day").copied())
             .unwrap_or(BOXES_A_DAY)

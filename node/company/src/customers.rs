@@ -2,6 +2,7 @@
 
 mod downloads;
 mod merge;
+mod names;
 pub mod roster;
 pub(crate) mod routes;
 mod rows;

@@ -25,6 +25,7 @@ pub mod gateway;
 mod gateway_errors;
 mod give;
 mod idempotency_key;
+mod lent_address;
 pub mod mirror;
 mod own_domain;
 mod recipients;
@@ -44,6 +45,7 @@ pub fn routes() -> Routes {
         codes::routes(),
         customer_list::routes(),
         customers::routes::routes(),
+        shards::returning::routes(),
         shards::routes::routes(),
         gateway::admin_routes::routes(),
         give::routes(),

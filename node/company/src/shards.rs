@@ -15,6 +15,7 @@ mod listing;
 mod lookup;
 mod offers;
 pub(crate) mod remote_key_lookup;
+pub mod returning;
 pub mod router;
 pub(crate) mod routes;
 mod selling;

@@ -24,13 +24,14 @@ const RECORDS_MAX: usize = 16_384;
 
 /// The tables of a person's records, grants, relationships and messages. `Jobs` is among them
 /// because a removal ends with a job, which replaces a key.
-const OWN_TABLES: [Table; 7] = [
+const OWN_TABLES: [Table; 8] = [
     Table::RecordPacks,
     Table::Grants,
     Table::Suspended,
     Table::Relationships,
     Table::Devices,
     Table::Messages,
+    Table::Threads,
     Table::Jobs,
 ];
 
@@ -140,6 +141,8 @@ impl Changes {
                     | Table::Grants
                     | Table::EndedGrants
                     | Table::Suspended
+                    | Table::OtherAddresses
+                    | Table::Postings
                     | Table::Asks,
                 ) => true,
                 Some(Table::OwnLogs | Table::TheirLogs) => has_entries,

@@ -2,18 +2,11 @@
 
 use std::sync::LazyLock;
 
+use allod_formats::address;
 use serde::Deserialize;
 
 /// Countries that the list names often, and whose law Allod does not know.
-const OTHER_COUNTRIES: [(&str, &[&str]); 4] = [
-    (
-        "us",
-        &["california", "californie", "united states of america"],
-    ),
-    ("ch", &["switzerland", "suisse", "schweiz", "svizzera"]),
-    ("ca", &["canada"]),
-    ("au", &["australia", "australie"]),
-];
+const OTHER_COUNTRIES: [&str; 4] = ["us", "ch", "ca", "au"];
 
 #[derive(Deserialize)]
 struct Countries {
@@ -30,20 +23,24 @@ static COUNTRIES: LazyLock<Countries> = LazyLock::new(|| {
     toml::from_str(include_str!("../../letters/countries.toml")).expect("a test reads it")
 });
 
-/// The code of a country that is written as a name or as a code, if Allod knows it.
+/// The code of a country that is written as a name or as a code, if the list or Allod's laws know
+/// it.
 pub fn find_code(name_or_code: &str) -> Option<&'static str> {
-    let lowercase = name_or_code.trim().to_lowercase();
-    let name = lowercase.trim_start_matches("the ");
-
-    for (code, names) in OTHER_COUNTRIES {
-        if code == name || names.contains(&name) {
-            return Some(code);
-        }
+    let name = match address::Country::find(name_or_code) {
+        Some(country) => country.code.to_lowercase(),
+        None => name_or_code.trim().to_lowercase(),
+    };
+    if let Some(code) = OTHER_COUNTRIES.into_iter().find(|code| *code == name) {
+        return Some(code);
     }
 
-    COUNTRIES
+    let known = COUNTRIES
         .countries
         .iter()
-        .find(|country| country.names.iter().any(|known| known == name))
-        .map(|country| country.names[0].as_str())
+        .find(|country| country.names.contains(&name))?;
+    match known.names[0].as_str() {
+        // It has a law of its own, and is no country.
+        "california" => Some("us"),
+        code => Some(code),
+    }
 }

@@ -79,7 +79,7 @@ allod_protocol::refusals! {
     TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;
 
     // The node and its store.
-    BadName { most: Number } = "node-bad-name", Usage;
+    BadName { } = "node-bad-name", Usage;
     ClockBefore1970 { } = "node-clock-before-1970", Failed;
     /// The settings name a different engine from the one that wrote this home's store.
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
@@ -221,6 +221,7 @@ allod_protocol::refusals! {
 
     // Choosing and calling a market.
     BadApp { } = "node-bad-app", Usage;
+    CodeBeyondPhones { what: Text } = "node-code-beyond-phones", Usage;
     BadMarket { } = "node-markets-bad-address", Usage;
     /// It has no facts, since a proxy's address may hold a password.
     BadProxy { } = "node-markets-bad-proxy", Usage;
@@ -425,6 +426,9 @@ allod_protocol::refusals! {
     /// A company's backup was to be restored on a phone.
     CompanyOnPhone { } = "node-company-on-phone", Usage;
     PassphraseOnPhone { } = "node-passphrase-on-phone", Usage;
+    SheetWithoutMarket { } = "node-sheet-without-market", Usage;
+    /// A lost device's loans were to be ended with this home's own sheet, or with a company's.
+    NotAnotherDevice { } = "node-not-another-device", Usage;
     DevicesOfCompany { } = "node-devices-of-company", Usage;
     BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
 

@@ -10,6 +10,7 @@
 //! - **Access.** [`vault`] and [`passphrase`] open and protect the keys. [`gate`] and [`lease`]
 //!   decide whether a caller may be answered.
 //! - **Backups.** [`backup`] reads and writes their format, and [`restore`] fills a store from one.
+//!   [`recovery_sheet`] finds one at a market.
 //! - **The web.** [`market`] calls markets and carries links through them, and [`domain_file`]
 //!   checks a domain's keys.
 //!
@@ -40,6 +41,7 @@ pub mod memory_store;
 pub mod open_metrics;
 pub mod own_name;
 pub mod passphrase;
+pub mod recovery_sheet;
 pub mod restore;
 pub mod system;
 pub mod vault;

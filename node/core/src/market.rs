@@ -1,6 +1,7 @@
 //! A node's side of markets: the JSON of their routes, and the client that calls them
 //! (`docs/PROTOCOL.md` §25).
 
+pub mod allowance_proof;
 pub mod client;
 pub mod client_pool;
 pub mod courier;

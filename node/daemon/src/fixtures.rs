@@ -293,6 +293,8 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         self_named: false,
         by_code: false,
         words: Vec::new(),
+        number: 4821,
+        receipt_words: Vec::new(),
         domain: None,
         restore_check: None,
         since: Timestamp::from_millis(0),

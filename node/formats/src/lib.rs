@@ -5,6 +5,7 @@
 //!   sandbox.
 //! - [`export`] writes records as JSON, vCard, CSV or iCalendar.
 //! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
+//! - [`address`] writes a postal address as its country does.
 //! - [`offer`] reads and writes an offer's file.
 //! - [`invoice`] checks an invoice that a company sends, and makes the fields of its record.
 //! - [`payee`] finds out from a bank's label who was paid.
@@ -27,6 +28,7 @@
 //! assert_eq!(imported.records[0].record.to_string(), "contact/ida-moreau");
 //! ```
 
+pub mod address;
 pub mod export;
 pub mod import;
 pub mod invoice;

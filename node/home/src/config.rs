@@ -15,7 +15,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-pub use allod_core::own_name::normalize_own_name;
+use allod_core::own_name::normalize_own_name;
 use allod_core::{
     backup::DEFAULT_LISTEN_ADDRESSES,
     failure::{Failure, NodeRefusal},

@@ -13,7 +13,7 @@ use std::{
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::SOCKET,
-    own_name::{generate_node_id, validate_node_name},
+    own_name::{derive_node_name, generate_node_id},
     vault::normalized,
 };
 use allod_crypto::{Protection, Vault};
@@ -85,7 +85,7 @@ pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure>
         kind,
         passphrase,
     } = options;
-    let name = validate_node_name(&name)?;
+    let name = derive_node_name(&name)?;
     let passphrase = passphrase.map(passphrase::validate).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
     let made = create_home(&dir, name, kind, passphrase.as_ref(), &mut rng()).with_path(&dir)?;
@@ -562,18 +562,24 @@ mod tests {
     }
 
     #[test]
-    fn a_name_that_is_none_is_refused() {
-        for name in [
-            "",
-            "  ",
-            "a/b",
-            "g-7x",
-            "--yes",
-            "a\u{7}b",
-            &"x".repeat(PETNAME_MAX_BYTES + 1),
-        ] {
-            assert_eq!(validate_node_name(name).unwrap_err().id, "node-bad-name");
+    fn any_visible_name_gives_a_short_name_and_an_empty_one_is_refused() {
+        for name in ["", "  ", "\u{7}", "\u{200b}", "--"] {
+            assert_eq!(derive_node_name(name).unwrap_err().id, "node-bad-name");
         }
-        assert_eq!(validate_node_name(" Zoe\u{308} ").unwrap(), "Zo\u{eb}");
+
+        let long = "x".repeat(PETNAME_MAX_BYTES + 1);
+        for (typed, derived) in [
+            ("Arun s/o Selvam", "Arun s-o Selvam"),
+            ("பிரியதர்ஷினி சுப்பிரமணியன்", "பிரியதர்ஷினி"),
+            ("علی\u{200c}رضا", "علیرضا"),
+            ("g-7x", "g 7x"),
+            ("--yes", "yes"),
+            ("Nobody", "Nobody."),
+            ("a\u{7}b", "a b"),
+            (&long, &long[..PETNAME_MAX_BYTES - 8]),
+        ] {
+            assert_eq!(derive_node_name(typed).unwrap(), derived);
+        }
+        assert_eq!(derive_node_name(" Zoe\u{308} ").unwrap(), "Zo\u{eb}");
     }
 }

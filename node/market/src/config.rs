@@ -5,6 +5,8 @@ use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 use allod_core::computer::tls::Certificate;
 use allod_protocol::model::market::{Area, Board, Category, MarketUrl};
 
+use crate::push_service::PushService;
+
 /// The settings of one market.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -21,14 +23,13 @@ pub struct Config {
     pub round: Duration,
     /// The size of the database at which the market takes nothing more.
     pub size_max_bytes: u64,
-    /// Multiplies the limits that a busy shop reaches, for every caller. It is 1 at an ordinary
-    /// market.
-    pub scale: u32,
     pub carried: BoardFilter,
     /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
     pub gossip: Option<String>,
     /// Where it serves `GET /metrics`, over plain HTTP and without a key.
     pub metrics: Option<SocketAddr>,
+    /// The services through which it wakes phones. Without any, it sends no pushes.
+    pub push_services: Vec<PushService>,
 }
 
 impl Config {

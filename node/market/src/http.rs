@@ -4,6 +4,8 @@
 //! caller.
 
 pub(crate) mod metrics;
+mod push_routes;
+mod reads;
 mod routes;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
@@ -97,6 +99,7 @@ impl Server {
         context: Arc<Context>,
         about: MarketInfo,
         watchers: Watchers,
+        watched_boxes: Pool,
         connections: Limit,
     ) -> Self {
         // However few connections the system allows, waiting reads leave a third of them to other
@@ -109,7 +112,7 @@ impl Server {
             counters: Counters::default(),
             connections: Pool::new(connections),
             waiting_reads: Pool::new(waiting),
-            watched_boxes: Pool::new(limits::WATCHED_BOXES.scaled(context.config.scale)),
+            watched_boxes,
             context,
             about,
             watchers,

@@ -20,6 +20,8 @@ mod market;
 pub mod notice;
 mod operator;
 mod outside;
+mod push;
+mod push_service;
 mod quota;
 mod refusal;
 mod store;
@@ -27,6 +29,8 @@ mod store;
 mod tests;
 
 pub use config::{BoardFilter, Config};
+pub use limits::Allowance;
 pub use market::Market;
 pub use operator::{Ban, Link, LinkState, MarketError, Operator};
-pub use outside::{Internet, Outside};
+pub use outside::{Internet, Outside, Push};
+pub use push_service::PushService;

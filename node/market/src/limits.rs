@@ -18,36 +18,44 @@ pub struct Limit {
     pub max: u64,
 }
 
-impl Limit {
-    /// This limit at a market whose operator set this [`crate::Config::scale`].
-    pub(crate) fn scaled(self, scale: u32) -> Self {
-        if SCALED.contains(&self) {
-            Self {
-                max: self.max * u64::from(scale),
-                ..self
-            }
+/// What the operator has given to a company's key. It raises the limits that a busy shop reaches,
+/// for that company alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Allowance {
+    /// The customers who have a box of the company here, over all its shards.
+    pub customers: u32,
+}
+
+impl Allowance {
+    /// A limit as it applies to the company. It can open all its boxes again in one day.
+    pub(crate) fn raise(self, limit: Limit) -> Limit {
+        let customers = u64::from(self.customers);
+        let max = if limit == WATCHED_BOXES {
+            // A shard that has restarted has two readers for a while.
+            2 * customers + WATCHED_BOXES.max / SHARES
+        } else if RAISED.contains(&limit) {
+            limit.max * customers.div_ceil(BOXES_A_DAY.max).max(1)
         } else {
-            self
-        }
+            limit.max
+        };
+        Limit { max, ..limit }
     }
 }
 
-/// The limits that a busy shop reaches. They grow together, so that frames never use up what
+/// The limits that an allowance multiplies. They grow together, so that frames never use up what
 /// revocations need.
-const SCALED: [Limit; 7] = [
+const RAISED: [Limit; 5] = [
     BOXES_A_DAY,
     BYTES_A_DAY,
     FRAME_BYTES_A_DAY,
-    NETWORK_BYTES_A_DAY,
     PAIRING_FRAMES_A_DAY,
     READ_BYTES_A_MINUTE,
-    WATCHED_BOXES,
 ];
 
 macro_rules! listed {
     ($($(#[$doc:meta])* $constant:ident: $name:literal = $most:expr;)+) => {
         $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, max: $most };)+
-        /// All of them, as they are unless the operator scales them.
+        /// All of them, as they are without an allowance.
         pub const LISTED: &[Limit] = &[$($constant),+];
     };
 }
@@ -105,6 +113,8 @@ listed! {
     /// The new slots that one address opens in one box in one UTC day. Replacing a message opens
     /// none.
     SLOTS_A_DAY: "slots_a_day" = 16;
+    /// The pushes for one box in 24 hours. A further one waits.
+    PUSHES_A_DAY: "pushes_a_day" = 3;
     /// The unread frames of one address in one box.
     SENDER_FRAMES: "sender_frames" = 128;
     /// Their bytes. Two of the largest fit, and leave room for another address's.
@@ -115,7 +125,8 @@ listed! {
     REQUESTS: "requests" = 4_096;
     /// The reads that may wait. Beyond this and the next limit, a read is answered at once.
     WAITING_READS: "waiting_reads" = 8_192;
-    /// The boxes that waiting reads watch.
+    /// The boxes that readers and waiting reads watch, at about 200 bytes each. A company with an
+    /// allowance has room of its own.
     WATCHED_BOXES: "watched_boxes" = 262_144;
     /// The large bodies that are on their way in or out.
     BODY_BYTES: "body_bytes" = 64 << 20;
@@ -169,6 +180,18 @@ pub const RESERVED_SLOTS: u64 = 4;
 pub const SENDER_SAFE_SLOTS: u64 = 2;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
+/// The items and bytes of one box in an answer to a reader. A link's requests and answers fit, and
+/// a flooded box adds little to the answer that brings a revocation.
+pub const ITEMS_A_TURN: usize = 32;
+pub const TURN_BYTES: usize = 128 << 10;
+/// A reader counts as this many boxes beside its own, for the memory that it takes itself.
+pub const READER_WEIGHT_BOXES: usize = 4;
+/// A reader that is silent for this long is forgotten. A running node reads every 25 s.
+pub const READER_LIFE: Duration = Duration::from_secs(120);
+/// A reader's boxes count as read for this many days ahead, so that they need no daily write.
+pub const READER_RENEWAL_DAYS: i64 = 30;
+/// The largest allowance.
+pub const CUSTOMERS_MAX: u32 = 10_000_000;
 /// The reads of one address or /48 that are queued for the database's thread. Further ones wait.
 pub const READS_AT_ONCE: usize = 4;
 /// The space that stays free on the disk, so that closings can still be written.
@@ -215,7 +238,7 @@ pub const OTHER_FILES: u64 = 256;
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
 /// A body up to this size needs no share of [`BODY_BYTES`].
 pub const SMALL_BODY_BYTES: usize = 9 * 1_024;
-/// The JSON of a read of the most boxes.
+/// The JSON of a read or an opening of the most boxes.
 pub const READ_MAX_BYTES: usize = 256 * 1_024;
 /// The time for a request's headers, again for its body, and again for taking its answer.
 pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);
@@ -223,6 +246,24 @@ pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);
 pub const JOBS_MAX: usize = 1_024;
 /// The rows of one table that one sweep removes.
 pub const SWEEP_ROWS: usize = 2_000;
+
+/// A push service's URL for one subscription. Those of the common browsers have under 600 bytes.
+pub const ENDPOINT_MAX_BYTES: usize = 2_048;
+/// News waits this long for its push, so that an open app can call it off.
+pub const PUSH_DELAY: Duration = Duration::from_secs(5);
+/// The pushes that are under way, each on a thread.
+pub const PUSHES_AT_ONCE: usize = 64;
+/// Those at one host, so that a host that hangs delays no other.
+pub const PUSHES_A_HOST: usize = 8;
+/// Those at all hosts below one wildcard, which strangers choose.
+pub const PUSHES_A_SERVICE: usize = 24;
+/// How long a push service may take to answer.
+pub const PUSH_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a push service holds a push for a phone that is off.
+pub const PUSH_LIFE: Duration = Duration::from_secs(7 * 86_400);
+/// The attempts of one push. Each pause is four times the last, which makes 85 minutes in all.
+pub const PUSH_ATTEMPTS_MAX: u32 = 5;
+pub const PUSH_RETRY_FIRST: Duration = Duration::from_secs(60);
 
 /// The markets that one market is linked with.
 pub const LINKS_MAX: usize = 32;

@@ -22,6 +22,7 @@ use crate::{
     limits::{self, CONNECTIONS, Limit, OTHER_FILES},
     operator::{MarketError, open_ledger, reject_node_home},
     outside::Outside,
+    push::{self, Signer},
     store::{Ledger, Store},
 };
 
@@ -67,10 +68,10 @@ impl Market {
         }
 
         ledger.size_max_bytes = config.size_max_bytes;
-        ledger.set_scale(config.scale);
         // A transaction measures the size, which the metrics show before the first post too.
         ledger.begin()?;
         ledger.detect_restore()?;
+        let push_signer = Signer::load_or_create(&mut ledger)?;
         ledger.commit()?;
         ledger.remove_stop_marks();
 
@@ -79,7 +80,8 @@ impl Market {
             None => None,
         };
         let watchers = ledger.watchers.clone();
-        let about = describe_market(&config, gossip.as_ref());
+        let watched_boxes = ledger.readers.common_room.clone();
+        let about = describe_market(&config, gossip.as_ref(), &push_signer);
 
         let (store, thread) =
             Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
@@ -98,6 +100,7 @@ impl Market {
             Arc::clone(&context),
             about,
             watchers,
+            watched_boxes,
             connection_limit(),
         ));
         if let Some(listener) = metrics_listener {
@@ -105,6 +108,7 @@ impl Market {
         }
 
         tasks.spawn(server.serve(listener));
+        tasks.spawn(push::send_forever(Arc::clone(&context), push_signer));
         let round_s = context.config.round_s();
         tasks.spawn(run_every(round_s, Arc::clone(&context), release_round));
         tasks.spawn(run_every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
@@ -192,7 +196,7 @@ fn connection_limit() -> Limit {
 }
 
 /// The answer to `GET /v1/market`.
-fn describe_market(config: &Config, gossip: Option<&Gossip>) -> MarketInfo {
+fn describe_market(config: &Config, gossip: Option<&Gossip>, push_signer: &Signer) -> MarketInfo {
     let size = Limit {
         name: limits::SIZE_BYTES,
         max: config.size_max_bytes,
@@ -203,7 +207,7 @@ fn describe_market(config: &Config, gossip: Option<&Gossip>) -> MarketInfo {
     };
     let limits = limits::LISTED.iter().chain([&size, &backups]);
     let limits = limits
-        .map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).max))
+        .map(|limit| (limit.name.to_owned(), limit.max))
         .collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
 
@@ -212,7 +216,9 @@ fn describe_market(config: &Config, gossip: Option<&Gossip>) -> MarketInfo {
         url: config.url.to_string(),
         round_s: config.round_s(),
         limits,
+        allowance: None,
         gossip,
+        push_key: (!config.push_services.is_empty()).then(|| push_signer.public_key()),
     }
 }
 

@@ -7,6 +7,7 @@ use allod_protocol::model::market::{MarketUrl, WishId};
 
 pub use crate::store::{Ban, Link, LinkState};
 use crate::{
+    limits::Allowance,
     outside::{Internet, Outside},
     refusal::{Refusal, RequestResult},
     store::{FILE, Ledger},
@@ -84,6 +85,21 @@ impl Operator {
     /// Ends a ban. Returns whether there was one.
     pub fn lift_ban(&mut self, ban: &Ban) -> Result<bool, MarketError> {
         self.in_transaction(|ledger| ledger.lift_ban(ban))
+    }
+
+    /// Gives a company's key an allowance, in place of the one that it had.
+    pub fn allow(&mut self, key: &[u8; 32], allowance: Allowance) -> Result<(), MarketError> {
+        self.in_transaction(|ledger| ledger.allow(key, allowance))
+    }
+
+    /// Ends a key's allowance. Returns whether it had one.
+    pub fn disallow(&mut self, key: &[u8; 32]) -> Result<bool, MarketError> {
+        self.in_transaction(|ledger| ledger.disallow(key))
+    }
+
+    /// All allowances, in the order of their keys.
+    pub fn allowances(&self) -> Result<Vec<([u8; 32], Allowance)>, MarketError> {
+        Ok(self.0.allowances()?)
     }
 
     /// Declares the database restored from a backup, so that the owners of its boxes learn that

@@ -13,7 +13,7 @@ use allod_protocol::model::time::Timestamp;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
-    limits::{KEYS_MAX, Limit, NETWORK_FACTOR, NETWORK_SHARES, READS_AT_ONCE, SHARES},
+    limits::{Allowance, KEYS_MAX, Limit, NETWORK_FACTOR, NETWORK_SHARES, READS_AT_ONCE, SHARES},
     refusal::{Refusal, RequestResult},
 };
 
@@ -22,6 +22,33 @@ use crate::{
 pub(crate) enum ClientAddress {
     V4(u32),
     V6(u128),
+    /// A caller that has proved a key with an allowance.
+    Company(Company),
+}
+
+/// A company with an allowance, at one IPv4 address or IPv6 /48. Each of its sites has its own
+/// counts, so that the thief of its key can't use up what the company needs.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct Company {
+    pub(crate) key: [u8; 32],
+    pub(crate) allowance: Allowance,
+    site: u64,
+}
+
+impl Company {
+    pub(crate) fn new(key: [u8; 32], allowance: Allowance, at: ClientAddress) -> Self {
+        // A prefix has 56 bits, so the highest one is free to tell IPv4 from IPv6.
+        let site = match at.site() {
+            ClientAddress::V4(address) => 1 << 63 | u64::from(address),
+            ClientAddress::V6(prefix) => prefix as u64,
+            ClientAddress::Company(company) => company.site,
+        };
+        Self {
+            key,
+            allowance,
+            site,
+        }
+    }
 }
 
 impl From<IpAddr> for ClientAddress {
@@ -35,6 +62,17 @@ impl From<IpAddr> for ClientAddress {
 }
 
 impl ClientAddress {
+    pub(crate) const fn company(self) -> Option<Company> {
+        match self {
+            Self::Company(company) => Some(company),
+            Self::V4(_) | Self::V6(_) => None,
+        }
+    }
+
+    pub(crate) fn allowance(self) -> Option<Allowance> {
+        self.company().map(|company| company.allowance)
+    }
+
     /// The /48 prefix of an IPv6 address, or `None` for IPv4.
     pub(crate) fn network(self) -> Option<u128> {
         if let Self::V6(prefix) = self {
@@ -123,9 +161,14 @@ impl Quota {
         amount: u64,
         now: Timestamp,
     ) -> RequestResult<()> {
+        self.limit.check_total(self.total_with(key, amount, now))
+    }
+
+    /// What a key would have used after this amount.
+    fn total_with(&mut self, key: impl Hash, amount: u64, now: Timestamp) -> u64 {
         let key = self.counter_key(key, now);
         let used = self.used.get(&key).copied().unwrap_or_default();
-        self.limit.check_total(used.saturating_add(amount))
+        used.saturating_add(amount)
     }
 
     /// Counts the amount, whatever the limit is.
@@ -224,9 +267,32 @@ impl AddressQuota {
         amount: u64,
         now: Timestamp,
     ) -> RequestResult<()> {
-        self.addresses.check((by, &subject), amount, now)?;
+        self.check_with(by.allowance(), by, subject, amount, now)
+    }
+
+    /// Like [`Self::check_for`], with the limits that this allowance gives.
+    pub(crate) fn check_with(
+        &mut self,
+        allowance: Option<Allowance>,
+        by: ClientAddress,
+        subject: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
+        let usual = self.addresses.limit;
+        let limit = allowance.map_or(usual, |allowance| allowance.raise(usual));
+        limit.check_total(self.addresses.total_with((by, &subject), amount, now))?;
+
         if let Some(network) = by.network() {
-            self.networks.check((network, &subject), amount, now)?;
+            let network_limit = Limit {
+                max: self.networks.limit.max.max(limit.max),
+                ..self.networks.limit
+            };
+            network_limit.check_total(self.networks.total_with(
+                (network, &subject),
+                amount,
+                now,
+            ))?;
         }
         Ok(())
     }
@@ -324,14 +390,30 @@ impl Pool {
     }
 }
 
+impl Share {
+    /// Takes over another share, which the same caller has of the same pool.
+    pub(crate) fn merge(&mut self, mut other: Self) {
+        debug_assert!(Arc::ptr_eq(&self.usage, &other.usage) && self.by == other.by);
+        self.amount += std::mem::take(&mut other.amount);
+    }
+
+    /// Returns to the pool all that it holds beyond this amount.
+    pub(crate) fn shrink_to(&mut self, amount: usize) {
+        let returned = self.amount.saturating_sub(amount as u64);
+        self.amount -= returned;
+
+        let mut taken = locked(&self.usage);
+        taken.total -= returned;
+        release(&mut taken.by_address, self.by, returned);
+        if let Some(network) = self.by.and_then(ClientAddress::network) {
+            release(&mut taken.by_network, network, returned);
+        }
+    }
+}
+
 impl Drop for Share {
     fn drop(&mut self) {
-        let mut taken = locked(&self.usage);
-        taken.total -= self.amount;
-        release(&mut taken.by_address, self.by, self.amount);
-        if let Some(network) = self.by.and_then(ClientAddress::network) {
-            release(&mut taken.by_network, network, self.amount);
-        }
+        self.shrink_to(0);
     }
 }
 

@@ -4,6 +4,7 @@
 //! the others in one transaction. Their answers leave after its commit, so nobody is shown what a
 //! crash could undo.
 
+mod allowances;
 mod backups;
 mod bans;
 mod boards;
@@ -12,6 +13,9 @@ mod frames;
 mod ledger;
 mod links;
 mod origins;
+mod pushes;
+mod readers;
+mod reading;
 mod restores;
 mod sellers;
 mod slots;
@@ -38,6 +42,8 @@ pub use self::{
 };
 pub(crate) use self::{
     ledger::{FILE, Ledger, StorageStats, registered_name},
+    pushes::{DuePush, PushCursor, PushOutcome},
+    readers::ReaderOrder,
     watchers::Watchers,
 };
 use crate::{

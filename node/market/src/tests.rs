@@ -1,11 +1,14 @@
 //! Real markets on loopback, in a world whose clock and sites the tests control.
 
+mod allowances;
 mod backups;
 mod boards;
 mod boxes;
 mod capacity;
 mod linked_markets;
 pub(crate) mod posts;
+mod pushes;
+mod readers;
 mod restores;
 mod vectors;
 
@@ -38,7 +41,7 @@ use tokio::{
 };
 
 use self::posts::{OFFERS, START, WISHES};
-use crate::{BoardFilter, Config, LinkState, Market, Operator, Outside};
+use crate::{BoardFilter, Config, LinkState, Market, Operator, Outside, Push, PushService};
 
 pub(crate) const ROUND: Duration = Duration::from_secs(600);
 
@@ -54,6 +57,10 @@ pub(crate) struct World {
     pub(crate) strangers: Mutex<HashSet<String>>,
     /// The markets that count as being on another machine.
     pub(crate) far: Mutex<HashSet<MarketUrl>>,
+    /// The pushes that were sent.
+    pushes: Mutex<Vec<Push>>,
+    /// What an endpoint answers, if that is not 201.
+    push_answers: Mutex<HashMap<String, Option<u16>>>,
 }
 
 impl Outside for World {
@@ -81,6 +88,12 @@ impl Outside for World {
         }
         std::future::ready(locked(&self.markets).get(&market.url).cloned()).boxed()
     }
+
+    fn send_push(&self, push: Push) -> BoxFuture<'static, Option<u16>> {
+        let answer = locked(&self.push_answers).get(&push.endpoint).copied();
+        locked(&self.pushes).push(push);
+        std::future::ready(answer.unwrap_or(Some(201))).boxed()
+    }
 }
 
 impl World {
@@ -105,10 +118,10 @@ impl World {
             certificate: None,
             round: ROUND,
             size_max_bytes: 1 << 30,
-            scale: 1,
             carried: BoardFilter::default(),
             gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
             metrics: None,
+            push_services: PushService::of_browsers(),
         };
         change(&mut config);
         let world = Arc::clone(self);

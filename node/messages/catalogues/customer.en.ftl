@@ -32,7 +32,6 @@ page-serve-mode-once = No updates
 page-serve-mode-reference = No copy
 page-serve-unheard = You can read it again once they’ve been online.
 page-serve-show-why = Note they’ll see (optional)
-page-serve-show-counts = Showing counts as a use, and { $peer } is told.
 page-serve-values-only = Use only for: <b>{ $purpose }</b>
 page-serve-values-none = Nothing to show right now. No use was counted.
 page-serve-values-counted = { $peer } will be told of this use. Delete any copy you make when the loan ends.

@@ -47,13 +47,13 @@ customers-name-a-purpose = No match in names, numbers or your records. Choose a 
 customers-whole-words = Lent details only match on whole words: “Lyon”, but not “Ly”.
 customers-counted = Showing counts as a use, and each customer is told.
 customers-quoted = “{ $name }”
-customers-number = No. { $number }
+customers-number = Customer number { $number }
 customers-closed = no longer connected
 customers-frozen = Blocked
 customers-search-records = Search your own records
 customers-disconnected = Disconnected
 customers-on-pause = Paused since restore
-customers-paused = paused since your restore
+customers-paused = paused after a restore
 customers-more = others
 
 customers-did-joined = connected with you
@@ -76,11 +76,9 @@ customers-unreachable = Customers can’t connect: only this computer can reach 
 customers-request-due = Request about their data, due { $day }
 customers-request-notice = A customer is waiting for your reply
 customers-request-new = A customer has sent a request about their data
-customers-request-new-how = You can see the deadline for replying on the Today page.
+customers-request-new-how = You can see the deadline for replying under Requests.
 customers-requests-all = See all { $count } requests
 customers-today-others = { $count } more will appear as you deal with these.
-customers-today-requests = Open requests
-customers-today-lending = Lending you details
 customers-propose = { $count ->
     [one] One customer proposed terms
    *[other] { $count } customers proposed terms
@@ -167,3 +165,6 @@ page-shards-not-asked = Some customers weren’t asked this time. To include the
 page-shards-leak-title = Some customers haven’t been told yet
 page-shards-leak-again = Allod won’t try again by itself. Keep this screen open and send it again.
 page-shards-leak-do = Send it again
+customers-did-returned = scanned again
+customers-column-address = Postal address
+customers-short-number = No. { $number }

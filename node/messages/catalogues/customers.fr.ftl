@@ -47,13 +47,13 @@ customers-name-a-purpose = Rien dans les noms, les numéros ni vos fiches. Chois
 customers-whole-words = Dans ce qui est prêté, seuls les mots entiers sont trouvés : « Lyon », mais pas « Ly ».
 customers-counted = Afficher compte comme une utilisation, et chaque client le saura.
 customers-quoted = « { $name } »
-customers-number = n° { $number }
+customers-number = Numéro de client { $number }
 customers-closed = n’a plus de lien avec vous
 customers-frozen = Bloqué
 customers-search-records = Chercher dans vos fiches
 customers-disconnected = Plus relié
 customers-on-pause = En pause (restauration)
-customers-paused = en pause depuis votre restauration
+customers-paused = en pause après une restauration
 customers-more = d’autres
 
 customers-did-joined = a rejoint vos clients
@@ -76,11 +76,9 @@ customers-unreachable = Vos clients ne peuvent pas se relier : seul cet ordinat
 customers-request-due = Demande sur ses données, à traiter d’ici le { $day }
 customers-request-notice = Un client attend votre réponse
 customers-request-new = Un client a envoyé une demande sur ses données
-customers-request-new-how = La page Aujourd’hui indique votre délai de réponse.
+customers-request-new-how = La date limite de réponse figure dans Demandes.
 customers-requests-all = Voir les { $count } demandes
 customers-today-others = { $count } de plus à suivre, une fois ceux-ci traités.
-customers-today-requests = Demandes en attente
-customers-today-lending = Vous prêtent des informations
 customers-propose = { $count ->
     [one] Un client propose ses conditions
    *[other] { $count } clients proposent leurs conditions
@@ -167,3 +165,6 @@ page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour l
 page-shards-leak-title = Certains clients ne sont pas encore prévenus
 page-shards-leak-again = Allod ne réessaiera pas de lui-même. Gardez cet écran ouvert et renvoyez le signalement.
 page-shards-leak-do = Le renvoyer
+customers-did-returned = a scanné de nouveau
+customers-column-address = Adresse postale
+customers-short-number = N° { $number }

@@ -117,8 +117,8 @@ node-passphrase-file = The passphrase file { $path } can’t be read: { $detail 
     .try = --passphrase-file with a UTF-8 file you have permission to read
 node-too-little-memory = There isn’t enough memory to check your passphrase. It needs { $kib } KiB.
     .try = close another program, then try again
-node-bad-name = You can’t use that name. It must be 1 to { $most } bytes long, with no slashes, and can’t start like an id (a-, g-).
-    .try = --name with a short name
+node-bad-name = The name is empty.
+    .try = --name with your name, or your company’s
 node-bad-passphrase = { $fault ->
     [empty] The passphrase is empty.
     [long] The passphrase is too long. The limit is { $most } bytes.

@@ -118,8 +118,8 @@ node-passphrase-file = Le fichier de phrase de passe { $path } est illisible : {
     .try = --passphrase-file avec un fichier en UTF-8 que vous pouvez lire
 node-too-little-memory = Il n’y a pas assez de mémoire pour vérifier votre phrase de passe. Il faut { $kib } Kio.
     .try = arrêter un autre programme, puis recommencer
-node-bad-name = Ce nom ne convient pas. Il doit faire de 1 à { $most } octets, sans barre oblique, et ne pas commencer comme un identifiant (a-, g-).
-    .try = --name avec un nom court
+node-bad-name = Le nom est vide.
+    .try = --name avec votre nom, ou celui de votre entreprise
 node-bad-passphrase = { $fault ->
     [empty] La phrase de passe est vide.
     [long] La phrase de passe est trop longue : { $most } octets au plus.

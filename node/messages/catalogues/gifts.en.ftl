@@ -69,5 +69,20 @@ page-gifts-if-yes = { $bills ->
 }
 page-gifts-if-no = They stay separate. { $peer } is told to stop, unless they come with something you haven’t refused.
 page-gifts-yes = Accept
-page-gifts-accepted = What { $peer } sends under “{ $kind }” now counts as yours.
-page-gifts-refused = What { $peer } sent under “{ $kind }” will be kept separate.
+page-gifts-accepted = { $bills ->
+    [0] What { $peer } sends under “{ $kind }” now counts as yours.
+   *[other] You’ve accepted bills from { $peer }.
+ }
+page-gifts-refused = { $bills ->
+    [0] What { $peer } sent under “{ $kind }” will be kept separate.
+   *[other] You’ve said no to bills from { $peer }.
+ }
+invoices-to-pay = { $amount } to pay
+invoices-owed = { $amount } owed to you
+invoices-replaced = Replaced
+invoices-not-accepted = Not accepted yet
+invoices-none = Bills that shops send you appear here.
+invoices-save-pdf = Save the PDF
+invoices-accept = <b>Accept bills from { $peer }?</b> You’re only asked once. Accepting pays nothing.
+invoices-is-paid = The bill is marked as paid.
+invoices-is-unpaid = The bill is marked as unpaid.

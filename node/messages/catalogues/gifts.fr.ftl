@@ -69,5 +69,20 @@ page-gifts-if-yes = { $bills ->
 }
 page-gifts-if-no = Tout reste à part. { $peer } doit arrêter, sauf si l’envoi contient autre chose que vous n’avez pas refusé.
 page-gifts-yes = Accepter
-page-gifts-accepted = Ce que { $peer } envoie dans « { $kind } » compte désormais dans vos données.
-page-gifts-refused = Ce que { $peer } a envoyé dans « { $kind } » restera à part.
+page-gifts-accepted = { $bills ->
+    [0] Ce que { $peer } envoie sous « { $kind } » compte désormais comme à vous.
+   *[other] Vous avez accepté les factures de { $peer }.
+ }
+page-gifts-refused = { $bills ->
+    [0] Ce que { $peer } a envoyé sous « { $kind } » restera à part.
+   *[other] Vous avez refusé les factures de { $peer }.
+ }
+invoices-to-pay = { $amount } à payer
+invoices-owed = { $amount } en votre faveur
+invoices-replaced = Remplacée
+invoices-not-accepted = Pas encore acceptée
+invoices-none = Les factures que vous envoient les commerces s’affichent ici.
+invoices-save-pdf = Enregistrer le PDF
+invoices-accept = <b>Accepter les factures de { $peer } ?</b> La question n’est posée qu’une fois. Accepter ne paie rien.
+invoices-is-paid = La facture est marquée comme payée.
+invoices-is-unpaid = La facture est marquée comme non payée.

@@ -56,3 +56,4 @@ doctor-backup-pending = Allod is checking or updating the one at { $market }
 help-backups-set-market = Keep one backup of up to 4 MiB at this market instead, and replace it after every change; not for companies
 help-backups-stop-market = Stop the backup at a market instead, and remove it
 help-restore-market = Fetch the backup from this market instead of a file
+market-backup-risk-phone = Next you get a recovery sheet, which alone opens this backup. The market can’t read it, but could lose it or keep old versions.

@@ -56,3 +56,4 @@ doctor-backup-pending = Allod vérifie ou met à jour celle qui est sur { $marke
 help-backups-set-market = Garder plutôt une sauvegarde de 4 Mio au plus sur ce marché, et la remplacer après chaque modification ; pas pour les entreprises
 help-backups-stop-market = Arrêter plutôt la sauvegarde sur un marché, et la retirer
 help-restore-market = Récupérer la sauvegarde sur ce marché plutôt que dans un fichier
+market-backup-risk-phone = Vous recevrez ensuite une fiche de secours, qui seule ouvre cette sauvegarde. Le marché ne peut pas la lire, mais peut la perdre ou garder d’anciennes versions.

@@ -10,6 +10,12 @@ market-server-bad-gossip = "{ $name }" isn’t an address to listen on for other
     .try = add --gossip /ip4/0.0.0.0/tcp/4100
 market-server-bad-ban = "{ $name }" isn’t a domain, a quote request or a market address.
     .try = write it like shop.example, i-4k7m2p9x or https://market.example
+market-server-bad-key = "{ $name }" isn’t a company’s key.
+    .try = ask the company for the key that allod markets shows there
+market-server-needs-customers = An allowance needs a number of customers.
+    .try = add --customers 100000
+market-server-no-such-allowance = That key has no allowance here.
+    .try = allod market allow
 market-server-running = A market is already running from { $home }.
     .try = stop it first, or give this one its own folder with --home
 market-server-other-home = { $home } holds a person’s or company’s Allod. A market needs its own folder.
@@ -46,6 +52,16 @@ market-server-banned = { $name } is banned from this market. { $count ->
    *[other] { $count } messages were removed.
  }
 market-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted or passed on again.
+market-server-allowed = That company now has an allowance for { $count ->
+    [one] one customer
+   *[other] { $count } customers
+ } at this market.
+market-server-allowance = { $name }: { $count ->
+    [one] one customer
+   *[other] { $count } customers
+ }
+market-server-disallowed = That company now has the same limits as everyone else. Its customers stay connected.
+market-server-no-allowances = No company has an allowance here.
 market-server-no-bans = Nothing is banned here.
 market-server-restored = Companies that use this market will be told that it may have lost their customers’ messages.
 market-server-moved = The market will treat this folder as complete, and won’t report lost messages when it starts.
@@ -66,11 +82,14 @@ help-market-serve-tls-cert = Its certificate with its chain, as PEM; without one
 help-market-serve-tls-key = That certificate’s private key, as PEM
 help-market-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
 help-market-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
-help-market-serve-scale = For a busy shop’s own market: multiply the limits on new customers, boxes and traffic by this number, from 1 to 16
 help-market-serve-gossip = Where it listens for linked markets, such as /ip4/0.0.0.0/tcp/4100
 help-market-serve-metrics = Where it serves /metrics, without a key, such as 127.0.0.1:9400
 help-market-serve-country = Only host the boards for these countries
 help-market-serve-category = Only host the boards for these categories
+help-market-allow = Raises your market’s limits for one large company
+help-market-allow-key = The key that allod markets shows at the company; leave out to list the allowances
+help-market-allow-customers = How many of its customers may use this market
+help-market-allow-undo = End this allowance
 help-market-ban = Bans a domain, a quote request or another market from the market you run
 help-market-ban-what = A domain (with its subdomains), a quote request’s id, or a market’s https:// address; leave out to list the bans
 help-market-ban-undo = Lift this ban
@@ -80,3 +99,7 @@ help-market-unlink = Stops sharing boards with another market
 help-market-unlink-url = An address listed by allod market link
 help-market-restored = After you restore an older copy of your market: tells its users that messages may be lost
 help-market-moved = After you move your stopped market, and before you start it: confirms that nothing was lost
+market-server-bad-push-service = { $name } isn’t the address of a notification service. Use https, and no path.
+    .try = the same command with --push-service https://push.example
+help-market-serve-push-service = Notify phones only through these services, such as https://*.push.example; by default, those of Apple, Google, Microsoft and Mozilla
+help-market-serve-no-push = Send no notifications to phones

@@ -10,6 +10,12 @@ market-server-bad-gossip = « { $name } » n’est pas une adresse où écouter 
     .try = ajoutez --gossip /ip4/0.0.0.0/tcp/4100
 market-server-bad-ban = « { $name } » n’est ni un domaine, ni une demande de devis, ni l’adresse d’un marché.
     .try = écrivez par exemple shop.example, i-4k7m2p9x ou https://market.example
+market-server-bad-key = « { $name } » n’est pas la clé d’une entreprise.
+    .try = demandez à l’entreprise la clé qu’affiche allod markets chez elle
+market-server-needs-customers = Un quota demande un nombre de clients.
+    .try = ajoutez --customers 100000
+market-server-no-such-allowance = Cette clé n’a pas de quota ici.
+    .try = allod market allow
 market-server-running = Un marché tourne déjà dans { $home }.
     .try = arrêtez-le d’abord, ou donnez à celui-ci son propre dossier avec --home
 market-server-other-home = { $home } est l’Allod d’une personne ou d’une entreprise. Un marché a besoin de son propre dossier.
@@ -46,6 +52,16 @@ market-server-banned = Ce marché exclut désormais { $name }. { $count ->
    *[other] { $count } messages ont été retirés.
  }
 market-server-lifted = L’exclusion visant { $name } est levée. Ce qui a été retiré reviendra une fois déposé ou transmis de nouveau.
+market-server-allowed = Cette entreprise a maintenant un quota pour { $count ->
+    [one] un client
+   *[other] { $count } clients
+ } sur ce marché.
+market-server-allowance = { $name } : { $count ->
+    [one] un client
+   *[other] { $count } clients
+ }
+market-server-disallowed = Cette entreprise a maintenant les mêmes limites que tout le monde. Ses clients restent connectés.
+market-server-no-allowances = Aucune entreprise n’a de quota ici.
 market-server-no-bans = Rien n’est exclu ici.
 market-server-restored = Les entreprises qui utilisent ce marché sauront qu’il a pu perdre des messages de leurs clients.
 market-server-moved = Le marché considérera ce dossier comme complet, et ne signalera aucune perte à son démarrage.
@@ -66,11 +82,14 @@ help-market-serve-tls-cert = Son certificat et sa chaîne, en PEM. Sans certific
 help-market-serve-tls-key = La clé privée de ce certificat, en PEM
 help-market-serve-round = Les nouvelles demandes de devis paraissent ensemble, à cet intervalle ; 10m par défaut, 1h au plus
 help-market-serve-size = Il n’accepte plus rien de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
-help-market-serve-scale = Pour le marché d’une boutique très fréquentée : multiplier par ce nombre, de 1 à 16, les limites sur les nouveaux clients, les boîtes et le trafic
 help-market-serve-gossip = Où il écoute les marchés reliés, par exemple /ip4/0.0.0.0/tcp/4100
 help-market-serve-metrics = Où il publie /metrics, sans clé, par exemple 127.0.0.1:9400
 help-market-serve-country = Ne tenir que les tableaux de ces pays
 help-market-serve-category = Ne tenir que les tableaux de ces catégories
+help-market-allow = Relève les limites de votre marché pour une grande entreprise
+help-market-allow-key = La clé qu’affiche allod markets chez l’entreprise ; sans elle, liste les quotas
+help-market-allow-customers = Le nombre de ses clients qui peuvent passer par ce marché
+help-market-allow-undo = Mettre fin à ce quota
 help-market-ban = Exclut de votre marché un domaine, une demande de devis ou un autre marché
 help-market-ban-what = Un domaine avec ses sous-domaines, l’identifiant d’une demande de devis, ou l’adresse https:// d’un marché ; sans rien, liste les exclusions
 help-market-ban-undo = Lever cette exclusion
@@ -80,3 +99,7 @@ help-market-unlink = Cesse de partager les tableaux avec un autre marché
 help-market-unlink-url = Une adresse que montre allod market link
 help-market-restored = Après la restauration d’une ancienne copie de votre marché : signale que des messages ont pu se perdre
 help-market-moved = Après le déplacement de votre marché arrêté, avant de le relancer : confirme que rien n’est perdu
+market-server-bad-push-service = { $name } n’est pas l’adresse d’un service de notifications. Utilisez https, sans chemin.
+    .try = la même commande avec --push-service https://push.example
+help-market-serve-push-service = Ne notifier les téléphones que par ces services, par exemple https://*.push.example ; par défaut, ceux d’Apple, Google, Microsoft et Mozilla
+help-market-serve-no-push = N’envoyer aucune notification aux téléphones

@@ -10,8 +10,8 @@ markets-needs-sell = --area needs --sell, which says what you sell.
     .try = allod market add { $market } --sell { $sell } --area { $area }
 node-markets-bad-address = That isn’t a market address. Use the name of a website, with nothing after it.
     .try = allod market add market.example
-node-bad-app = A code can’t link to that web address. Use an https address of up to 128 characters, with only unaccented letters, digits, full stops, slashes, hyphens, underscores and tildes.
-    .try = the same command with --app https://app.example/
+node-bad-app = A code can’t open that address. Use an https address without a path, of up to 128 characters, such as https://app.example.
+    .try = allod app https://app.example
 node-markets-bad-proxy = That isn’t a proxy address. It must start with socks5://, http:// or https://, and special characters in the password must be encoded with %.
     .try = allod market add market.example --proxy socks5://127.0.0.1:9050
 node-markets-bad-selling = { $what ->
@@ -138,11 +138,10 @@ page-markets-via-direct = Connected directly.
 page-markets-via-market = Connected through a market.
 page-markets-between = If you can’t reach each other, you both need the same market.
 page-markets-accept-title = { $count ->
-    [one] Connect through this market?
-   *[other] Connect through these markets?
+    [one] Use this market?
+   *[other] Use these markets?
     }
-page-markets-accept-lead = Carries your sealed messages to the code’s owner, now and later.
-page-markets-accept-do = Agree and connect
+page-markets-accept-lead = Carries sealed messages. Sees your IP address and who you contact.
 
 ## Help.
 
@@ -178,3 +177,13 @@ wishes-market-refused = { $market } refused.
 wishes-market-limit = { $market } refused because one of its limits has been reached.
 node-wishes-market-of-peer = Your quote request can’t go to any market: { $market } is part of { $peer }’s website, and { $peer } knows you.
     .try = add another market: allod market add URL
+page-markets-accept-more = Continuing accepts this market, also for later codes. A company’s website, if its code names one, sees your IP address too.
+page-markets-accepted = Accepted for codes
+page-markets-ask-again = Ask again
+page-markets-will-ask = Allod will ask you before another code uses this market.
+markets-column-allowance = Allowance (customers)
+markets-company-key = For more customers, ask a market’s operator to give an allowance to your key: { $name }
+page-markets-allowance = Allowance for { $count ->
+    [one] one customer
+   *[other] { $count } customers
+ }

@@ -10,8 +10,8 @@ markets-needs-sell = --area demande aussi --sell, qui indique ce que vous vendez
     .try = allod market add { $market } --sell { $sell } --area { $area }
 node-markets-bad-address = Ce n’est pas l’adresse d’un marché. Il faut le nom d’un site web, sans rien après.
     .try = allod market add market.example
-node-bad-app = Un code ne peut pas mener à cette adresse web. Il faut une adresse https de 128 caractères au plus, faite de lettres sans accent, de chiffres, de points, de barres obliques, de tirets et de tildes.
-    .try = la même commande avec --app https://app.example/
+node-bad-app = Un code ne peut pas ouvrir cette adresse. Utilisez une adresse https sans chemin, de 128 caractères au plus, comme https://app.example.
+    .try = allod app https://app.example
 node-markets-bad-proxy = Ce n’est pas l’adresse d’un proxy. Elle commence par socks5://, http:// ou https://, et les caractères spéciaux du mot de passe s’écrivent avec %.
     .try = allod market add market.example --proxy socks5://127.0.0.1:9050
 node-markets-bad-selling = { $what ->
@@ -138,11 +138,10 @@ page-markets-via-direct = Liaison directe.
 page-markets-via-market = Lien par un marché.
 page-markets-between = Si vous n’arrivez pas à vous joindre, il vous faut un marché commun.
 page-markets-accept-title = { $count ->
-    [one] Se relier par ce marché ?
-   *[other] Se relier par ces marchés ?
+    [one] Passer par ce marché ?
+   *[other] Passer par ces marchés ?
     }
-page-markets-accept-lead = Porte vos messages scellés à l’auteur du code, maintenant et ensuite.
-page-markets-accept-do = Accepter et relier
+page-markets-accept-lead = Porte des messages scellés. Voit votre adresse IP et vos correspondants.
 
 ## Aide.
 
@@ -178,3 +177,13 @@ wishes-market-refused = { $market } a refusé.
 wishes-market-limit = { $market } a refusé, car l’une de ses limites est atteinte.
 node-wishes-market-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $market } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
     .try = ajoutez un autre marché : allod market add URL
+page-markets-accept-more = Continuer accepte ce marché, aussi pour les prochains codes. Le site de l’entreprise, si son code en indique un, voit aussi votre adresse IP.
+page-markets-accepted = Acceptés pour les codes
+page-markets-ask-again = Redemander
+page-markets-will-ask = Allod vous demandera avant qu’un autre code passe par ce marché.
+markets-column-allowance = Quota (clients)
+markets-company-key = Pour accueillir plus de clients, demandez à l’opérateur d’un marché un quota pour votre clé : { $name }
+page-markets-allowance = Quota pour { $count ->
+    [one] un client
+   *[other] { $count } clients
+ }

@@ -76,9 +76,9 @@ moving-done = Done ({ $count })
 
 ## Errors.
 
-moving-half-address = Enter the street, postcode and city, so no one gets an incomplete address.
-    .try = allod rights moving --street STREET --postcode POSTCODE --city CITY --on DATE
-moving-long-line = Each line of the address can have up to { $most } characters.
+moving-half-address = Enter the street and the city, and the postcode or region where that country has them.
+    .try = allod rights moving --street STREET --postcode POSTCODE --city CITY --country COUNTRY --on DATE
+moving-long-line = Each line of the address can have up to { $most } bytes.
     .try = a shorter address
 moving-needs-day = Enter your moving date.
     .try = the same command with --on DATE
@@ -103,7 +103,7 @@ moving-how-write = To write to a company: allod rights request COMPANY rectify a
 moving-how-tick = If you told them yourself: allod rights moving --told WHO
 moving-how-confirm = To go ahead: allod rights moving --confirm
 help-rights-moving = Plans a house move, and shows who you still need to tell
-help-rights-moving-street = Your new street, with the house and flat number
+help-rights-moving-street = Your new street, with the house number
 help-rights-moving-postcode = Your new postcode
 help-rights-moving-city = Your new town or city
 help-rights-moving-country = Your new country, if you’re moving abroad
@@ -113,3 +113,6 @@ help-rights-moving-told = Tick off someone you told yourself
 help-rights-moving-skip = Tick off someone who doesn’t need to know
 help-rights-moving-undo = Remove a tick
 help-rights-moving-cancel = Cancel the move and discard its unsent letters
+help-rights-moving-extra = Your new flat, building or neighbourhood
+help-rights-moving-po-box = Your new PO box
+help-rights-moving-region = Your new state or province, where the post needs it

@@ -76,9 +76,9 @@ moving-done = Fait ({ $count })
 
 ## Errors.
 
-moving-half-address = Saisissez la rue, le code postal et la ville : personne ne doit recevoir une adresse incomplète.
-    .try = allod rights moving --street RUE --postcode CODE --city VILLE --on DATE
-moving-long-line = Chaque ligne de l’adresse est limitée à { $most } caractères.
+moving-half-address = Indiquez la rue et la ville, ainsi que le code postal ou la région si ce pays en a.
+    .try = allod rights moving --street RUE --postcode CODE --city VILLE --country PAYS --on DATE
+moving-long-line = Chaque ligne de l’adresse peut compter jusqu’à { $most } octets.
     .try = une adresse plus courte
 moving-needs-day = Indiquez la date de votre déménagement.
     .try = la même commande avec --on DATE
@@ -103,7 +103,7 @@ moving-how-write = Pour écrire à une entreprise : allod rights request ENTREPR
 moving-how-tick = Si vous avez prévenu vous-même : allod rights moving --told QUI
 moving-how-confirm = Pour confirmer : allod rights moving --confirm
 help-rights-moving = Prévoit un déménagement, et montre qui il reste à prévenir
-help-rights-moving-street = La nouvelle rue, avec le numéro et l’appartement
+help-rights-moving-street = Votre nouvelle rue, avec le numéro
 help-rights-moving-postcode = Le nouveau code postal
 help-rights-moving-city = La nouvelle ville
 help-rights-moving-country = Le nouveau pays, si vous partez à l’étranger
@@ -113,3 +113,6 @@ help-rights-moving-told = Cocher une démarche que vous avez faite vous-même
 help-rights-moving-skip = Cocher une démarche inutile
 help-rights-moving-undo = Décocher une démarche
 help-rights-moving-cancel = Annuler le déménagement et abandonner ses lettres non envoyées
+help-rights-moving-extra = Votre nouvel appartement, bâtiment ou quartier
+help-rights-moving-po-box = Votre nouvelle boîte postale
+help-rights-moving-region = Votre nouvel État ou province, si la poste le demande

@@ -35,7 +35,7 @@ init-ask-name = { $kind ->
     [vendor] What is your company called? Customers will see this name:
    *[person] What is your name? Companies you connect with will see it:
  }{" "}
-init-ask-name-again = Type a short name.
+init-ask-name-again = Type a name.
 run-ready = ready
 run-announced = Others are told to connect to:
 run-locked = Allod is locked. No one can reach you until you unlock it: allod unlock

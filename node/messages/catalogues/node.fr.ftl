@@ -35,7 +35,7 @@ init-ask-name = { $kind ->
     [vendor] Comment s’appelle votre entreprise ? Vos clients verront ce nom :
    *[person] Comment vous appelez-vous ? Les entreprises auxquelles vous vous reliez verront ce nom :
  }{" "}
-init-ask-name-again = Tapez un nom court.
+init-ask-name-again = Saisissez un nom.
 run-ready = prêt
 run-announced = Les autres sont invités à appeler :
 run-locked = Allod est verrouillé. Personne ne peut vous joindre tant que vous ne le déverrouillez pas : allod unlock

@@ -12,19 +12,12 @@ node-passphrase-on-phone = Une phrase de passe ne protège pas les données que 
 ## La page.
 
 phone-welcome = Bienvenue dans Allod
-phone-welcome-line = Prêtez vos informations. Reprenez-les.
-phone-name = Votre nom, montré aux entreprises reliées
+phone-welcome-line = Rien n’est prêté sans votre accord.
 phone-restore = Restaurer une sauvegarde
-phone-trust = Héberge cette application, et pourrait donc tout y lire.
+phone-trust = Fournit l’application, et pourrait donc tout y lire.
 phone-shared-domain = Le site de cette application, { $host }, partage son domaine avec cette entreprise ou son marché, qui pourraient tout y lire. Prenez Allod sur un site indépendant.
-phone-home-screen = Ajoutez d’abord Allod à votre écran d’accueil
-phone-home-screen-how = Touchez Partager, puis Sur l’écran d’accueil, et scannez à nouveau de là. Dans un onglet, l’iPhone efface vos données après sept jours sans visite.
-phone-not-lasting = Votre navigateur peut effacer les données d’Allod. Il faudrait alors une sauvegarde pour reprendre.
 phone-no-backup = Si vous perdez ce téléphone ou les données de son navigateur, vous ne pourrez pas les reprendre.
 phone-no-backup-title = Prêts non sauvegardés
-phone-open-by = Rouvrez Allod d’ici le <b>{ $day }</b>, sinon vos prêts tenus à jour seront suspendus jusque-là.
-phone-words-why = Il vous les faudra pour ouvrir une sauvegarde. Ils ne contiennent aucune de vos données.
-phone-words-show = Les afficher
 phone-checked = Votre historique avec chaque entreprise est intact
 phone-passphrase-what = Elle verrouille les écrans de l’application, pas les données que garde votre navigateur. Seul le verrouillage du téléphone les protège.
 phone-passphrase-remove = Retirer la phrase de passe
@@ -36,7 +29,7 @@ markets-reach-phone = Votre téléphone n’a besoin de son propre marché que p
 ## Ce que dit l’application sans son moteur. `cargo xtask web` le met dans index.html, donc en simples lignes.
 
 shell-starting = Allod démarre. Si rien ne se passe, activez JavaScript ou mettez votre navigateur à jour.
-shell-lacking = Ce navigateur ne peut pas faire fonctionner Allod. Ouvrez le lien dans une version récente de Safari, Chrome ou Firefox, hors d’un onglet privé ou d’une autre application.
+shell-lacking = Ce navigateur ne peut pas lancer Allod. En mode Isolement de l’iPhone, autorisez ce site. Sinon, prenez un Safari, Chrome ou Firefox récent, hors onglet privé ou autre application.
 shell-shared-address = Allod ne démarre pas ici, car d’autres pages à cette adresse pourraient lire vos données. Qui le fournit doit lui donner sa propre adresse web.
 shell-no-storage = Votre navigateur ne laisse pas Allod enregistrer ses données. Autorisez ce site à le faire, quittez la navigation privée ou libérez de l’espace.
 shell-not-loaded = Allod n’a pas pu être téléchargé. Vérifiez votre connexion à internet.
@@ -45,3 +38,13 @@ shell-not-saved = Allod n’a pas pu enregistrer sur ce téléphone et s’est a
 shell-crashed = Allod s’est arrêté de façon inattendue. Rouvrez-le et vérifiez si votre dernière action a été enregistrée.
 shell-unreadable = Allod ne peut pas ouvrir les données de ce téléphone et ne les a pas modifiées.
 shell-again = Rouvrir Allod
+phone-checking = Recherche de nouveaux messages…
+phone-not-checked = Allod n’a pas pu relever vos messages. Certains attendent peut-être.
+phone-lend-line = Pour les reprendre, il faut ce navigateur ou une sauvegarde. Ce qui a été lu ou transmis le reste.
+phone-app-from = Application fournie par { $host }
+phone-sent-through = Envoi scellé par { $markets }
+phone-welcome-lend = Prêtez { $details }.
+phone-welcome-details = vos informations
+phone-welcome-take-back = Reprenez-les.
+phone-scan-there = Vous avez déjà Allod ? Scannez-y le code.
+phone-language = Français

@@ -40,3 +40,8 @@ page-held-kept-shop = { $count ->
     }
 page-companies-all-shop = Tous
 page-collect-lead-shop = Allod importe automatiquement ses tableaux, contacts et autres fichiers. Rien n’est envoyé aux clients par ce biais.
+page-place-today-shop = Comptoir
+page-back-today-shop = Retour au comptoir
+page-doubt-we-are-paused-shop = Comme vous avez restauré vos données, { $peer } ne vous prêtera rien avant le { $at }. Vous pouvez attendre, ou lui dire que c’était bien vous.
+page-doubt-paused-shop = { $peer } dit avoir restauré une sauvegarde. Ses prêts et vos messages attendent votre confirmation, ou le { $at }. Une sauvegarde peut être volée : demandez-lui d’abord.
+page-resumed-shop = La pause est terminée. Ce que { $peer } prête reviendra dès que son Allod sera ouvert.

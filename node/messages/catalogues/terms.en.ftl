@@ -263,3 +263,5 @@ terms-page-basic = Allod’s basic terms (not signed)
 terms-page-anyway = Lend under Allod’s basic terms instead
 terms-page-held = Nothing was lent, because { $peer } hasn’t signed your terms.
 terms-page-waits = Nothing is agreed until you reply.
+terms-page-theirs = It has its own terms
+terms-page-lending-accepts = By lending, you sign these instead of yours.

@@ -263,3 +263,5 @@ terms-page-basic = Conditions de base d’Allod (non signées)
 terms-page-anyway = Prêter plutôt aux conditions de base d’Allod
 terms-page-held = Rien n’a été prêté, car { $peer } n’a pas signé vos conditions.
 terms-page-waits = Rien n’est convenu tant que vous n’avez pas répondu.
+terms-page-theirs = L’entreprise a ses propres conditions
+terms-page-lending-accepts = En prêtant, vous les signez à la place des vôtres.

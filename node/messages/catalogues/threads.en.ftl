@@ -51,3 +51,10 @@ threads-await = { $count ->
        *[other] { $count } customers are waiting for an answer
     }
 threads-await-more = More than { $count } customers are waiting for an answer
+threads-uncollected = Not collected yet
+threads-seen-later = They won’t see it until they open Allod.
+threads-not-noticed = They may not have noticed it.
+threads-unnoticed = A message may not have been noticed
+threads-unnoticed-how = Not collected by { $names }. Try another way.
+threads-muted-phone = { $peer } is muted, and will read “not delivered”. Its leak reports, requests and answers wait until you open Allod, without a notification.
+threads-earlier = Earlier messages

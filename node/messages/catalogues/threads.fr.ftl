@@ -51,3 +51,10 @@ threads-await = { $count ->
        *[other] { $count } clients attendent une réponse
     }
 threads-await-more = Plus de { $count } clients attendent une réponse
+threads-uncollected = Pas encore relevé
+threads-seen-later = Cette personne ne le verra qu’en ouvrant Allod.
+threads-not-noticed = Il est peut-être passé inaperçu.
+threads-unnoticed = Un message est peut-être passé inaperçu
+threads-unnoticed-how = Non relevé par { $names }. Essayez un autre moyen.
+threads-muted-phone = { $peer } est en sourdine et lira « non remis ». Ses signalements de fuite, demandes et réponses attendront que vous ouvriez Allod, sans notification.
+threads-earlier = Messages précédents

@@ -96,9 +96,9 @@ topic-assistants-text =
 
 topic-customers = Customers’ details
 topic-customers-text =
-    Showing, downloading or handing over a lent detail counts as a use, and the customer is told. Opening their page doesn’t.
-    Anyone can scan your code and give any name. A name in quotation marks is one that nobody has checked. Compare the six words before you link a customer number.
-    Allod never copies lent details into your own records, since customers couldn’t take them back from there. When a loan ends, Allod deletes its copy. You must delete yours, and Today names any download concerned.
+    Showing a lent detail counts as one use for each employee and day, and each download or handover as another. The customer is told.
+    Anyone can scan your code and lend any name. Nobody has checked a highlighted or quoted name. Compare the six words before you link a customer number.
+    Allod never copies lent details into your own records, since customers couldn’t take them back from there. When a loan ends, Allod deletes its copy. You must delete yours, and the counter names any download concerned.
     What customers lend about their age is only their word, until you check their ID.
     A code that uses a market works only while that market is online.
 

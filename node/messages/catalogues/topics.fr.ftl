@@ -96,9 +96,9 @@ topic-assistants-text =
 
 topic-customers = Les informations des clients
 topic-customers-text =
-    Afficher, télécharger ou transmettre une information prêtée compte comme une utilisation, et le client le sait. Ouvrir sa page ne compte pas.
-    N’importe qui peut scanner votre code et donner n’importe quel nom. Un nom entre guillemets n’a été vérifié par personne. Comparez les six mots avant de rattacher un numéro de client.
-    Allod ne copie jamais ce qui est prêté dans vos fiches : vos clients ne pourraient plus l’y reprendre. À la fin d’un prêt, Allod supprime sa copie. À vous de supprimer les vôtres ; Aujourd’hui signale les téléchargements concernés.
+    Afficher une information prêtée compte pour une utilisation par employé et par jour, et chaque téléchargement ou remise pour une autre. Le client en est informé.
+    N’importe qui peut scanner votre code et prêter n’importe quel nom. Un nom surligné ou entre guillemets n’a été vérifié par personne. Comparez les six mots avant de rattacher un numéro de client.
+    Allod ne copie jamais ce qui est prêté dans vos fiches : vos clients ne pourraient plus l’y reprendre. À la fin d’un prêt, Allod supprime sa copie. À vous de supprimer les vôtres ; le comptoir signale les téléchargements concernés.
     L’âge qu’un client vous prête n’est que sa parole, tant que vous n’avez pas vu sa pièce d’identité.
     Un code qui passe par un marché ne marche que si ce marché est en ligne.
 

@@ -26,6 +26,16 @@ pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     }
 }
 
+/// To whom a line's values were handed over, as "to DPD". Returns `None` for any other line.
+#[must_use]
+pub fn recipients(lang: Lang, line: &AuditJson) -> Option<String> {
+    if line.recipients.is_empty() {
+        return None;
+    }
+    let names = line.recipients.join(", ");
+    Some(Messages::of(lang).text(msg!("audit-to", names = &names)))
+}
+
 /// The id of the words for an operation.
 ///
 /// It is derived from the name of the operation's handler, because each feature adds its own

@@ -104,18 +104,10 @@ impl<'w> Worded<'w> {
                 self.money(value, self.currency.as_deref())
             }
             "date" | "due" => self.locale.date_text(value.parse().ok()?),
-            "iban" => {
-                let grouped = |one: &str| {
-                    one.as_bytes()
-                        .chunks(4)
-                        .map(String::from_utf8_lossy)
-                        .join(" ")
-                };
-                value
-                    .split(ACCOUNT_SEPARATOR)
-                    .map(grouped)
-                    .join(ACCOUNT_SEPARATOR)
-            }
+            "iban" => value
+                .split(ACCOUNT_SEPARATOR)
+                .map(group_iban)
+                .join(ACCOUNT_SEPARATOR),
             "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
@@ -425,6 +417,13 @@ pub(crate) const fn subtype_id(subtype: Subtype) -> &'static str {
         Subtype::PriceNotice => "documents-category-price_notice",
         Subtype::Unread => "documents-category-unread",
     }
+}
+
+/// Writes a bank account in groups of four, as it is printed.
+#[must_use]
+pub fn group_iban(iban: &str) -> String {
+    let groups = iban.as_bytes().chunks(4);
+    groups.map(String::from_utf8_lossy).join(" ")
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 use allod_api::{
     CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word, placeholder_id,
 };
+use allod_formats::address::Line;
+use allod_protocol::peer::petname::short_number_in;
 use maud::{Markup, html};
 
 use crate::{
@@ -17,8 +19,25 @@ pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
     if who.self_named {
         locale.say(msg!("customers-quoted", name = &who.name))
     } else {
-        bdi(&who.name)
+        bdi(&petname_text(locale, &who.name))
     }
+}
+
+/// A customer's petname as a company reads it, which is "No. 4821" for one who sent no name.
+#[must_use]
+pub fn petname_text(locale: &Locale, petname: &str) -> String {
+    match short_number_in(petname) {
+        Some(number) => short_number(locale, number),
+        None => petname.to_owned(),
+    }
+}
+
+/// A short number as "No. 4821".
+#[must_use]
+pub fn short_number(locale: &Locale, number: u16) -> String {
+    // As a number, it would get a separator of thousands.
+    let number = number.to_string();
+    locale.text(msg!("customers-short-number", number = &number))
 }
 
 /// The customer's name in the company's own contact record, shortened for a list, if there is one.
@@ -47,12 +66,11 @@ pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
 
 /// What a customer did, as the rest of a sentence: "took back their address".
 pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Markup {
-    const STREET_OR_TOWN: [&str; 3] = ["street", "postcode", "city"];
-    let is_street_or_town = |selector: &String| {
+    let is_home_line = |selector: &String| {
         let (_, _, field) = fields::split_path(selector);
-        fields::is_own_detail(selector) && STREET_OR_TOWN.contains(&field)
+        fields::is_own_detail(selector) && Line::parse(field).is_some()
     };
-    if activity.deed == CustomerDeed::Changed && activity.selectors.iter().all(is_street_or_town) {
+    if activity.deed == CustomerDeed::Changed && activity.selectors.iter().all(is_home_line) {
         return locale.say("customers-did-moved");
     }
 
@@ -69,6 +87,7 @@ pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Markup {
 fn deed_id(deed: &Word<CustomerDeed>) -> String {
     let id = match deed {
         Word::Known(CustomerDeed::Joined) => "customers-did-joined",
+        Word::Known(CustomerDeed::Returned) => "customers-did-returned",
         Word::Known(CustomerDeed::Lent) => "customers-did-lent",
         Word::Known(CustomerDeed::Changed) => "customers-did-changed",
         Word::Known(CustomerDeed::Removed) => "customers-did-removed",

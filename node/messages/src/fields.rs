@@ -1,22 +1,29 @@
 //! Labels, groups and formats fields for people.
 //!
-//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for
+//! The page shows "Address" for `contact/me/street` and the other lines, and "17 April 1991" for
 //! `1991-04-17`.
 
-use allod_api::{DocumentCategory, FieldJson, LabelJson, Subtype, Text};
-use allod_formats::import::derive_field_name;
+use std::collections::BTreeSet;
+
+use allod_api::{DocumentCategory, FieldJson, GrantJson, LabelJson, Subtype, Text};
+use allod_formats::{
+    address::{Address, Country, Line},
+    import::derive_field_name,
+};
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
         id::RelationshipId,
         market::ComputedAnswer,
         path::{FieldName, Kind, ONLY_FOR, Selector},
+        postal,
         schema::Schema,
         value::{Date, Type},
     },
     operations::customer_list::NUMBER_FIELD,
     record::labels::THEIR_LABELS,
     sharing::{gift::ID_PREFIX, summary::Summary},
+    step::command::{GrantState, Mode},
 };
 use itertools::Itertools;
 use maud::Markup;
@@ -34,19 +41,6 @@ use crate::{
 pub const ME: &str = "contact/me";
 /// Record ids that people use for their own card in place of `me`.
 pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
-/// The fields of an address, in the order in which they are written.
-const ADDRESS_LINES: [&str; 7] = [
-    "street",
-    "address_extra",
-    "post_office_box",
-    "postcode",
-    "city",
-    "region",
-    "country",
-];
-/// The indexes in [`ADDRESS_LINES`] of the two parts that share a line.
-const POSTCODE: usize = 3;
-const CITY: usize = 4;
 /// The most characters of a value that a list shows.
 const LISTED_MAX_CHARS: usize = 200;
 const LABEL_MAX_CHARS: usize = 80;
@@ -468,6 +462,9 @@ fn translate_term(locale: &Locale, path: &str, text: &str) -> Option<String> {
     match split_path(path) {
         ("consumption", _, "commodity") | ("health", _, "measure") => find_group_name(locale, text),
         ("consumption", _, "direction" | "quality") => locale.find(reading_term_id(text)?),
+        ("contact" | "address", _, "country") if text.len() == 2 => {
+            Some(Country::find(text)?.name(locale.lang()).to_owned())
+        }
         ("document", _, "category") => locale.find(document_category_id(text)?),
         ("invoice", _, "total" | "vat" | "payable") => Some(locale.money(text.parse().ok()?, "")),
         (LENT_COPY, _, "lent_for") => locale.find(&purpose_id(text)),
@@ -547,8 +544,8 @@ struct OpenGroup {
     /// Fields with the same key belong together.
     key: String,
     group: FieldGroup,
-    /// The lines of an address, each with its index in [`ADDRESS_LINES`].
-    address_lines: Vec<(usize, String)>,
+    /// The lines of an address, each with the name of its field.
+    address_lines: Vec<(&'static str, String)>,
 }
 
 /// Groups selectors and their values. Several fields of one address become one group.
@@ -558,12 +555,12 @@ pub fn group_fields(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) ->
     for (selector, field) in fields {
         let text = field.map_or_else(String::new, |field| format_field(locale, field));
         let (kind, id, name) = split_path(selector);
-        let address_index = if id == "*" || kind == ONLY_FOR {
+        let line = if id == "*" || kind == ONLY_FOR {
             None
         } else {
-            ADDRESS_LINES.iter().position(|line| *line == name)
+            Line::parse(name)
         };
-        let address_line = address_index.map(|index| (index, text.clone()));
+        let address_line = line.map(|line| (line.name(), text.clone()));
 
         // The fields of a `check` or a `thread_message` make sense only together.
         let is_whole_kind = id == "*" && matches!(kind, "check" | "thread_message");
@@ -617,7 +614,7 @@ impl OpenGroup {
         }
         FieldGroup {
             label,
-            value: join_address(self.address_lines),
+            value: Address::from_fields(self.address_lines).one_line(locale.lang()),
             ..self.group
         }
     }
@@ -627,7 +624,110 @@ impl OpenGroup {
 #[must_use]
 pub fn is_of_address(selector: &str) -> bool {
     let (_, _, field) = split_path(selector);
-    ADDRESS_LINES.contains(&field)
+    Line::parse(field).is_some()
+}
+
+/// The address among the fields of one record.
+#[must_use]
+pub fn address_in(fields: &[FieldJson]) -> Address {
+    Address::from_fields(
+        fields
+            .iter()
+            .map(|field| (&field.path, allod_api::value_text(&field.value))),
+    )
+}
+
+/// The selectors of all lines of the person's own address.
+#[must_use]
+pub fn own_address_selectors() -> Vec<String> {
+    Vec::from(Line::ALL.map(|line| format!("{ME}/{}", line.name())))
+}
+
+fn parse_selectors(texts: &[impl AsRef<str>]) -> Vec<Selector> {
+    texts
+        .iter()
+        .filter_map(|text| text.as_ref().parse().ok())
+        .collect()
+}
+
+/// Whether these selectors name the person's own address, and not only a line such as its city.
+#[must_use]
+pub fn is_own_address(selectors: &[impl AsRef<str>]) -> bool {
+    let street = Selector::Field(Line::Street.path_in(&postal::home()));
+    postal::is_in_named_address(&street, &parse_selectors(selectors))
+}
+
+/// Whether these selectors name an address and lack one of its lines.
+#[must_use]
+pub fn is_incomplete_address(selectors: &[impl AsRef<str>]) -> bool {
+    postal::is_incomplete(&parse_selectors(selectors))
+}
+
+/// These selectors, followed by the lines that they lack of the addresses that they name.
+#[must_use]
+pub fn with_whole_addresses(selectors: &[impl AsRef<str>]) -> Vec<String> {
+    let missing = postal::missing_lines(&parse_selectors(selectors));
+    let named = selectors.iter().map(|text| text.as_ref().to_owned());
+    named
+        .chain(missing.iter().map(Selector::to_string))
+        .collect()
+}
+
+/// The lines among `selectors` of the address that `line` belongs to. There are none unless they
+/// name that address.
+#[must_use]
+pub fn address_around(line: &str, selectors: &[impl AsRef<str>]) -> Vec<String> {
+    let Ok(line) = line.parse::<Selector>() else {
+        return Vec::new();
+    };
+    let selectors = parse_selectors(selectors);
+    if !postal::is_in_named_address(&line, &selectors) {
+        return Vec::new();
+    }
+
+    selectors
+        .iter()
+        .filter(|other| postal::are_of_one_address(&line, other))
+        .map(Selector::to_string)
+        .collect()
+}
+
+/// Whether `line` belongs to an address that `selectors` have whole, and that has a street or a PO
+/// box. Such an address is lent with its empty lines.
+pub fn is_in_filled_address(
+    line: &str,
+    selectors: &[impl AsRef<str>],
+    has_value: impl Fn(&str) -> bool,
+) -> bool {
+    let lines = address_around(line, selectors);
+    let is_place = |path: &str| {
+        matches!(
+            Line::parse(split_path(path).2),
+            Some(Line::Street | Line::PostBox)
+        )
+    };
+    lines.len() == Line::ALL.len() && lines.iter().any(|path| is_place(path) && has_value(path))
+}
+
+/// The person's running loans that lack lines of her own address: one for each company and purpose
+/// that no other loan gives it whole.
+pub fn loans_to_complete<'g>(given: impl IntoIterator<Item = &'g GrantJson>) -> Vec<&'g GrantJson> {
+    let (lacking, whole): (Vec<_>, Vec<_>) = given
+        .into_iter()
+        .filter(|loan| loan.state == GrantState::Active && loan.mode != Mode::Give)
+        .filter(|loan| is_own_address(&loan.selectors))
+        .partition(|loan| {
+            let lines = address_around(&format!("{ME}/street"), &loan.selectors);
+            is_incomplete_address(&lines)
+        });
+
+    let key = |loan: &'g GrantJson| (&loan.peer, &loan.purpose);
+    let complete: BTreeSet<_> = whole.into_iter().map(key).collect();
+    lacking
+        .into_iter()
+        .filter(|loan| !complete.contains(&key(loan)))
+        .unique_by(|loan| key(loan))
+        .collect()
 }
 
 /// The groups that these fields of the API make up.
@@ -660,26 +760,6 @@ pub fn selectors_of<'t>(groups: impl IntoIterator<Item = &'t FieldGroup>) -> Vec
         .flat_map(|group| &group.selectors)
         .map(String::as_str)
         .collect()
-}
-
-/// Writes the lines of an address as one, in the usual order. Each has its index in
-/// [`ADDRESS_LINES`].
-fn join_address(mut lines: Vec<(usize, String)>) -> String {
-    lines.retain(|(_, line)| !line.is_empty());
-    lines.sort();
-
-    let mut joined = String::new();
-    let mut previous = None;
-    for (index, line) in &lines {
-        joined.push_str(match previous {
-            None => "",
-            Some(POSTCODE) if *index == CITY => " ",
-            Some(_) => ", ",
-        });
-        joined.push_str(line);
-        previous = Some(*index);
-    }
-    joined
 }
 
 /// Words the purpose as the end of a sentence, such as "to deliver your order".

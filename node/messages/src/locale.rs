@@ -259,14 +259,11 @@ impl Locale {
         self.local(time).map(|time| time.date())
     }
 
-    /// Formats a date. The year is shown only if it is not the current one and the date is more
-    /// than 300 days away.
+    /// Formats a date. The year is left out if it is the current one.
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {
         let long = long_date(date, self.lang);
-        let days_away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
-        let with_year = date.year() != self.now.year() && days_away > 300;
-        if with_year {
+        if date.year() != self.now.year() {
             return long;
         }
 
@@ -414,7 +411,12 @@ mod tests {
             ),
             ("2027-01-10T20:00:00Z", "Yesterday", "Hier"),
             ("2027-01-09T10:00:00Z", "Saturday", "Samedi"),
-            ("2026-12-01T10:00:00Z", "1 December", "1er décembre"),
+            ("2027-01-01T10:00:00Z", "1 January", "1er janvier"),
+            (
+                "2026-12-01T10:00:00Z",
+                "1 December 2026",
+                "1er décembre 2026",
+            ),
             ("2025-03-03T10:00:00Z", "3 March 2025", "3 mars 2025"),
         ] {
             assert_eq!(

@@ -1,5 +1,6 @@
 //! Names and summarises a record, from its fields as the search index gives them.
 
+use allod_formats::address::Address;
 use allod_protocol::operations::customer_list::NUMBER_FIELD;
 use itertools::Itertools;
 use serde_json::Value;
@@ -75,25 +76,17 @@ pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
 
 /// The values by which a company tells one customer's record from another's, in one line.
 pub fn distinguishing_values(locale: &Locale, fields: &Value) -> String {
-    const FIELDS: [&str; 9] = [
-        NUMBER_FIELD,
-        "email",
-        "phone",
-        "street",
-        "postcode",
-        "city",
-        "birthday",
-        "date",
-        "amount",
+    let text = |name: &str| plain(&text_in(fields, name));
+    let formatted = |name| fields::format_named_field(locale, fields, name);
+    let values = [
+        text(NUMBER_FIELD),
+        formatted("email"),
+        text("phone"),
+        Address::from_fn(text).one_line(locale.lang()),
+        formatted("birthday"),
+        formatted("date"),
+        formatted("amount"),
     ];
-    let value_of = |name: &str| match name {
-        NUMBER_FIELD | "postcode" | "phone" => plain(&text_in(fields, name)),
-        _ => fields::format_named_field(locale, fields, name),
-    };
-    let line = FIELDS
-        .into_iter()
-        .map(value_of)
-        .filter(|value| !value.is_empty())
-        .join(" · ");
+    let line = values.iter().filter(|value| !value.is_empty()).join(" · ");
     fields::shortened(&line)
 }

@@ -316,8 +316,17 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
 fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<String> {
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
-    // Modes of PostgreSQL, a value of HTML's `autocomplete`, and the keyword of a clause.
-    const OF_OTHERS: [&str; 4] = ["verify-ca", "verify-full", "given-name", "purpose-only"];
+    // Modes of PostgreSQL, values of HTML's `autocomplete`, and the keyword of a clause.
+    const OF_OTHERS: [&str; 8] = [
+        "verify-ca",
+        "verify-full",
+        "given-name",
+        "address-line1",
+        "address-line2",
+        "address-level1",
+        "address-level2",
+        "purpose-only",
+    ];
     // The commands' messages for empty listings begin with "no".
     let is_common = |first: &str| COMMON.contains(&first) && !(is_of_commands && first == "no");
     let is_stem = |word: &str| {

@@ -1,47 +1,33 @@
 //! Screens that show exactly what a company asks for, and let the person lend some or all of it, or
 //! decline.
 
-use allod_api::{
-    AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, PeerJson, ShowAsk, ShowGrant, Text,
-};
-use allod_messages::{
-    delivery::Progress,
-    fields::{
-        FieldGroup, filled_in_at, group_fields, is_column, purpose, selector_label, split_path,
-        text_field,
-    },
-    purpose_id,
-};
-use allod_protocol::{
-    model::limits::PREVIEW_MAX_VALUES,
-    step::command::{AskState, Mode},
-};
+pub mod loan_form;
+
+use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
+use allod_messages::{delivery::Progress, fields::purpose};
+use allod_protocol::step::command::AskState;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
+use self::loan_form::{LoanForm, Ticks};
+pub use self::loan_form::{
+    chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
+    requested_groups,
+};
 use crate::{
     domain::{identity, is_verified, load_unverified},
     framework::{
-        Choice, Field, FormData, NewsItem, PageContext, PageError, PageResult, Rank,
-        ReplaceableScreen, Routes, Section, Tab, TextArea, back_to_company, bdi, company_path,
-        field_writing::{ambiguous_date_notes, write_fields},
-        list_own_details, load_own_details, marked, news,
-        parts::*,
+        FormData, NewsItem, PageContext, PageResult, Rank, ReplaceableScreen, Routes, Section, Tab,
+        TextArea, back_to_company, bdi, company_path, list_own_details, marked, news, parts::*,
         timestamp_of,
     },
-    recipients, rules, terms,
+    terms,
 };
 
 /// How many items that need the person are shown at once. The rest are behind a link.
 const NEEDS_SHOWN: usize = 3;
 /// Further asks are only counted on Today.
 pub const ITEMS_MAX: usize = 20;
-
-/// The shorter loan that is offered beside the one that was asked for.
-const SHORTER_DAYS: i64 = 90;
-
-/// The value of the list of ends with which a person types a day of her own.
-const OTHER_DAY: &str = "day";
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -50,54 +36,8 @@ pub fn routes() -> Routes {
         .post("/asks/{id}/why", decline)
 }
 
-/// Returns the details asked for, with their values and whether they are required. Required and
-/// optional fields are never grouped into one detail.
-#[must_use]
-pub fn requested_groups(ask: &AskJson, values: &[FieldJson]) -> Vec<(FieldGroup, bool)> {
-    let mut groups = Vec::new();
-    for is_required in [true, false] {
-        let fields: Vec<_> = ask
-            .selectors
-            .iter()
-            .filter(|asked| asked.required == is_required)
-            .map(|asked| (asked.selector.as_str(), preview_of(&asked.selector, values)))
-            .collect();
-        let fields = fields
-            .iter()
-            .map(|(selector, value)| (*selector, value.as_ref()));
-
-        for group in group_fields(&locale(), fields.collect()) {
-            groups.push((group, is_required));
-        }
-    }
-    groups
-}
-
-/// The value that a selector would lend. That of a column is the number of its values.
-fn preview_of(selector: &str, values: &[FieldJson]) -> Option<FieldJson> {
-    let mut found = values.iter().filter(|value| is_value_of(selector, value));
-    if !is_column(selector) {
-        return found.next().cloned();
-    }
-
-    let count = found.count();
-    let id = match count {
-        0 => return None,
-        _ if count < PREVIEW_MAX_VALUES => "page-column-values",
-        _ => "page-column-many",
-    };
-    Some(text_field(say_text(msg!(id, count))))
-}
-
-fn is_value_of(selector: &str, value: &FieldJson) -> bool {
-    value.selector.as_text() == selector || value.path == selector
-}
-
-fn is_computed_answer(selector: &str) -> bool {
-    split_path(selector).0 == "answer"
-}
-
-fn ask_path(id: &str) -> String {
+/// The path of an ask's sheet.
+pub fn ask_path(id: &str) -> String {
     format!("/asks/{id}")
 }
 
@@ -157,14 +97,17 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
         return Ok(terms_first);
     }
 
+    let loan_form = LoanForm::load(&context, &detail, Some(&company.id)).await?;
+    let decline_action = context.form_action(format!("{}/why", ask_path(&ask.ask)));
+    let no = html! { button.second formnovalidate formaction=(decline_action) { (say("label-say-no")) } };
+    let reason = TextArea::new("why", msg!("page-no-why-how", peer), "").max_length(1000);
     let form = html! {
-        (no_default_button())
-        (render_details(&context, &detail, sent).await?)
-        (render_conditions(&detail, sent))
-        (rules::flags(&detail.flags))
-        (context.section(Section::BeforeLending(&company)).await?)
-        (render_decision(&context, ask))
+        (loan_form.render(Ticks::Required, sent).await?)
+        (context.section(Section::BeforeLending(&company.hosts())).await?)
+        (loan_form.render_decision(no.clone()))
+        div #no { (fold("page-no-why", html! { (reason) (no) })) }
     };
+
     let title = msg!("page-lend-title", peer);
     context
         .sheet(&title)
@@ -184,286 +127,23 @@ pub fn render_asker(company: &PeerJson) -> Markup {
     }
 }
 
-/// Renders a checkbox for each detail, and what must be said about computed answers.
-async fn render_details(
-    context: &PageContext,
-    detail: &AskDetailJson,
-    sent: Option<&FormData>,
-) -> Result<Markup, PageError> {
-    let groups = requested_groups(&detail.ask, &detail.values);
-    let own_details = load_own_details(context).await?;
-    let selectors = || {
-        detail
-            .ask
-            .selectors
-            .iter()
-            .map(|asked| asked.selector.as_str())
-    };
-    let has_fields = selectors().any(|selector| is_missing(detail, selector));
-    let has_answers = detail
-        .values
-        .iter()
-        .any(|value| is_computed_answer(&value.path));
-    let uncomputed: Vec<&str> = selectors()
-        .filter(|selector| is_computed_answer(selector))
-        .filter(|selector| preview_of(selector, &detail.values).is_none())
-        .collect();
-
-    Ok(html! {
-        fieldset.asked.fields[has_fields].card[!has_fields] {
-            legend.unseen { (say("page-ask-details")) }
-            @for (index, (group, is_required)) in groups.iter().enumerate() {
-                @let requested = RequestedDetail { index, group, is_required: *is_required };
-                (requested.render(detail, &own_details, sent))
-            }
-        }
-        @if has_answers { (footnote("page-ask-answers")) }
-        (context.section(Section::Uncomputed(&uncomputed)).await?)
-    })
-}
-
-/// One of the details of an ask.
-struct RequestedDetail<'g> {
-    index: usize,
-    group: &'g FieldGroup,
-    is_required: bool,
-}
-
-impl RequestedDetail<'_> {
-    /// Renders its checkbox, and fields for what it lacks. It starts ticked only if it is required
-    /// and not sensitive, and if the person has typed, or will type, all that it would lend.
-    fn render(
-        &self,
-        detail: &AskDetailJson,
-        own_details: &[FieldJson],
-        sent: Option<&FormData>,
-    ) -> Markup {
-        let group = self.group;
-        let selectors = group.selectors.join(" ");
-        let missing: Vec<&String> = group
-            .selectors
-            .iter()
-            .filter(|selector| is_missing(detail, selector))
-            .collect();
-        let suggestion = |field: &str| similar_value(detail, own_details, field);
-
-        let can_be_lent = !group.value.is_empty() || !missing.is_empty();
-        let is_guessed = missing.iter().any(|field| !suggestion(field).is_empty());
-        let is_ticked = match sent {
-            Some(sent) => sent.values("lend").contains(&selectors.as_str()),
-            None => self.is_required && can_be_lent && !is_guessed && !group.is_sensitive(),
-        };
-
-        let id = format!("thing{}", self.index);
-        let choice = Choice::checkbox("lend", &id, &selectors).checked(is_ticked);
-        let name =
-            html! { (detail_name(group)) @if !self.is_required { " " (say("page-ask-choice")) } };
-
-        html! {
-            @if group.value.is_empty() && can_be_lent {
-                (choice.label(name))
-            } @else {
-                (choice.detail(name, marked_value(&group.value)))
-            }
-            @if !missing.is_empty() {
-                div.if-ticked {
-                    @for field in missing {
-                        @let typed = sent.map_or_else(|| suggestion(field), |sent| sent.value(field));
-                        (Field::for_path(field, bdi(&selector_label(&locale(), field)), typed))
-                    }
-                }
-            }
-        }
-    }
-}
-
-/// The name of a detail that can be lent, with a tag if it is sensitive.
-pub fn detail_name(group: &FieldGroup) -> Markup {
-    html! { (bdi(&group.label)) @if group.is_sensitive() { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
-}
-
-/// Whether this is a single field without a value, which the person can type.
-fn is_missing(detail: &AskDetailJson, selector: &str) -> bool {
-    let has_value = detail
-        .values
-        .iter()
-        .any(|value| is_value_of(selector, value));
-    !is_computed_answer(selector) && !is_column(selector) && !has_value
-}
-
-/// A value that may be meant by a missing field, since it is stored under a similar name.
-fn similar_value<'v>(
-    detail: &'v AskDetailJson,
-    own_details: &'v [FieldJson],
-    field: &str,
-) -> &'v str {
-    let (kind, _, name) = split_path(field);
-    let own_address = own_details
-        .iter()
-        .find(|own| kind == "address" && split_path(&own.path).2 == name);
-    let alike = detail.alike.iter().find(|like| like.selector == field);
-    alike
-        .map(|like| &like.value)
-        .or(own_address.map(|own| &own.value))
-        .map_or("", Text::as_text)
-}
-
-/// Renders what the loan is for, who else gets it, when it ends, and its terms.
-fn render_conditions(detail: &AskDetailJson, sent: Option<&FormData>) -> Markup {
-    let ask = &detail.ask;
-    let typed = |name| sent.map_or("", |sent| sent.value(name));
-    let reason = ask.reason.as_text();
-    let benefit = ask.benefit.as_text();
-    let has_optional = ask.selectors.iter().any(|asked| !asked.required);
-
-    let conditions = facts(html! {
-        (purpose_fact(&ask.purpose))
-        @if !reason.is_empty() { (fact("page-ask-their-reason", quote_stranger(reason))) }
-        @if has_optional && !benefit.is_empty() { (fact("page-ask-benefit", quote_stranger(benefit))) }
-        (recipients::passed_to_fact(&ask.recipients))
-        (end_fact(offered_ends(ask), typed("until")))
-    });
-    let updates = match ask.mode.known() {
-        Some(Mode::Follow) => follow_choice(sent.is_none_or(|sent| sent.has("follow"))),
-        Some(Mode::Once) => html! { div.part { (footnote("page-ask-once")) } },
-        _ => html! { div.part { (footnote("page-ask-reference")) } },
-    };
-
-    html! {
-        (card(html! { (conditions) (other_day_field(typed("day"))) (updates) }))
-        @if let Some(under) = &detail.under { (terms::going_with(under, &ask.peer, &ask.recipients)) }
-    }
-}
-
-/// Quotes a company's sentence, which must not be able to end its own quotation.
-fn quote_stranger(words: &str) -> Markup {
-    quoted(&words.replace(['“', '”', '«', '»', '"'], "'"))
-}
-
-/// The fact that names a loan's purpose. A term that Allod does not know is shown as it is.
-pub fn purpose_fact(term: &str) -> Markup {
-    let label = locale().find(&purpose_id(term));
-    fact("page-ask-for", bdi(label.as_deref().unwrap_or(term)))
-}
-
-/// The ends that are offered for an ask, each as its value in the form and its text. The empty
-/// value stands for the end that was asked for.
-fn offered_ends(ask: &AskJson) -> Vec<(String, String)> {
-    let asked = timestamp_of(&ask.until);
-    let asked_text =
-        asked.map_or_else(|| say_text("page-ask-ends-taken"), |end| locale().date(end));
-    let mut ends = vec![(String::new(), asked_text)];
-
-    let shorter_day = locale().day_ahead(SHORTER_DAYS).to_string();
-    if let Some(shorter) = locale().end_of_day(&shorter_day)
-        && asked.is_none_or(|asked| shorter < asked)
-    {
-        ends.push((shorter_day, locale().date(shorter)));
-    }
-    ends
-}
-
-/// The fact in which a person chooses one of these ends, or another day. It must be the last fact,
-/// and [`other_day_field`] must follow the list.
-pub fn end_fact(mut ends: Vec<(String, String)>, chosen: &str) -> Markup {
-    ends.push((OTHER_DAY.to_owned(), say_text("page-ask-until-other")));
-    let select = html! {
-        select #until name="until" {
-            @for (value, text) in &ends { option value=(value) selected[value == chosen] { (text) } }
-        }
-    };
-    fact(
-        html! { label for="until" { (say("page-ask-ends")) } },
-        select,
-    )
-}
-
-/// The field for a loan's last day, which shows once "Another date" is chosen.
-pub fn other_day_field(typed: &str) -> Markup {
-    html! { div.part.if-day { (Field::date("day", "page-ask-until-which", typed)) } }
-}
-
-/// The checkbox that keeps a loan up to date.
-pub fn follow_choice(is_checked: bool) -> Markup {
-    Choice::checkbox("follow", "follow", "yes")
-        .checked(is_checked)
-        .label(html! { span.small { (say("page-ask-follow")) } })
-}
-
-/// Renders no and yes, and below them a place for the reason of a no.
-fn render_decision(context: &PageContext, ask: &AskJson) -> Markup {
-    // A phone is not there to be asked for a value.
-    let is_impossible = ask.mode == Mode::Reference && context.is_phone();
-    let line = if is_impossible {
-        "page-ask-not-on-phone"
-    } else {
-        "page-lend-line"
-    };
-
-    let decline_action = context.form_action(format!("{}/why", ask_path(&ask.ask)));
-    let no = html! { button.second formnovalidate formaction=(decline_action) { (say("label-say-no")) } };
-    let yes = html! { button #lend disabled[is_impossible] { (say("page-ask-lend")) } };
-    let reason =
-        TextArea::new("why", msg!("page-no-why-how", peer = &ask.peer), "").max_length(1000);
-
-    html! {
-        (decision(line, no.clone(), yes))
-        div #no { (fold("page-no-why", html! { (reason) (no) })) }
-    }
-}
-
-async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let mut selectors = sent.split_values("lend");
-    if selectors.is_empty() {
-        return ask_again(context, id, &sent, say("page-ask-nothing-ticked")).await;
-    }
-
+async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
-    let is_blank = |selector: &str| is_missing(&detail, selector) && !sent.has(selector);
-    let ticked = sent.values("lend");
-    if let Some(blank) = ticked
-        .into_iter()
-        .find(|group| group.split(' ').all(is_blank))
-    {
-        let things = list_own_details(&Vec::from_iter(blank.split(' ')));
-        return ask_again(context, id, &sent, say(msg!("page-ask-blank", things))).await;
-    }
+    let person = context.load_peer(&detail.ask.peer).await?.id;
+    let form = LoanForm::load(&context, &detail, Some(&person)).await?;
+    let loan = match form.save(&sent, &person, &ask_path(&id)).await? {
+        Ok(loan) => loan,
+        Err(mistake) => return ask_again(context, id, &sent, mistake).await,
+    };
 
-    // A part of an address may stay empty. What is typed for a detail that is not ticked is not
-    // saved either.
-    selectors.retain(|selector| !is_blank(selector));
-    let asker_id = context.load_peer(&detail.ask.peer).await?.id;
-    let typed: Vec<_> = selectors
-        .iter()
-        .filter(|selector| is_missing(&detail, selector))
-        .map(|selector| (filled_in_at(selector, &asker_id), sent.value(selector)))
-        .collect();
-    if !typed.is_empty() {
-        write_fields(&context, &typed, &ask_path(&id)).await?;
-    }
-
-    // A day that could be taken for its month is shown as it was read, before it leaves.
-    let date_notes = ambiguous_date_notes(&typed);
-    if !date_notes.0.is_empty() {
-        context.flash = Some(html! { (say("page-ask-check-date")) (date_notes) });
-        return show_question(context, id, Some(&sent)).await;
-    }
-
-    let ask = detail.ask;
-    let mut answer =
-        AnswerAsk::new(&id).only(Vec::from_iter(selectors.into_iter().map(str::to_owned)));
-    if let Some(until) = locale().end_of_day(chosen_end(&sent)) {
-        answer = answer.until(until);
-    } else if sent.value("until") == OTHER_DAY {
-        return ask_again(context, id, &sent, say("page-ask-no-day")).await;
-    }
-    if ask.mode == Mode::Follow && !sent.has("follow") {
-        answer = answer.mode(Mode::Once);
-    }
-    let Err(error) = context
-        .try_call(answer.terms(sent.non_empty("terms")))
-        .await
-    else {
+    let AskDetailJson { ask, .. } = detail;
+    let answer = AnswerAsk::new(&id)
+        .only(loan.selectors)
+        .address(loan.address)
+        .until(loan.until)
+        .mode(loan.mode)
+        .terms(sent.non_empty("terms"));
+    let Err(error) = context.try_call(answer).await else {
         return report_loan(context.with_wording_for(&ask.peer).await, &id).await;
     };
 
@@ -473,24 +153,16 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
             context.redirect_with_message(ask_path(&id), say_about("terms-page-held", &ask.peer))
         );
     }
-    ask_again(context, id, &sent, reason).await
-}
-
-/// The value that was chosen in an [`end_fact`], or the day that was typed below it.
-pub fn chosen_end(sent: &FormData) -> &str {
-    match sent.value("until") {
-        OTHER_DAY => sent.value("day"),
-        end => end,
-    }
+    ask_again(context, id, &sent, failure_text(reason)).await
 }
 
 async fn ask_again(
     mut context: PageContext,
     id: String,
     sent: &FormData,
-    reason: Markup,
+    message: Markup,
 ) -> PageResult {
-    context.flash = Some(failure_text(reason));
+    context.flash = Some(message);
     show_question(context, id, Some(sent)).await
 }
 

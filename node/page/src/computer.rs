@@ -2,6 +2,7 @@
 //! and sections.
 
 mod answers;
+mod app_address;
 mod assistants;
 mod bills;
 mod buying;
@@ -10,13 +11,12 @@ mod codes;
 mod collected_folders;
 mod companies;
 mod company_discovery;
-mod company_today;
 mod corrections;
+mod counter;
 mod customer;
 mod customer_links;
 mod customers;
 mod daily_backups;
-mod file_downloads;
 mod folder_choice;
 mod importing;
 mod insights;
@@ -71,6 +71,7 @@ impl Features for Computer {
     fn routes(&self) -> Routes {
         screens::routes().merge([
             answers::routes,
+            app_address::routes,
             assistants::routes,
             bills::routes,
             buying::routes,
@@ -82,7 +83,6 @@ impl Features for Computer {
             customer_links::routes,
             customers::routes,
             daily_backups::routes,
-            file_downloads::routes,
             company_discovery::routes,
             setup::routes,
             importing::routes,
@@ -255,7 +255,8 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
         Section::AboveRecords
         | Section::BelowFields(_)
         | Section::MarketConsent(_)
-        | Section::BeforeLending(_) => Markup::default(),
+        | Section::BeforeLending(_)
+        | Section::OnReceipt(_) => Markup::default(),
     };
     Ok(markup)
 }
@@ -266,7 +267,7 @@ async fn find_replacement(
     screen: ReplaceableScreen<'_>,
 ) -> Result<Option<Response>, PageError> {
     let replacement = match screen {
-        ReplaceableScreen::Today if context.is_company() => company_today::today(context).await?,
+        ReplaceableScreen::Today if context.is_company() => counter::show(context).await?,
         ReplaceableScreen::HoldersOf(detail) => {
             companies::list::holders_screen(context, detail).await?
         }

@@ -1,24 +1,28 @@
 //! Screens that link, list and block the person's other devices, and ask one of them to take a loan
 //! back.
 
+mod lost;
+
 use allod_api::{
     BlockDevice, DeviceDetailJson, DeviceJson, DeviceLoanJson, LinkState, ListDevices,
     RevokeOnDevice, Url,
 };
 use allod_client::ClientError;
+use allod_formats::address::{Address, Line};
 use allod_messages::{
     delivery,
-    fields::{ME, purpose, selector_label},
+    fields::{ME, is_of_address, purpose, selector_label},
 };
 use maud::{Markup, Render, html};
 
-pub use crate::pairing::DEVICES as HERE;
+pub use crate::other_devices::DEVICES as HERE;
 use crate::{
     framework::{
         Choice, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
-        PageResult, Rank, Routes, Tab, bdi, history::render_marks, list_own_details,
-        not_found_screen, parts::*, timestamp_of,
+        PageResult, Rank, Routes, Tab, address::address_block, bdi, history::render_marks,
+        list_own_details, not_found_screen, parts::*, timestamp_of,
     },
+    other_devices::{load_devices, load_linked_devices},
     pairing::{Aim, code_fields, show_form},
 };
 
@@ -30,6 +34,7 @@ pub fn routes() -> Routes {
         .get(HERE, devices_screen)
         .get_post(BLOCK_PATH, block_sheet, block)
         .get_post(TAKE_BACK_PATH, take_back_sheet, take_back)
+        .merge([lost::routes])
 }
 
 /// Renders the entry on the Settings screen.
@@ -59,6 +64,7 @@ async fn devices_screen(context: PageContext) -> PageResult {
         @for (number, device) in devices.iter().enumerate() { (device_card(&context, number, device)) }
         (even_sides(scan.render(), show.render()))
         (footnote("devices-page-how"))
+        @if context.may_ask_for_words() { (link_line(lost::HERE, "devices-lost-link")) }
     })
 }
 
@@ -85,21 +91,47 @@ fn device_card(context: &PageContext, number: usize, device: &DeviceJson) -> Car
         .part(rows([row]))
         .part(render_adoption_form(context, number, device))
         .part(render_loans(device));
-    if is_blocked && !device.loans.is_empty() {
-        card = card.padded(footnote("devices-blocked-loans"));
+    if is_blocked && device.loans.iter().any(|loan| !loan.ended_with_sheet) {
+        let end_loans = secondary_button_to(lost::HERE, "devices-lost-do");
+        card = card.footer(html! { (footnote("devices-page-loans-go-on")) (end_loans) });
     }
     card
 }
 
-/// Renders the form that takes over a device's newer details. It holds the values that were shown,
+/// Renders the forms that take over a device's newer details. They hold the values that were shown,
 /// so that the device can't change them before the tap.
 fn render_adoption_form(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
-    if device.newer.is_empty() {
-        return Markup::default();
-    }
+    let address = Address::from_fields(device.newer.iter().map(|it| (&it.path, &it.value)));
+    let has_address = !address.get(Line::Street).is_empty();
+    let mut others = Vec::from_iter(&device.newer);
+    others.retain(|detail| !has_address || !is_of_address(&detail.path));
 
+    html! {
+        @if has_address { (render_address_form(context, &address)) }
+        @if !others.is_empty() { (render_details_form(context, number, &others)) }
+    }
+}
+
+/// Renders the form that takes over a device's address, with all its lines.
+fn render_address_form(context: &PageContext, address: &Address) -> Markup {
+    context.part_form(
+        Url::new("/me").with_param("then", HERE),
+        html! {
+            @for (name, text) in address.fields() { (hidden_field(name, text)) }
+            p { (bold("address-newer")) br; (address_block(address)) }
+            (footnote("devices-page-adopt-how"))
+            (secondary_submit("address-adopt"))
+        },
+    )
+}
+
+fn render_details_form(
+    context: &PageContext,
+    number: usize,
+    details: &[&DeviceDetailJson],
+) -> Markup {
     let choices = html! {
-        @for (place, detail) in device.newer.iter().enumerate() {
+        @for (place, detail) in details.iter().enumerate() {
             (Choice::checkbox(&detail.path, &format!("newer{number}-{place}"), &detail.value)
                 .checked(true)
                 .detail(bdi(&selector_label(&locale(), &detail.path)), render_new_value(detail)))
@@ -135,6 +167,10 @@ fn loan_row(device: &DeviceJson, loan: &DeviceLoanJson) -> Row {
         .badge(letter_badge(&loan.peer))
         .below(render_marks(&loan.selectors))
         .below(html! { span.hint.sentence { (locale().until(timestamp_of(&loan.until))) } });
+    if loan.ended_with_sheet {
+        let status = say_about("devices-lost-kept", &loan.peer);
+        return row.line(status).tag(Tone::Ask, "label-taking-back");
+    }
     if let Some(status) = delivery::device_grant_id(loan) {
         row = row.line(status);
     }
@@ -152,22 +188,6 @@ fn loan_row(device: &DeviceJson, loan: &DeviceLoanJson) -> Row {
     } else {
         row
     }
-}
-
-/// Loads the devices, for a screen that a company has too. It has none, and its screen may be
-/// another shard's.
-async fn load_devices(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
-    if context.is_company() {
-        Ok(Vec::new())
-    } else {
-        context.list_first_page(ListDevices::new()).await
-    }
-}
-
-async fn load_linked_devices(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
-    let mut devices = load_devices(context).await?;
-    devices.retain(|device| device.state == LinkState::Linked);
-    Ok(devices)
 }
 
 /// Renders a card for Companies with the loans of each linked device.
@@ -193,23 +213,6 @@ pub async fn is_ending_elsewhere(context: &PageContext) -> Result<bool, PageErro
 pub async fn is_lending_elsewhere(context: &PageContext) -> Result<bool, PageError> {
     let devices = load_linked_devices(context).await?;
     Ok(devices.iter().any(|device| !device.loans.is_empty()))
-}
-
-/// Renders a notice with the loans of the same things that other devices have made, which nothing
-/// done here ends.
-pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, PageError> {
-    let devices = load_linked_devices(context).await?;
-    let sentences = html! {
-        @for device in &devices {
-            @for loan in device.loans.iter().filter(|loan| !loan.taken_back && !loan.covering(paths).is_empty()) {
-                @let things = list_own_details(&loan.covering(paths));
-                (msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer)) " "
-            }
-        }
-    };
-    Ok(
-        html! { @if !sentences.0.is_empty() { (Notice::new(Icon::Phone, sentences).link(HERE, "devices-page")) } },
-    )
 }
 
 /// Says that a removal of one of the person's details does not reach her other devices.
@@ -257,26 +260,14 @@ async fn take_back(context: PageContext, form: FormData) -> PageResult {
 async fn block_sheet(context: PageContext, query: FormData) -> PageResult {
     let name = query.value("device");
     let devices = context.list_first_page(ListDevices::new()).await?;
-    let Some(device) = devices.iter().find(|device| device.device == name) else {
+    if devices.iter().all(|device| device.device != name) {
         return Ok(not_found_screen(context).await);
-    };
-
-    let can_take_back = device
-        .loans
-        .iter()
-        .any(|loan| !loan.requested && !loan.taken_back);
-    let consequences = Card::untitled()
-        .padded(paragraph("devices-page-block-what"))
-        .part(fold(
-            "devices-page-block-loans",
-            paragraph("devices-blocked-loans"),
-        ));
+    }
 
     let title = msg!("devices-page-block-title", peer = name);
     context.sheet(&title).show(html! {
         (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Phone)))
-        @if can_take_back { (Notice::warning("devices-page-block-first")) }
-        (consequences)
+        (Card::untitled().padded(paragraph("devices-page-block-what")).padded(paragraph("devices-page-block-next")))
         (context.confirmation_form(BLOCK_PATH, &[("device", name)], "devices-page-block", HERE, "page-not-now"))
     })
 }
@@ -285,7 +276,7 @@ async fn block(context: PageContext, form: FormData) -> PageResult {
     let blocked = context
         .call_or_redirect(BlockDevice::new(form.value("device")), HERE)
         .await?;
-    Ok(context.redirect_with_success(HERE, say_about("devices-blocked", &blocked.device)))
+    Ok(context.redirect_with_success(lost::HERE, say_about("devices-blocked", &blocked.device)))
 }
 
 /// Returns a news item for each device that has newer details, and for each of their revocations

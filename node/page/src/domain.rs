@@ -59,7 +59,7 @@ pub async fn load_unverified(
 }
 
 /// Renders the verified site as a tag. Any other result of a check also gets its sentence.
-fn render_check(domain: &DomainJson) -> Option<Markup> {
+pub fn render_check(domain: &DomainJson) -> Option<Markup> {
     let day = locale().day(&domain.checked);
     let sentence = say(msg!(
         domain.message_id(false)?,

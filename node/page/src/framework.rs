@@ -4,11 +4,13 @@
 //! line, each screen calls the control API and shows the answer. Screens are rendered on the
 //! server. One script adds the camera and live updates, and everything else works with scripts off.
 
+pub mod address;
 pub mod agenda;
 pub mod ask_form;
-mod calls;
+pub mod calls;
 pub mod concerns;
 pub mod context;
+pub mod customer_names;
 pub mod document;
 pub mod employee;
 pub mod features;
@@ -19,7 +21,9 @@ pub mod frame;
 pub mod help;
 pub mod history;
 mod host;
+pub mod lapse;
 pub mod live_updates;
+pub mod look_alike;
 mod navigation;
 pub mod news;
 pub mod open_grants;
@@ -65,11 +69,15 @@ pub use self::{
     },
     help::Topic,
     history::{list_held_details, list_own_details, list_peer_details},
-    host::{BrowserInfo, Host, PhoneHost, Visit},
-    navigation::{company_path, customer_path, payee_company_path, record_path, revoke_path},
+    host::{BrowserInfo, Host, Notifications, Permission, PhoneHost, Visit},
+    navigation::{
+        company_path, customer_path, payee_company_path, record_path, removal_path, revoke_path,
+    },
     news::{NEAR_DEADLINE, NewsContext, NewsItem, Rank},
     open_grants::{Holding, OpenGrants, selector_covers},
-    own_records::{call_with_index, load_own_details, own_detail, set_own_detail_request},
+    own_records::{
+        call_with_index, load_own_details, load_versions, own_detail, set_own_detail_request,
+    },
     paging::LINES_PER_PAGE,
     route::{Routes, get},
     shards::address_on_shard,

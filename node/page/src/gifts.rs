@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 
 use allod_api::{
-    AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url,
+    AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, ListInvoices, RefuseGift,
+    ShowGift, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -18,11 +19,12 @@ use crate::{
         FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, bdi,
         call_with_index, company_path, parts::*, record_path,
     },
+    invoices::{self, record_of},
 };
 
 /// How many questions about one giver Today shows at a time. The giver chooses how many kinds it
 /// gives.
-const ITEMS_PER_GIVER: usize = 3;
+pub const ITEMS_PER_GIVER: usize = 3;
 /// How many values of each example are shown.
 const VALUES_SHOWN: usize = 6;
 
@@ -31,8 +33,12 @@ pub fn routes() -> Routes {
 }
 
 /// Returns the path of a gift's sheet. It uses the giver's id, which survives a rename.
+pub fn path(giver: &str, kind: &str) -> Url {
+    Url::new("/gifts").segment(giver).segment(kind)
+}
+
 fn gift_path(gift: &GiftJson) -> Url {
-    Url::new("/gifts").segment(&gift.id).segment(&gift.kind)
+    path(&gift.id, &gift.kind)
 }
 
 /// Returns the message `id` with the facts of a gift. Its wording may differ for bills.
@@ -48,6 +54,11 @@ fn about_gift(id: &str, gift: &GiftJson) -> Message {
 
 /// Returns an item for each gift that waits for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    // A phone has no figures that a gift could count towards, and lists each bill by itself.
+    if reader.page().host().phone().is_some() {
+        return Ok(Vec::new());
+    }
+
     let mut waiting = reader.list_first_page(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
     waiting.retain(|gift| gift.awaits_decision() && gift.kind != CHECK_KIND);
@@ -84,11 +95,16 @@ async fn gift_sheet(context: PageContext, peer_and_kind: String) -> PageResult {
     let gift = call_with_index(&context, ShowGift::new(peer, kind)).await?;
     let giver = context.load_peer(&gift.id).await?;
     let mut examples = Vec::new();
+    let mut bills = Vec::new();
+    if gift.kind == INVOICE_KIND {
+        bills = context.list_first_page(ListInvoices::new()).await?;
+    }
     for record in &gift.newest {
-        examples.push(example_row(
-            record,
-            &context.load_fields_or_empty(record).await?,
-        ));
+        let bill = bills.iter().find(|bill| record_of(bill) == *record);
+        examples.push(match bill {
+            Some(bill) => invoices::row(bill),
+            None => example_row(record, &context.load_fields_or_empty(record).await?),
+        });
     }
 
     let mut received = Card::new(about_gift("page-gifts-came", &gift)).part(rows(examples));

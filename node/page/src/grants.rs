@@ -8,20 +8,22 @@ use allod_api::{
 };
 use allod_messages::{
     delivery::Progress,
-    fields::{FieldGroup, group_fields, is_column, selectors_of, text_field},
+    fields::{
+        FieldGroup, ME, address_around, group_fields, is_column, is_of_address, selectors_of,
+        text_field,
+    },
 };
 use allod_protocol::step::command::{Delivery, Mode, PurgeState};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::{
-    devices,
     framework::{
         FormData, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, Routes, as_strs,
         bdi, company_path, concerns::describe_unconfirmed_purge, list_held_details,
         list_own_details, marked, parts::*, redirect, revoke_path, selector_covers, timestamp_of,
     },
-    markets, recipients,
+    markets, other_devices, recipients,
 };
 
 /// How many values the question shows. Its title counts the others.
@@ -70,8 +72,19 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     let values = values(&context, &lent).await?;
     let context = context.with_wording_for(peer).await;
 
-    let is_taken =
-        |selector: &str| what.is_empty() || what.iter().any(|path| selector_covers(selector, path));
+    // A line of an address takes the others with it.
+    let mut with_lines = Vec::from_iter(what.iter().map(|path| (*path).to_owned()));
+    for grant in &lent.grants {
+        for path in &what {
+            with_lines.extend(address_around(path, &grant.selectors));
+        }
+    }
+    let is_taken = |selector: &str| {
+        what.is_empty()
+            || with_lines
+                .iter()
+                .any(|path| selector_covers(selector, path))
+    };
     let (taken, kept) = values
         .iter()
         .map(|(selector, value)| (selector.as_str(), value.as_ref()))
@@ -121,7 +134,7 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
         (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::TakeBack)))
         (render_values(&taken))
         (card(rows(consequences)))
-        (devices::also_lent(&context, &selectors).await?)
+        (other_devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
             (footnote(msg!("page-take-back-keeps", peer, things = list_held_details(&selectors_of(&kept)))))
         }
@@ -343,8 +356,15 @@ pub async fn values(
             .grants
             .iter()
             .filter(|grant| grant.selectors.contains(&selector));
-        let lent_at = grants.map(|grant| grant.from).max();
+        let latest = grants.max_by_key(|grant| grant.from);
+        let lent_at = latest.map(|grant| grant.from);
         let value = match field {
+            _ if is_of_address(&selector) && !is_column(&selector) && !follows(&selector) => {
+                match latest {
+                    Some(grant) => load_line_as_lent(context, grant, &selector).await?,
+                    None => None,
+                }
+            }
             _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
@@ -360,4 +380,38 @@ pub async fn values(
         values.push((selector, value));
     }
     Ok(values)
+}
+
+/// The line of an address that a grant lent once, or `None` if it was empty then.
+async fn load_line_as_lent(
+    context: &PageContext,
+    grant: &GrantJson,
+    selector: &str,
+) -> Result<Option<FieldJson>, PageError> {
+    let path = match (&grant.address, selector.strip_prefix(ME)) {
+        (Some(record), Some(line)) => format!("{record}{line}"),
+        _ => selector.to_owned(),
+    };
+    let history = context.call_or_none(ReadHistory::new(path)).await?;
+    let versions = history.into_iter().flat_map(|history| history.items);
+    let line = versions
+        .filter(|version| version.at <= grant.from)
+        .max_by_key(|version| version.version);
+    if line.is_some() && was_left_out(context, grant, selector).await? {
+        return Ok(None);
+    }
+    Ok(line)
+}
+
+/// Whether the log shows that a grant sent its values without this one. A line's history does not
+/// say when it was emptied.
+async fn was_left_out(
+    context: &PageContext,
+    grant: &GrantJson,
+    selector: &str,
+) -> Result<bool, PageError> {
+    let mut deliveries = context.call(ShowGrant::new(&grant.grant)).await?.entries;
+    deliveries.retain(|entry| entry.summary_of.id == "log-cells");
+    let mut sent = deliveries.iter().flat_map(|entry| &entry.selectors);
+    Ok(!deliveries.is_empty() && !sent.any(|other| other == selector))
 }

@@ -3,18 +3,23 @@
 
 use allod_api::{
     ListMarkets, ListPeers, MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup,
-    StopMarketBackup, Text,
+    StopMarketBackup, Text, Url,
 };
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
 use itertools::Itertools;
 use maud::{Markup, html};
 
-use crate::framework::{
-    Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank,
-    ReplaceableScreen, Routes, bdi, parts::*,
+use crate::{
+    framework::{
+        Choice, Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank,
+        Routes, bdi, parts::*, redirect,
+    },
+    recovery::SHEET,
 };
 
+/// The screen on which a market is chosen. It then leads to the path in the parameter `then`, on a
+/// phone by way of the recovery sheet.
 pub const HERE: &str = "/settings/backup";
 
 pub fn routes() -> Routes {
@@ -45,23 +50,25 @@ fn describe_state(backup: &MarketBackupJson) -> Markup {
 }
 
 async fn choice_sheet(context: PageContext) -> PageResult {
-    context
-        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
-        .await?;
     let backup = context.call(ShowMarketBackup::new()).await?;
     let choices = load_market_choices(&context, &backup).await?;
 
-    let no = secondary_button_to("/", "page-not-now");
+    let risk = if context.is_phone() {
+        "market-backup-risk-phone"
+    } else {
+        "market-backup-risk"
+    };
+    let no = secondary_button_to(context.query.return_path(), "page-not-now");
     context.sheet("market-backup-question").show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading("market-backup-question", "market-backup-lead"))
         (render_notice(&backup))
-        form.stack method="post" action=(context.form_action(HERE)) data-still {
+        form.stack method="post" action=(context.form_action(with_return_path(&context, HERE))) data-still {
             fieldset.stack {
                 (legend("market-backup-which"))
                 div.fields { (choices) (Field::text("other", "market-backup-other", "")) }
             }
-            (decision("market-backup-risk", no, main_button("label-back-up")))
+            (decision(risk, no, main_button("label-back-up")))
         }
         div.actions {
             (link_to("/settings#copies", "market-backup-file"))
@@ -70,6 +77,11 @@ async fn choice_sheet(context: PageContext) -> PageResult {
             }
         }
     })
+}
+
+/// Passes the parameter `then` on to another screen.
+fn with_return_path(context: &PageContext, path: &str) -> Url {
+    Url::new(path).with_param("then", &context.query.return_path())
 }
 
 /// Renders the notice with the backup's state, unless there never was one.
@@ -128,26 +140,28 @@ async fn load_market_choices(
 }
 
 async fn set_markets(context: PageContext, form: FormData) -> PageResult {
-    context
-        .allow_replacement(ReplaceableScreen::NeedsRecoveryPhrase(HERE))
-        .await?;
+    let here = with_return_path(&context, HERE);
     let mut chosen = form
         .non_empty("other")
         .into_iter()
         .chain(form.values("market"));
     let Some(market) = chosen.next() else {
-        return Ok(context.redirect_with_message(HERE, failure_text("market-backup-none-chosen")));
+        return Ok(context.redirect_with_message(here, failure_text("market-backup-none-chosen")));
     };
 
     let also = chosen.map(str::to_owned).collect_vec();
     let backup = context
-        .call_or_redirect(SetMarketBackup::new(market).also(also), HERE)
+        .call_or_redirect(SetMarketBackup::new(market).also(also), here)
         .await?;
+    if context.is_phone() {
+        return Ok(redirect(with_return_path(&context, SHEET)));
+    }
+
     let message = msg!(
         "market-backup-restore-how",
         market = backup.market.as_text()
     );
-    Ok(context.redirect_with_success("/", message))
+    Ok(context.redirect_with_success(context.query.return_path(), message))
 }
 
 async fn stop(context: PageContext) -> PageResult {

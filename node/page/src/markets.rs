@@ -2,8 +2,8 @@
 //! them.
 
 use allod_api::{
-    AddMarket, FollowMarkets, ListCodes, ListMarkets, ListPeers, MarketJson, PeerJson,
-    RemoveMarket, ShowStatus, Word,
+    AcceptedMarketJson, AddMarket, FollowMarkets, ListAcceptedMarkets, ListCodes, ListMarkets,
+    ListPeers, MarketJson, PeerJson, RemoveAcceptedMarket, RemoveMarket, ShowStatus, Word,
 };
 use allod_messages::{markets, selling};
 use allod_protocol::{
@@ -27,6 +27,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, list, add)
         .post("/settings/markets/remove", remove)
+        .post("/settings/markets/ask-again", ask_again)
         .post("/companies/{peer}/markets", follow)
 }
 
@@ -176,12 +177,34 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
         "page-markets-lead"
     };
 
+    let accepted = load_accepted_card(&context).await?;
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading("page-markets-title", line))
         @if context.is_company() && markets.len() < 2 { (Notice::new(Icon::Mail, "markets-two")) }
-        (even_sides(card(list), render_add_form(&context, &given, markets.is_empty())))
+        (even_sides(html! { (card(list)) (accepted) }, render_add_form(&context, &given, markets.is_empty())))
     })
+}
+
+/// Loads the card with the markets that a code may name without a further question.
+async fn load_accepted_card(context: &PageContext) -> Result<Card, PageError> {
+    let mut accepted = Vec::new();
+    if !context.is_company() {
+        accepted = context.list_first_page(ListAcceptedMarkets::new()).await?;
+    }
+
+    let row = |AcceptedMarketJson { market }: &AcceptedMarketJson| {
+        let button = row_button("page-markets-ask-again", bdi(market));
+        let form = html! { (hidden_field("market", market)) (button) };
+        Row::new(bdi(market)).action(context.post_form("/settings/markets/ask-again", form))
+    };
+    Ok(Card::new("page-markets-accepted").part(rows(accepted.iter().map(row))))
+}
+
+async fn ask_again(context: PageContext, sent: FormData) -> PageResult {
+    let request = RemoveAcceptedMarket::new(sent.value("market"));
+    context.call_or_redirect(request, HERE).await?;
+    Ok(context.redirect_with_success(HERE, "page-markets-will-ask"))
 }
 
 fn market_row(context: &PageContext, market: &MarketJson) -> Row {
@@ -201,6 +224,10 @@ fn market_row(context: &PageContext, market: &MarketJson) -> Row {
     }
     if let Some(proxy) = &market.proxy {
         row = row.line(msg!("page-markets-through", proxy));
+    }
+
+    if let Some(count) = market.allowance {
+        row = row.line(msg!("page-markets-allowance", count));
     }
 
     if market.online {

@@ -1,21 +1,25 @@
 //! Screens that pair two nodes: one side scans the other's code, and both confirm the same six
 //! words.
+//!
+//! A person who scans a counter code, or the invitation of a company that she knows, compares no
+//! words. She goes from [`scan`] through one sheet to her [`receipt`].
 
+pub mod receipt;
+mod request_sheet;
 pub mod retries;
+pub mod scan;
 
 use std::time::Duration;
 
 use allod_api::{
-    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson,
-    LetOthersReach, ListDevices, ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach,
-    PAIRING_DEADLINE, PairingJson, PairingState, PeerJson, RenamePeer, ReportMove, ShowPairing,
-    ShowStatus, Text, Url,
+    AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach,
+    ListDevices, ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE,
+    PairingJson, PairingState, PeerJson, RenamePeer, ReportMove, ShowPairing, ShowStatus, Text,
+    Url,
 };
 use allod_client::ClientError;
 use allod_formats::qr;
-use allod_protocol::{
-    model::refusal::Code, peer::pairing::invitation::parse_scanned, step::command::PeerState,
-};
+use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scanned};
 use axum::{
     body::Bytes,
     extract::{Multipart, State},
@@ -25,15 +29,18 @@ use axum::{
 };
 use maud::{Markup, PreEscaped, Render, html};
 
+use self::scan::Source;
 use crate::{
     asks::render_asker,
     domain::{self, identity},
     framework::{
         Choice, Field, FormData, LINES_PER_PAGE, Locale, Page, PageContext, PageError, PageResult,
-        Routes, Section, Tab, bdi, company_path, customer_path, document::bare_screen, get,
-        labelled_control, locked, parts::*, redirect, warning_span,
+        Routes, Section, Tab, Topic, bdi, company_path, customer_names::petname_text,
+        customer_path, document::bare_screen, get, labelled_control, locked, parts::*, redirect,
+        warning_span,
     },
     markets,
+    other_devices::DEVICES,
     peers::undelivered_revocations::moved_path,
 };
 
@@ -67,9 +74,6 @@ impl<'a> Aim<'a> {
     }
 }
 
-/// The list of devices, to which their pairings lead back.
-pub const DEVICES: &str = "/devices";
-
 /// The title and the first screen of a pairing.
 fn beginning(is_device: bool) -> (&'static str, &'static str) {
     if is_device {
@@ -81,6 +85,7 @@ fn beginning(is_device: bool) -> (&'static str, &'static str) {
 
 pub fn routes() -> Routes {
     Routes::new()
+        .merge([receipt::routes, request_sheet::routes])
         .route("/connect", get(connect).post(read_code))
         .post("/connect/show", invite)
         .post("/connect/retries", retries::begin)
@@ -254,21 +259,32 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
 async fn read_code(context: PageContext, form: Multipart) -> PageResult {
     let (sent, mut files) = FormData::from_multipart(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        return accept(
-            &context,
-            sent.untrimmed("text"),
-            Aim::of(&sent),
-            &sent.values("market"),
-        )
-        .await;
+        let markets = sent.values("market");
+        return use_code(&context, sent.untrimmed("text"), &sent, &markets).await;
     };
 
     let why = match context.page.host().scan_qr_code(picture).await {
-        Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
+        Ok(Some(found)) => return use_code(&context, &found, &sent, &[]).await,
         Ok(None) => say_text("page-connect-no-code"),
         Err(why) => locale().stopped_text(&name, why),
     };
     refuse(&context, sent.untrimmed("text"), Aim::of(&sent), why).await
+}
+
+/// Previews a company's code for a person. Any other code, and an invitation to which she has said
+/// yes, is accepted.
+async fn use_code(
+    context: &PageContext,
+    code: &str,
+    sent: &FormData,
+    markets: &[&str],
+) -> PageResult {
+    let aim = Aim::of(sent);
+    if aim == Aim::Company && !context.is_company() && !sent.has("connect") {
+        scan::open(context, code, Source::Form, markets).await
+    } else {
+        accept(context, code, aim, markets).await
+    }
 }
 
 /// Shows the form for a code again, with what was wrong.
@@ -281,7 +297,7 @@ pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: Strin
 }
 
 /// Names the markets of a code that are not ours, and asks before they are contacted.
-pub async fn markets_question(
+async fn markets_question(
     context: &PageContext,
     typed: &str,
     aim: Aim<'_>,
@@ -290,10 +306,10 @@ pub async fn markets_question(
     let title = msg!("page-markets-accept-title", count = markets.len());
     let (_, back_path) = beginning(aim == Aim::Device);
     let form = html! {
-        (named_markets(context, typed, markets).await?)
+        (named_markets(context, typed, markets, Markup::default()).await?)
         @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
         @if aim == Aim::Device { (hidden_field("device", "yes")) }
-        (submit_or("page-markets-accept-do", back_path, "page-not-now"))
+        (submit_or("page-go-on", back_path, "page-not-now"))
     };
     context
         .sheet(&title)
@@ -301,10 +317,12 @@ pub async fn markets_question(
 }
 
 /// Renders the markets of a code, what they learn, and the hidden fields that agree to them.
+/// `first_row` stands above them.
 pub async fn named_markets(
     context: &PageContext,
     typed: &str,
     markets: &[&str],
+    first_row: Markup,
 ) -> Result<Markup, PageError> {
     let addresses = parse_scanned(typed)
         .map(|scanned| scanned.addresses())
@@ -315,13 +333,17 @@ pub async fn named_markets(
             .chain(markets.iter().map(|&market| market.to_owned())),
     );
     let row = |market: &&str| {
-        Row::new(bdi(market))
+        Row::new(bdi(scan::market_name(market)))
             .badge(icon_badge(Tone::Plain, Icon::Mail))
             .line("page-markets-accept-lead")
+            .render()
     };
+    let all_rows = rows(std::iter::once(first_row).chain(markets.iter().map(row)));
+    let more =
+        html! { (paragraph("page-markets-accept-more")) p { (help_link(Topic::WhoSeesWhat)) } };
 
     Ok(html! {
-        (Card::untitled().id("markets").part(rows(markets.iter().map(row))).footer(footnote("page-markets-sees")))
+        (Card::untitled().id("markets").part(all_rows).part(fold("page-learn-more", more)))
         (context.section(Section::MarketConsent(&hosts)).await?)
         (hidden_field("text", typed))
         @for market in markets { (hidden_field("market", market)) }
@@ -330,12 +352,7 @@ pub async fn named_markets(
 
 /// Pairs with a code, or looks for a company that has moved at its addresses. The person has agreed
 /// to these `markets`.
-pub async fn accept(
-    context: &PageContext,
-    typed: &str,
-    aim: Aim<'_>,
-    markets: &[&str],
-) -> PageResult {
+async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
     let client = context.page.client();
     let accepted = if let Aim::Moved(peer) = aim {
         let found = client
@@ -354,11 +371,6 @@ pub async fn accept(
             .markets(markets)
             .device(aim == Aim::Device);
         let begun = client.call_within(request, PAIRING_DEADLINE).await;
-        if let Some(silence) = begun.as_ref().ok().and_then(counter_silence)
-            && !context.is_company()
-        {
-            return retries::question(context, typed, markets, bdi(&context.error_text(&silence)));
-        }
         begun.map(|view| redirect(format!("/connect/{}", view.id)))
     };
 
@@ -393,12 +405,6 @@ pub async fn accept(
         _ => context.error_text(&error),
     };
     refuse(context, typed, aim, why).await
-}
-
-/// Why a counter code led to nobody, if a later try may succeed.
-fn counter_silence(view: &PairingJson) -> Option<ErrorBody> {
-    let error: ErrorBody = allod_client::parse_answer(view.error.clone()?).ok()?;
-    (view.by_code && error.code == Code::Unreachable).then_some(error)
 }
 
 /// Returns the code in a camera frame, if there is one.
@@ -473,7 +479,7 @@ async fn show_code(context: PageContext, id: String) -> PageResult {
         return Ok(redirect(format!("/connect/{id}")));
     }
 
-    let invitation = &invited.invitation;
+    let invitation = invited.link.as_ref().unwrap_or(&invited.invitation);
     let time = locale().time_of_day(invited.expires.0);
     let (title, line) = if invited.device {
         ("devices-page-scan", msg!("devices-page-until", time))
@@ -485,6 +491,7 @@ async fn show_code(context: PageContext, id: String) -> PageResult {
     context.sheet(title).show(html! {
         (heading(title, line))
         @if invited.device && has_no_market { (Notice::warning(markets::suggestion("code-no-phones"))) }
+        @if context.is_company() && invited.link.is_none() { (footnote("app-page-none")) }
         div.qr role="img" aria-label=(say_text("page-connect-ours")) data-wait { (drawn(invitation)) }
         (card(fold("page-connect-as-text", html! { p.code { (invitation) } })))
         div.actions {
@@ -547,6 +554,12 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
             &device_name(&context).await?,
         ),
         Some(PairingState::Paired) if view.device => return Ok(redirect(DEVICES)),
+        // A known customer may be another shard's, where this name means somebody else.
+        Some(PairingState::Comparing) if view.returning => render_returning(&context, &id, &view),
+        Some(PairingState::Paired) if view.returning => {
+            let known = say_about("page-returning-same", &petname_text(peer));
+            return Ok(context.redirect_with_success(customer_path(view.person.as_text()), known));
+        }
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
             html! {
@@ -657,6 +670,7 @@ fn render_comparison(
     } else {
         ("page-words-differ", "page-words-same")
     };
+    let may_rename = view.device || (context.is_owner() && !context.is_phone() && !view.by_code);
     let yes = html! { button name="same" value="yes" { (say(yes)) } };
 
     html! {
@@ -669,8 +683,22 @@ fn render_comparison(
         (context.form(format!("/connect/{id}/words"), html! {
             (no_default_button())
             (hidden_field("peer", peer))
-            @if context.is_owner() { (Field::text("name", "page-company-call", suggested_name)) }
+            @if may_rename { (Field::text("name", "page-company-call", suggested_name)) }
             (decision(line, value_button("same", "no", no), yes))
+        }))
+    }
+}
+
+/// Asks a company whether a known customer's receipt has the same six words.
+fn render_returning(context: &PageContext, id: &str, view: &PairingJson) -> Markup {
+    let peer = petname_text(view.peer.as_text());
+    let yes = html! { button name="same" value="yes" { (say("page-words-same")) } };
+    html! {
+        (heading(say_about("page-words-title", &peer), "page-returning"))
+        (render_words(&view.words))
+        (context.form(format!("/connect/{id}/words"), html! {
+            (no_default_button())
+            (decision("page-words-how", value_button("same", "no", "page-words-differ"), yes))
         }))
     }
 }
@@ -698,7 +726,8 @@ async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageR
     let wanted = sent.value("name");
 
     // A refused name does not stop the pairing: it can be changed on the company's page.
-    let is_renamed = wanted != known
+    let is_renamed = !wanted.is_empty()
+        && wanted != known
         && context
             .try_call(RenamePeer::new(known, wanted))
             .await
@@ -760,16 +789,4 @@ async fn link(State(page): State<Page>, uri: Uri) -> Response {
         };
         bare_screen(StatusCode::OK, "page-link-title", &content)
     })
-}
-
-/// Renders the six words of a company whose code the person scanned, and nothing for any other.
-pub fn six_words(peer: &PeerJson) -> Markup {
-    html! {
-        @if peer.by_code && peer.state != PeerState::Closed {
-            (fold("page-code-words", html! {
-                (render_words(&peer.words))
-                (footnote(say_about("page-code-words-how", &peer.peer)))
-            }))
-        }
-    }
 }

@@ -10,7 +10,8 @@ use maud::{Markup, html};
 
 use crate::framework::{
     Field, NewsItem, PageContext, PageError, PageResult, Rank, Routes, address_on_shard, bdi,
-    company_path, customer_path, overview::has_notable_doubts, parts::*, revoke_path,
+    company_path, customer_names::petname_text, customer_path, overview::has_notable_doubts,
+    parts::*, revoke_path,
 };
 
 /// How many doubted companies Today lists, and how many whose loans are paused.
@@ -38,12 +39,16 @@ fn describe_doubt(name: &str, doubt: &DoubtJson) -> Markup {
         "doubt-we-are-replaced" => "page-doubt-we-are-replaced",
         "doubt-we-are-contested" => "page-doubt-we-are-contested",
         "doubt-we-have-a-rival" => "page-doubt-we-have-a-rival",
-        "doubt-we-are-paused" => "page-doubt-we-are-paused",
+        DoubtJson::WE_ARE_PAUSED => "page-doubt-we-are-paused",
         "doubt-we-are-connected" => "page-doubt-we-are-connected",
         "doubt-we-need-a-yes" => "page-doubt-we-need-a-yes",
         _ => "page-doubt-tag",
     };
-    say(msg!(id, peer = name, at = locale().day(&doubt.at)))
+    say(msg!(
+        id,
+        peer = petname_text(name),
+        at = locale().day(&doubt.at)
+    ))
 }
 
 /// Renders the sentences of all doubts about a peer.
@@ -54,7 +59,7 @@ fn describe_doubts(context: &PageContext, peer: &PeerJson) -> Markup {
             @if let Some(check) = &peer.restore_check && approval_path(peer, doubt).is_some() {
                 (msg!("domain-restore-awaited", site = check.site())) " "
             }
-            @if doubt.id == "doubt-we-are-paused" && context.is_company() { (say("page-doubt-publish")) " " }
+            @if doubt.id == DoubtJson::WE_ARE_PAUSED && context.is_company() { (say("page-doubt-publish")) " " }
         }
     }
 }
@@ -75,7 +80,7 @@ fn is_lasting(doubt: &DoubtJson) -> bool {
         doubt.id.as_str(),
         DoubtJson::PAUSED
             | DoubtJson::BACKUP_WAITS
-            | "doubt-we-are-paused"
+            | DoubtJson::WE_ARE_PAUSED
             | "doubt-we-are-connected"
             | "doubt-we-need-a-yes"
     )
@@ -113,7 +118,8 @@ fn render_doubt_actions(context: &PageContext, peer: &PeerJson) -> Markup {
     let name = &peer.peer;
     html! {
         @for path in peer.doubts.iter().filter_map(|doubt| approval_path(peer, doubt)) {
-            (context.post_form(path, html! { button.quiet { span { (say_about("page-doubt-yes", name)) } } }))
+            @let text = say_about("page-doubt-yes", &petname_text(name));
+            (context.post_form(path, html! { button.quiet { span { (text) } } }))
         }
         @if peer.doubts.iter().any(is_lasting) {
             @if peer.needs_sweep() && !context.is_company() {
@@ -132,10 +138,11 @@ pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, Pa
     for (name, company) in &overview.companies {
         if company.is_doubted {
             doubted.push(name.as_str());
-        } else if company
-            .grants
-            .iter()
-            .any(|grant| grant.state == GrantState::Suspended)
+        } else if !company.is_restored
+            && company
+                .grants
+                .iter()
+                .any(|grant| grant.state == GrantState::Suspended)
         {
             paused.push(name.as_str());
         }
@@ -147,12 +154,20 @@ pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, Pa
     for peer in views(context, &doubted).await? {
         items.extend(doubt_item(context, &peer, None));
         if lost_relationship::is_suspected(&peer) {
-            let item = pinned_item(&peer.peer, company_path(&peer.peer), "unrecognised-line");
+            let item = pinned_item(
+                bdi(&peer.peer),
+                company_path(&peer.peer),
+                "unrecognised-line",
+            );
             items.push(item.icon(Icon::Warning));
         }
     }
     for name in paused {
-        items.push(pinned_item(name, company_path(name), "page-paused-line"));
+        items.push(pinned_item(
+            bdi(name),
+            company_path(name),
+            "page-paused-line",
+        ));
     }
     Ok(items)
 }
@@ -169,13 +184,18 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
     } else {
         company_path(name)
     };
-    let mut item = pinned_item(name, link, describe_doubts(context, peer)).icon(Icon::Warning);
+    let mut item = pinned_item(
+        bdi(&petname_text(name)),
+        link,
+        describe_doubts(context, peer),
+    )
+    .icon(Icon::Warning);
     for path in peer
         .doubts
         .iter()
         .filter_map(|doubt| approval_path(peer, doubt))
     {
-        let text = html! { span { (say_about("page-doubt-yes", name)) } };
+        let text = html! { span { (say_about("page-doubt-yes", &petname_text(name))) } };
         item = item.menu_item(context.menu_button(address_on_shard(shard, &path), text));
     }
     Some(item)
@@ -183,8 +203,8 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
 
 /// Returns an item that can't be hidden. It is due today, so it stands near the top and can't be
 /// postponed.
-fn pinned_item(name: &str, link: String, line: impl Phrase) -> NewsItem {
-    NewsItem::new(Rank::Overdue, bdi(name), &link, line)
+pub fn pinned_item(name: Markup, link: String, line: impl Phrase) -> NewsItem {
+    NewsItem::new(Rank::Overdue, name, &link, line)
         .action(link, "label-review")
         .deadline(locale().day_ahead(0))
         .without_done_button()

@@ -1,7 +1,10 @@
 //! The features of a phone, which has the shared screens and knows only connected companies.
 
+mod bills;
 mod browser_warnings;
-mod recovery_phrase;
+mod install;
+mod recovery_sheet;
+mod restore;
 mod setup;
 
 use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, Url};
@@ -11,7 +14,7 @@ use allod_protocol::{
     step::command::{NodeKind, PeerState},
 };
 use futures::FutureExt;
-use maud::Markup;
+use maud::{Markup, html};
 
 use crate::{
     framework::{
@@ -30,18 +33,22 @@ pub struct Phone;
 impl Features for Phone {
     fn routes(&self) -> Routes {
         screens::routes()
-            .merge([setup::routes, recovery_phrase::routes])
+            .merge([install::routes, bills::routes])
+            .merge([setup::routes, recovery_sheet::routes, restore::routes])
             .post("/requests", send_request)
             .get("/requests/new", new_request)
+            .get("/move", screens::addresses::show_move)
     }
 
     fn tabs(&self, _: bool) -> &'static [Tab] {
-        &[Tab::Today, Tab::Companies, Tab::Data]
+        &[Tab::Today, Tab::Bills, Tab::Companies, Tab::Data]
     }
 
     fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>> {
         let mut sources = screens::news::of_lending(reader);
+        sources.push(bills::news(reader).boxed());
         sources.push(terms::news(reader).boxed());
+        sources.push(recovery_sheet::news(reader).boxed());
         sources
     }
 
@@ -55,11 +62,20 @@ impl Features for Phone {
                 Section::MarketConsent(hosts) => {
                     Ok(browser_warnings::shared_domain(context, hosts))
                 }
-                Section::BeforeLending(peer) => {
-                    browser_warnings::before_lending(context, peer).await
+                Section::BeforeLending(hosts) => {
+                    let warnings = browser_warnings::before_lending(context, hosts).await?;
+                    Ok(html! { (warnings) (install::before_lending(context)) })
+                }
+                Section::OnReceipt(peer) => {
+                    let backup = browser_warnings::on_receipt(context, peer).await?;
+                    Ok(html! { (backup) (install::offer(context)) })
                 }
                 Section::BelowNews => browser_warnings::on_today(context).await,
-                Section::Settings => Ok(browser_warnings::trust(context)),
+                Section::Settings => Ok(html! {
+                    (install::setting(context))
+                    (browser_warnings::trust(context))
+                    (restore::setting(context))
+                }),
                 _ => Ok(Markup::default()),
             }
         })
@@ -72,10 +88,19 @@ impl Features for Phone {
     ) -> FeatureFuture<'c, ()> {
         Box::pin(async move {
             match screen {
+                ReplaceableScreen::Record(record) => {
+                    match bills::screen_of(context, record).await? {
+                        Some(path) => Err(context.redirect_keeping_message(path).into()),
+                        None => Ok(()),
+                    }
+                }
                 ReplaceableScreen::NeedsRecoveryPhrase(return_path)
-                    if recovery_phrase::unconfirmed(context).await?.is_some() =>
+                    if !context.phone().has_sheet() =>
                 {
-                    Err(redirect(Url::new("/words").with_param("then", return_path)).into())
+                    Err(
+                        redirect(Url::new(crate::recovery::SHEET).with_param("then", return_path))
+                            .into(),
+                    )
                 }
                 _ => Ok(()),
             }

@@ -1,24 +1,37 @@
-//! The parts of screens that show the 24 words, check them, and restore a backup with them.
+//! The parts of screens that show the 24 words and read a recovery sheet.
 
-use std::{io::Cursor, iter::repeat_with};
+use std::io::Cursor;
 
 use allod_core::{
     backup::ClosedBackup,
-    failure::Failure,
-    restore::{fetch_backup, read_backup},
+    failure::{Failure, NodeRefusal},
+    recovery_sheet::RecoverySheet,
+    restore::read_backup,
 };
 use allod_messages::Messages;
-use allod_protocol::model::time::Timestamp;
-use axum::{body::Bytes, http::StatusCode, response::Response};
-use itertools::Itertools;
+use allod_protocol::model::{market::MarketUrl, time::Timestamp};
+use axum::{body::Bytes, extract::Multipart, http::StatusCode, response::Response};
 use maud::{Markup, html};
-use rand_core::Rng;
+use zeroize::Zeroizing;
 
 use crate::framework::{
     Field, FormData, PageContext, document::bare_screen, labelled_control, parts::*, warning_span,
 };
 
+/// The screen that restores a backup, on a device without a home.
+pub const RESTORE: &str = "/first/restore";
+/// The screen of a phone's recovery sheet. Its button leads to the path in the parameter `then`.
+pub const SHEET: &str = "/sheet";
+/// A file of up to this size that is text counts as a sheet. No backup is that small.
+const SHEET_MAX_BYTES: usize = 8 * 1024;
+
 impl PageContext {
+    /// Whether a screen may ask for the 24 words, which it may not in an app that a code has opened.
+    pub fn may_ask_for_words(&self) -> bool {
+        let phone = self.page.host().phone();
+        phone.is_none_or(|phone| !phone.browser().is_opened_by_code)
+    }
+
     /// Renders the status message of the previous step.
     pub fn said_first(&self) -> Markup {
         html! { @if let Some(said) = &self.flash { div.note #said role="status" { (said) } } }
@@ -29,50 +42,9 @@ pub fn why_failed(failure: Failure) -> Markup {
     warning_span(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
 }
 
-/// Picks the numbers of three different words, from 1 and in order.
-pub fn three_of_24() -> [usize; 3] {
-    let mut rng = allod_platform::rng();
-    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1)
-        .unique()
-        .take(3);
-    numbers
-        .sorted()
-        .collect_array()
-        .expect("three numbers were taken")
-}
-
-/// Renders the 24 words, and how to treat them.
-pub fn words_list(words: &str) -> Markup {
-    let list =
-        html! { ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } } };
-    html! {
-        (Card::untitled().padded(list))
-        (Notice::new(Icon::Eye, "page-first-words-care").title("page-first-words-once"))
-    }
-}
-
-/// Renders a field for each word that is asked for.
-pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
-    let is_retry = context.flash.is_some();
-    html! {
-        @for number in asked {
-            @let name = format!("w{number}");
-            (labelled_control(&name, &say(msg!("page-first-word", number)), html! {
-                input id=(name) name=(name) autofocus[is_retry && number == asked[0]]
-                    aria-describedby=[is_retry.then_some("said")] autocomplete="off"
-                    autocapitalize="none" spellcheck="false";
-            }))
-        }
-    }
-}
-
-/// Whether the form of [`word_fields`] has the right words.
-pub fn are_right(words: &str, asked: [usize; 3], sent: &FormData) -> bool {
-    let words: Vec<&str> = words.split(' ').collect();
-    asked.iter().all(|number| {
-        sent.value(&format!("w{number}"))
-            .eq_ignore_ascii_case(words[number - 1])
-    })
+/// Renders the 24 words with their numbers.
+pub fn numbered_words(words: &str) -> Markup {
+    html! { ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } } }
 }
 
 /// Renders the field for all 24 words.
@@ -87,54 +59,131 @@ pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
     labelled_control("words", &say("page-words-word"), area)
 }
 
-/// Asks for a backup and the words, and for whatever `more_fields` has.
-pub fn restore_screen(context: &PageContext, more_fields: Markup) -> Response {
-    let file = html! { input #file type="file" name="file"; };
-    let content = html! {
-        (headline("page-restore-title"))
-        (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/first/restore")) {
-            div.fields {
-                (labelled_control("file", &say("page-restore-file"), file))
-                (Field::text("market", "page-restore-market", ""))
+/// A form with a recovery sheet, which was pasted, typed or chosen as a file. It renders all that
+/// was sent again, so that a mistake loses nothing.
+#[derive(Default)]
+pub struct SheetForm {
+    pub fields: FormData,
+    text: Zeroizing<String>,
+    /// The name and the content of a file that is no sheet.
+    backup_file: Option<(String, Bytes)>,
+}
+
+/// The backup that a [`SheetForm`] holds or names.
+pub struct FoundBackup {
+    pub backup: ClosedBackup<Cursor<Bytes>>,
+    /// The name of its file or market.
+    pub origin: String,
+    pub sheet: RecoverySheet,
+    /// The markets that have a backup for this sheet. There are none if it came as a file.
+    pub holders: Vec<String>,
+}
+
+impl SheetForm {
+    /// Reads a submitted form. A malformed one counts as empty.
+    pub async fn read(form: Multipart) -> Self {
+        let (fields, files) = FormData::from_multipart(form).await.unwrap_or_default();
+        let mut text = Zeroizing::new(fields.untrimmed("words").to_owned());
+        let mut backup_file = None;
+        for (name, bytes) in files {
+            match str::from_utf8(&bytes) {
+                Ok(sheet) if sheet.len() <= SHEET_MAX_BYTES => sheet.clone_into(&mut text),
+                _ => backup_file = Some((name, bytes)),
             }
-            (words_field("", false))
+        }
+        Self {
+            fields,
+            text,
+            backup_file,
+        }
+    }
+
+    /// Renders the fields for the sheet's text, its market and its file.
+    pub fn render_fields(&self) -> Markup {
+        let text = html! {
+            textarea #words name="words" rows="4" autocomplete="off" autocapitalize="none" spellcheck="false" {
+                (*self.text)
+            }
+        };
+        let market = Field::text("market", "restore-market", self.fields.value("market"));
+        let file = html! { input #sheet type="file" name="sheet" accept=".txt,text/plain"; };
+
+        html! {
+            div.fields {
+                (labelled_control("sheet", &say("restore-choose"), file))
+                (labelled_control("words", &say("restore-text"), text))
+                (market)
+            }
+        }
+    }
+
+    /// What the sheet says. A market that was typed beside it replaces the sheet's own.
+    ///
+    /// # Errors
+    /// The sentence that says that this is no market's address, or that there is no sheet.
+    pub fn sheet(&self) -> Result<RecoverySheet, Markup> {
+        if self.text.trim().is_empty() {
+            return Err(failure_text("restore-no-sheet"));
+        }
+
+        let mut sheet = RecoverySheet::parse(&self.text);
+        if let Some(typed) = self.fields.non_empty("market") {
+            let bad_market = || why_failed(NodeRefusal::BadMarket {}.into());
+            sheet.markets = vec![MarketUrl::parse(typed).ok_or_else(bad_market)?];
+        }
+        Ok(sheet)
+    }
+
+    /// Takes the backup from its file, or else fetches it from the sheet's markets.
+    ///
+    /// # Errors
+    /// The sentence that says why there is none.
+    pub async fn find_backup(&self, context: &PageContext) -> Result<FoundBackup, Markup> {
+        let sheet = self.sheet()?;
+        let (origin, bytes, holders) = match self.backup_file.clone() {
+            Some((name, bytes)) => (name, bytes, Vec::new()),
+            None => {
+                let fetched = sheet.fetch_backup(context.client.environment()).await;
+                let fetched = fetched.map_err(why_failed)?;
+                (fetched.market, fetched.bytes.into(), fetched.holders)
+            }
+        };
+
+        Ok(FoundBackup {
+            backup: read_backup(Cursor::new(bytes), &origin).map_err(why_failed)?,
+            origin,
+            sheet,
+            holders,
+        })
+    }
+}
+
+/// Asks for a recovery sheet, for a backup file unless a market has the backup, and for whatever
+/// `more_fields` has.
+pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Markup) -> Response {
+    let file = html! { input #file type="file" name="file"; };
+    let file = html! {
+        (labelled_control("file", &say("page-restore-file"), file))
+        // A page can't fill in a file's field.
+        @if form.backup_file.is_some() { (footnote("restore-file-again")) }
+    };
+    let is_file_likely = !context.is_phone() || form.backup_file.is_some();
+
+    let content = html! {
+        @if let Some(phone) = context.page.host().phone() {
+            (heading("page-restore-title", msg!("restore-check-host", host = phone.browser().host)))
+        } @else {
+            (headline("page-restore-title"))
+        }
+        (context.said_first())
+        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(RESTORE)) data-still {
+            (form.render_fields())
+            (card(fold_open_if("restore-from-file", is_file_likely, file)))
             (more_fields)
             (submit_or("page-restore-do", "/first", "page-first-back"))
         }
     };
     bare_screen(StatusCode::OK, "page-restore-title", &content)
-}
-
-/// The backup that the form of [`restore_screen`] holds or names, with the name of its file or
-/// market.
-///
-/// # Errors
-/// The sentence that says why there is none.
-pub async fn sent_backup(
-    context: &PageContext,
-    sent: &FormData,
-    mut files: Vec<(String, Bytes)>,
-) -> Result<(ClosedBackup<Cursor<Bytes>>, String), Markup> {
-    let (path, bytes) = match (files.pop(), sent.non_empty("market")) {
-        (Some(file), None) => file,
-        (None, Some(market)) => {
-            let fetched = fetch_backup(
-                context.client.environment(),
-                market,
-                sent.untrimmed("words"),
-            )
-            .await;
-            fetched
-                .map(|(bytes, market)| (market, bytes.into()))
-                .map_err(why_failed)?
-        }
-        _ => return Err(failure_text("page-restore-one")),
-    };
-    Ok((
-        read_backup(Cursor::new(bytes), &path).map_err(why_failed)?,
-        path,
-    ))
 }
 
 /// Says that a backup of this time was restored. Only the person can tell whether a market gave her

@@ -2,6 +2,7 @@
 //!
 //! A screen of a single feature is in that feature's folder.
 
+pub mod addresses;
 mod companies;
 pub mod data;
 pub mod editing;
@@ -20,12 +21,14 @@ pub fn routes() -> Routes {
         crate::breaches::routes,
         crate::devices::routes,
         crate::domain::routes,
+        crate::file_downloads::routes,
         crate::gifts::routes,
         crate::grants::routes,
         crate::market_backup::routes,
         crate::markets::routes,
         crate::pairing::routes,
         crate::peers::routes,
+        crate::resume::routes,
         crate::rights::routes,
         crate::rules::routes,
         crate::terms::routes,
@@ -36,6 +39,7 @@ pub fn routes() -> Routes {
         history::routes,
         data::routes,
         editing::routes,
+        addresses::routes,
         companies::routes,
         lending::routes,
         settings::routes,

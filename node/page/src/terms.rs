@@ -59,12 +59,15 @@ async fn terms_screen(context: PageContext) -> PageResult {
     } else {
         agreements = agreements.part(proposal_table(context.current_page(&proposals)));
     }
-    if let Some(set) = default {
-        agreements = agreements.part(load_proposal_form(&context, set).await?);
-    }
 
-    let header = PageHeader::new("terms-page")
-        .action(secondary_button_to("/terms/choose", "terms-page-choose"));
+    // On a phone the terms can only be read.
+    let mut header = PageHeader::new("terms-page");
+    if !context.is_phone() {
+        header = header.action(secondary_button_to("/terms/choose", "terms-page-choose"));
+        if let Some(set) = default {
+            agreements = agreements.part(load_proposal_form(&context, set).await?);
+        }
+    }
     let tabs = context.companies_tabs("/terms").await?;
     context.screen(Tab::Companies, "terms-page").show(html! {
         (header)
@@ -176,11 +179,15 @@ fn is_unsigned(under: &TermsChoiceJson) -> bool {
 /// not signed, its input `terms` offers the basic ones.
 pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJson]) -> Markup {
     if under.state == TermsState::BuiltIn {
-        let sentences = under
-            .clauses
-            .iter()
-            .map(|clause| basic_sentence(clause, recipients));
-        return card(fold("terms-page-basic", clause_rows(sentences)));
+        return card(fold("terms-page-basic", basic_rows(under, recipients)));
+    }
+    if under.state == TermsState::Differs {
+        // Lending accepts them, so they are not folded away.
+        return Card::new("terms-page-theirs")
+            .id("their-terms")
+            .part(rows(under.changes.iter().map(proposal::change_row)))
+            .footer(footnote("terms-page-lending-accepts"))
+            .render();
     }
 
     // Signed terms keep their words, so recipients are an exception to them.
@@ -202,6 +209,16 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
         terms = terms.part(basic.label_with_title("terms-page-anyway", "terms-hint-built-in"));
     }
     terms.render()
+}
+
+/// Renders the basic terms with their name, for a disclosure.
+pub fn basic_clauses(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Markup {
+    html! { (paragraph(bold("terms-page-basic"))) (basic_rows(under, recipients)) }
+}
+
+fn basic_rows(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Markup {
+    let clauses = under.clauses.iter();
+    clause_rows(clauses.map(|clause| basic_sentence(clause, recipients)))
 }
 
 /// Renders a clause of the basic terms. A loan with recipients goes under the second built-in

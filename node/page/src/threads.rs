@@ -1,7 +1,8 @@
 //! The screens of messages: all threads, and one thread with the form that writes in it.
 //!
-//! Only a thread's own screen shows a text. It is never a link, and never part of Today or of a
-//! notification.
+//! Only a thread's own screen shows a text. It is never part of Today or of a notification.
+
+mod links;
 
 use allod_api::{
     Items, ListThreads, MessageJson, MessagesJson, MutePeer, OptionalWord, PeerJson, SendMessage,
@@ -15,17 +16,24 @@ use allod_protocol::{
 };
 use maud::{Markup, html};
 
+use self::links::KnownSites;
 use crate::{
     domain::identity,
     framework::{
         FormData, LINES_PER_PAGE, Locale, NewsContext, NewsItem, PageContext, PageResult, Rank,
-        Routes, Tab, TextArea, bdi, company_path, customer_path, parts::*, redirect, warning_span,
+        Routes, Tab, TextArea, bdi, company_path,
+        customer_names::{CustomerNames, petname_text},
+        customer_path,
+        parts::*,
+        redirect, warning_span,
     },
 };
 
 pub const HERE: &str = "/messages";
 /// This many letters of any script fit the engine's limit in bytes.
 const LETTERS_MAX: u16 = 600;
+/// How many of the newest messages stand above the form, so that both are in view on a phone.
+const NEWEST_SHOWN: usize = 2;
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -60,8 +68,9 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
             .collect());
     }
 
+    let mut items = Vec::from_iter(unnoticed_item(reader).await?);
     let Some(newest) = threads.first() else {
-        return Ok(Vec::new());
+        return Ok(items);
     };
     let title_id = if next.is_some() {
         "threads-await-more"
@@ -79,7 +88,33 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     .action(HERE, "threads-read")
     .cause(newest.at)
     .without_done_button();
-    Ok(vec![item])
+    items.insert(0, item);
+    Ok(items)
+}
+
+/// Returns a company's item for the customers who have not collected a message for a day.
+async fn unnoticed_item(reader: &NewsContext) -> Result<Option<NewsItem>, ClientError> {
+    let request = ListThreads::new().unnoticed(true).limit(LINES_PER_PAGE);
+    let threads = reader.list_first_page(request).await?;
+    let link = match &threads[..] {
+        [] => return Ok(None),
+        [only] => path(&only.id),
+        _ => format!("{HERE}?unnoticed=yes"),
+    };
+
+    // A dismissed item comes back for a newer message, and not when somebody collects an older one.
+    let newest = threads.iter().filter_map(|thread| thread.uncollected_since);
+    let names = join_short_list(threads.iter().map(render_peer_name));
+    let line = msg!("threads-unnoticed-how", names);
+    let item = NewsItem::new(Rank::Waits, "threads-unnoticed", link, line)
+        .icon(Icon::Message)
+        .cause(newest.max().unwrap_or_default());
+    Ok(Some(item))
+}
+
+/// Renders the line beside a company's Send button. A closed app hears nothing.
+pub fn unnoticed_hint(context: &PageContext) -> Markup {
+    html! { @if context.is_company() { (footnote("threads-seen-later")) } }
 }
 
 fn thread_item(reader: &NewsContext, thread: &ThreadJson) -> NewsItem {
@@ -100,7 +135,7 @@ fn render_peer_name(thread: &ThreadJson) -> Markup {
     if thread.self_named {
         quoted(&thread.peer)
     } else {
-        bdi(&thread.peer)
+        bdi(&petname_text(&thread.peer))
     }
 }
 
@@ -111,6 +146,7 @@ fn render_older_link(path: &str, next: Option<&str>) -> Markup {
 
 async fn threads_screen(context: PageContext) -> PageResult {
     let request = ListThreads::new()
+        .unnoticed(context.query.has("unnoticed"))
         .limit(LINES_PER_PAGE)
         .after(context.query.non_empty("after"));
     let Items {
@@ -118,8 +154,13 @@ async fn threads_screen(context: PageContext) -> PageResult {
         next,
     } = context.call(request).await?;
 
+    let customers = threads.iter().map(|thread| (&thread.id, &thread.peer));
+    let names = CustomerNames::load(&context, customers.collect()).await?;
+
     let mut list = Card::untitled()
-        .part(rows(threads.iter().map(thread_row)))
+        .part(rows(
+            threads.iter().map(|thread| thread_row(thread, &names)),
+        ))
         .footer(render_older_link(HERE, next.as_deref()));
     if threads.is_empty() && context.have_all_shards_answered() {
         let companies = secondary_button_to("/companies", "page-place-companies");
@@ -133,12 +174,21 @@ async fn threads_screen(context: PageContext) -> PageResult {
     })
 }
 
-fn thread_row(thread: &ThreadJson) -> Row {
+fn thread_row(thread: &ThreadJson, names: &CustomerNames) -> Row {
     let thread_path = path(&thread.id);
-    let mut row = Row::new(link_to(&thread_path, render_peer_name(thread)))
-        .badge(letter_badge(&thread.peer))
+    let name = if thread.self_named {
+        quoted(&thread.peer)
+    } else {
+        names.render(&thread.id, &thread.peer)
+    };
+    let mut row = Row::new(link_to(&thread_path, name))
+        .badge(names.badge(&thread.id, &thread.peer))
         .line(time_element(&locale(), thread.at))
-        .action(row_link(thread_path, "threads-read", bdi(&thread.peer)));
+        .action(row_link(
+            thread_path,
+            "threads-read",
+            render_peer_name(thread),
+        ));
 
     if let Some(state) = thread.state_message_id() {
         let tone = if thread.awaits_answer {
@@ -164,15 +214,27 @@ async fn show_thread(context: &PageContext, id: &str, refused_text: &str) -> Pag
         .after(context.query.non_empty("after"));
     let thread = context.call(request).await?;
 
-    // Only the newest message stands above the form, so that both are in view on a phone.
-    let name = &peer.peer;
-    let (newest, earlier) = thread.items.split_at(thread.items.len().min(1));
-    let render_messages =
-        |messages: &[MessageJson]| rows(messages.iter().map(|message| message_row(name, message)));
-    let earlier = Card::untitled()
-        .id("messages")
-        .part(render_messages(earlier))
-        .footer(render_older_link(&path(&peer.id), thread.next.as_deref()));
+    let names = CustomerNames::load(context, vec![(&peer.id, &peer.peer)]).await?;
+    let sites = if context.is_company() {
+        KnownSites::default()
+    } else {
+        KnownSites::of(&peer, &context.load_given_grants(Some(&peer.id)).await?)
+    };
+
+    let name = &petname_text(&peer.peer);
+    let (newest, earlier) = thread.items.split_at(thread.items.len().min(NEWEST_SHOWN));
+    let render_messages = |messages: &[MessageJson]| {
+        let oldest_first = messages.iter().rev();
+        rows(oldest_first.map(|message| message_row(&peer, message, &sites)))
+    };
+    let earlier = html! {
+        @if !earlier.is_empty() {
+            (fold_open_if("threads-earlier", context.query.has("after"), html! {
+                (render_older_link(&path(&peer.id), thread.next.as_deref()))
+                (render_messages(earlier))
+            }))
+        }
+    };
     let has_received = thread
         .items
         .iter()
@@ -183,18 +245,26 @@ async fn show_thread(context: &PageContext, id: &str, refused_text: &str) -> Pag
         .bad_request_if(!refused_text.is_empty())
         .show(html! {
             (back_link(HERE, "threads-place"))
-            (thread_header(context, &peer, &thread))
-            @if thread.muted { (Notice::new(Icon::Message, say_about("threads-muted", name))) }
-            div.card {
+            (thread_header(context, &peer, &thread, &names))
+            @if thread.muted {
+                @let id = if context.is_phone() { "threads-muted-phone" } else { "threads-muted" };
+                (Notice::new(Icon::Message, say_about(id, name)))
+            }
+            div.card #messages {
+                (earlier)
                 div aria-live="polite" hidden[newest.is_empty()] { (render_messages(newest)) }
                 (render_send_form(context, &peer, refused_text))
             }
-            (earlier)
             @if has_received { (footnote("threads-beware")) }
         })
 }
 
-fn thread_header(context: &PageContext, peer: &PeerJson, thread: &MessagesJson) -> PageHeader {
+fn thread_header(
+    context: &PageContext,
+    peer: &PeerJson,
+    thread: &MessagesJson,
+    names: &CustomerNames,
+) -> PageHeader {
     let name = &peer.peer;
     let peer_path = if context.is_company() {
         customer_path(&peer.id)
@@ -203,8 +273,9 @@ fn thread_header(context: &PageContext, peer: &PeerJson, thread: &MessagesJson) 
     };
     let action_path = |action: &str| format!("{}/{action}", path(&peer.id));
 
-    let mut header = PageHeader::new(html! { span.name { (name_link(peer_path, name)) } })
-        .badge(letter_badge(name));
+    let title = link_to(peer_path, names.render(&peer.id, name));
+    let mut header =
+        PageHeader::new(html! { span.name { (title) } }).badge(names.badge(&peer.id, name));
     if peer.self_named || !context.is_company() {
         header = header.line(identity(peer));
     }
@@ -223,35 +294,46 @@ fn thread_header(context: &PageContext, peer: &PeerJson, thread: &MessagesJson) 
 
 fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Markup {
     if peer.state != PeerState::Paired {
-        return html! { div.part { (footnote(say_about("threads-cannot-write", &peer.peer))) } };
+        return html! { div.part { (footnote(say_about("threads-cannot-write", &petname_text(&peer.peer)))) } };
     }
 
     context.part_form(path(&peer.id), html! {
         (TextArea::new("text", "threads-text", text).rows(3).max_length(LETTERS_MAX))
         p.hint { (say("threads-text-how")) @if context.is_phone() { " " (say("threads-keep-open")) } }
+        (unnoticed_hint(context))
         (submit("label-send"))
     })
 }
 
-fn message_row(peer: &str, message: &MessageJson) -> Row {
+fn message_row(peer: &PeerJson, message: &MessageJson, sites: &KnownSites) -> Row {
+    let name = &peer.peer;
     let lines = message.text.lines().filter(|line| !line.trim().is_empty());
-    let text =
-        html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
+    let text = html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (sites.render(line)) } };
     let time = time_element(&locale(), message.at);
 
     if message.state == MessageState::Received {
-        return Row::new(bdi(peer))
+        return Row::new(bdi(name))
             .below(html! { p { q { (text) } } })
             .line(time);
     }
 
     let row = Row::new("threads-you").below(paragraph(text)).line(time);
     if message.state == MessageState::NotDelivered {
-        row.line(say_about("threads-not-delivered-how", peer))
+        row.line(say_about("threads-not-delivered-how", name))
             .tag(Tone::Bad, message.state_message_id())
+    } else if message.state == MessageState::Waiting && peer.is_paused() {
+        row.line("restore-message-held")
+            .tag(Tone::Ask, message.state_message_id())
+    } else if locale().for_company && is_uncollected(message) {
+        row.line("threads-not-noticed")
+            .tag(Tone::Plain, message.state_message_id())
     } else {
         row.tag(Tone::Plain, message.state_message_id())
     }
+}
+
+fn is_uncollected(message: &MessageJson) -> bool {
+    message.state == MessageState::Waiting || message.state == MessageState::Kept
 }
 
 async fn send(mut context: PageContext, id: String, form: FormData) -> PageResult {

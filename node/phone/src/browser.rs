@@ -10,8 +10,11 @@ use allod_core::{
     http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
     system::{BoxFuture, Environment},
 };
-use allod_page::framework::BrowserInfo;
-use allod_protocol::step::store::{Batch, StoreFault};
+use allod_page::framework::{BrowserInfo, Permission};
+use allod_protocol::{
+    model::market::MarketUrl,
+    step::store::{Batch, StoreFault},
+};
 use axum::http::{Request, Uri};
 use js_sys::{Array, Promise, Uint8Array};
 use tokio::sync::oneshot;
@@ -28,6 +31,11 @@ extern "C" {
     /// another tab has taken over, even with nothing to write.
     #[wasm_bindgen(method)]
     fn commit(this: &Shell, keys: Array, values: Array) -> Promise;
+
+    /// Deletes all rows, and loads the app again at the screen `path`. It fails if another tab has
+    /// taken over.
+    #[wasm_bindgen(method)]
+    fn erase(this: &Shell, path: &str) -> Promise;
 
     /// Gives `[status, body]`. A redirect is not followed, and has the status 0.
     #[wasm_bindgen(method)]
@@ -55,6 +63,22 @@ extern "C" {
     /// browser does not say.
     #[wasm_bindgen(method)]
     fn space(this: &Shell) -> Array;
+
+    /// Ends when the person has answered the browser's last question about notifications.
+    #[wasm_bindgen(method)]
+    fn permission(this: &Shell) -> Promise;
+
+    /// Takes JSON with a `market`, its `key` and what the worker shows, and gives the endpoint.
+    #[wasm_bindgen(method)]
+    fn subscribe(this: &Shell, request: &str) -> Promise;
+
+    /// Ends the subscriptions of all markets but these.
+    #[wasm_bindgen(method)]
+    fn keep_subscriptions(this: &Shell, markets: Array) -> Promise;
+
+    /// Shows a notification, if the app is out of sight.
+    #[wasm_bindgen(method)]
+    fn announce(this: &Shell, text: &str) -> Promise;
 
     /// Has the open screen look for changes.
     #[wasm_bindgen(method)]
@@ -161,6 +185,16 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
     })
 }
 
+/// Empties IndexedDB, and has the app start again at the screen `path`.
+pub fn erase(path: &str) -> BoxFuture<'static, Result<(), StoreFault>> {
+    let erased = call_shell(|shell, _| shell.erase(path), |_| Some(()));
+    Box::pin(async {
+        erased.await.ok_or_else(|| StoreFault::Io {
+            detail: "IndexedDB".to_owned(),
+        })
+    })
+}
+
 /// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too
 /// long.
 pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
@@ -168,6 +202,34 @@ pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
         |shell, _| shell.scan(picture.into()),
         |text| text.as_string(),
     )
+}
+
+/// Waits for the person's answer to the browser's question about notifications, if it has asked.
+pub async fn await_permission() -> Permission {
+    call_shell(|shell, _| shell.permission(), |_| Some(())).await;
+    describe().permission
+}
+
+/// The browser's endpoint for the market of this request, or `None` if it gives none.
+pub fn subscribe(request: &str) -> BoxFuture<'static, Option<String>> {
+    call_shell(
+        |shell, _| shell.subscribe(request),
+        |endpoint| endpoint.as_string(),
+    )
+}
+
+/// Ends the browser's subscriptions for all other markets.
+pub fn keep_subscriptions(markets: &[&MarketUrl]) -> BoxFuture<'static, Option<()>> {
+    let urls = markets.iter().map(|url| JsValue::from(url.as_str()));
+    call_shell(
+        |shell, _| shell.keep_subscriptions(urls.collect()),
+        |_| Some(()),
+    )
+}
+
+/// Shows a notification, if the app is out of sight.
+pub fn announce(text: &str) -> BoxFuture<'static, Option<()>> {
+    call_shell(|shell, _| shell.announce(text), |_| Some(()))
 }
 
 /// The status with which `fetch` reports a redirect that it did not follow.

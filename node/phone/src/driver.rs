@@ -337,6 +337,7 @@ impl RunningEngine<'_> {
                 }
             }
             Effect::Notify(event) => {
+                crate::push::on_event(&event);
                 event_buffer.push([event]);
                 browser::notify_changes();
             }

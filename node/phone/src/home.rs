@@ -34,10 +34,14 @@ pub struct Settings {
     pub node: String,
     pub name: String,
     pub lang: String,
-    /// Whether the person has shown that she has the 24 words.
+    /// Whether the person has said that she has her recovery sheet, or has restored with it.
     pub has_words: bool,
     /// The time of the last backup that was saved as a file or restored.
     pub copied: Option<Timestamp>,
+    /// Whether the person has asked to be notified. No backup has it, since it is about this
+    /// browser.
+    #[serde(default)]
+    pub wants_notifications: bool,
 }
 
 impl Settings {
@@ -50,6 +54,7 @@ impl Settings {
             lang: lang.to_owned(),
             has_words: restored.is_some(),
             copied: restored,
+            wants_notifications: false,
         }
     }
 

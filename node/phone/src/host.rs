@@ -12,6 +12,7 @@ use allod_client::Client;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::ConfiguredKind,
+    market::client_pool::Collection,
     memory_store::MemoryStore,
     own_name::generate_node_id,
     restore::UnlockedBackup,
@@ -23,7 +24,7 @@ use allod_formats::time_text;
 use allod_messages::{Lang, Messages, msg};
 use allod_page::{
     Phone,
-    framework::{BrowserInfo, Host, Page, PhoneHost, Visit, context::IDLE_MAX},
+    framework::{BrowserInfo, Host, Notifications, Page, PhoneHost, Visit, context::IDLE_MAX},
 };
 use allod_platform::{rng, sandbox::Stopped};
 use allod_protocol::{model::time::Timestamp, step::store::Row};
@@ -35,7 +36,7 @@ use crate::{
     browser::{self, BROWSER},
     driver,
     home::{Home, Settings},
-    node,
+    node, push,
 };
 
 static PAGE: OnceLock<Page> = OnceLock::new();
@@ -164,6 +165,7 @@ impl Host for App {
                 node.home
                     .change_settings(|settings| lang.as_str().clone_into(&mut settings.lang)),
             );
+            push::renew();
         }
     }
 
@@ -250,8 +252,25 @@ impl PhoneHost for App {
         node::running()?.home.settings().copied
     }
 
+    fn collection(&self) -> Collection {
+        API.get()
+            .map_or(Collection::Done, |api| api.markets().collection())
+    }
+
     fn browser(&self) -> BrowserInfo {
         browser::describe()
+    }
+
+    fn notifications(&self) -> Notifications {
+        push::state()
+    }
+
+    fn silent_markets(&self) -> Vec<String> {
+        push::silent_markets()
+    }
+
+    fn set_notifications(&self, is_wanted: bool) -> BoxFuture<'_, Result<(), Failure>> {
+        Box::pin(push::choose(is_wanted))
     }
 
     fn create_home(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
@@ -289,26 +308,24 @@ impl PhoneHost for App {
         })
     }
 
-    fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>> {
-        Box::pin(async {
-            let is_unconfirmed =
-                node::running().is_some_and(|node| !node.home.settings().has_words);
-            let Some(api) = API.get() else {
-                return Ok(None);
-            };
-            if !is_unconfirmed {
-                return Ok(None);
-            }
+    fn erase_home(&self, then: &str) -> BoxFuture<'_, Result<(), Failure>> {
+        let erased = browser::erase(then);
+        Box::pin(async { Ok(erased.await?) })
+    }
 
-            api.step(|tx| {
-                let phrase = tx.snapshot().1.phrase().words().join(" ");
-                Ok(Some(Zeroizing::new(phrase)))
-            })
-            .await
+    fn words(&self) -> BoxFuture<'_, Result<Zeroizing<String>, Failure>> {
+        Box::pin(async {
+            let api = API.get().ok_or(NodeRefusal::Stopping {})?;
+            api.step(|tx| Ok(Zeroizing::new(tx.snapshot().1.phrase().words().join(" "))))
+                .await
         })
     }
 
-    fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>> {
+    fn has_sheet(&self) -> bool {
+        node::running().is_some_and(|node| node.home.settings().has_words)
+    }
+
+    fn confirm_sheet(&self) -> BoxFuture<'_, Result<(), Failure>> {
         Box::pin(async {
             let node = node::running().ok_or(NodeRefusal::Stopping {})?;
             node.home

@@ -23,6 +23,7 @@ mod driver;
 mod home;
 mod host;
 mod node;
+mod push;
 
 use std::sync::OnceLock;
 
@@ -109,5 +110,6 @@ pub async fn request(
 #[wasm_bindgen]
 pub fn wake() {
     node::wake();
+    push::renew();
     host::check_backup();
 }

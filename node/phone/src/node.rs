@@ -11,7 +11,7 @@ use allod_api::{
 use allod_app::{
     devices, domain,
     market_backup::{self, snapshot},
-    pairing::{retrying, routes::LastViews},
+    pairing::{check_ins::Previews, retrying, routes::LastViews},
     server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
 };
 use allod_client::Direct;
@@ -52,6 +52,7 @@ use crate::{
     browser::BROWSER,
     driver::{self, Driver, Order},
     home::Home,
+    push,
 };
 
 /// An app has one node, from the moment at which it has a home.
@@ -147,6 +148,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
     spawn_local(retrying::retry_forever(api.clone()));
     spawn_local(devices::sync_devices_forever(api.clone()));
     spawn_local(market_backup::renew_forever(api.clone()));
+    push::start(api.clone(), node.home.clone());
     (node, api)
 }
 
@@ -261,6 +263,7 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
 async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     node().request(Order::Lock).await?;
     api.state::<LastViews>().clear();
+    api.state::<Previews>().clear();
     allod_app::books::wipe(&api).await;
     node().page.clear_personal_data().await;
     Ok(VaultJson {

@@ -1,5 +1,6 @@
 // Starts the app, and gives it what it needs of the browser: storage, timers, HTTP and the QR reader.
 import load, { request, start, wake } from "./app.js";
+import { device } from "./device.js";
 import { screens } from "./screens.js";
 import { TakenOver, open } from "./storage.js";
 
@@ -13,6 +14,21 @@ const LINK_MAX = 4096;
 const notes = document.querySelector("main.shell");
 const ended = new AbortController();
 let [page, isLasting, reader] = [null, false, null];
+const phone = device(() => page?.look());
+// A reload and the history keep what led to this tab. An address that is typed, or the app's icon, begins anew.
+const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
+let isOpenedByCode = rememberCode(isNewVisit ? false : undefined);
+
+// Stores whether a code has led to this tab, unless `value` is left out, and returns that. A browser may deny this
+// storage.
+function rememberCode(value) {
+  try {
+    if (value !== undefined) sessionStorage.code = value;
+    return sessionStorage.code === "true";
+  } catch {
+    return Boolean(value);
+  }
+}
 
 // Ends the app, and shows the note with this id in place of the screen.
 function end(id, detail) {
@@ -88,6 +104,7 @@ function scan(picture) {
 function linked() {
   const code = location.hash.slice(1, LINK_MAX);
   if (!code) return null;
+  isOpenedByCode = rememberCode(true);
   history.replaceState(null, "", "/");
   return `/scanned?${new URLSearchParams({ text: code.replace(/%3A/i, ":") })}`;
 }
@@ -113,6 +130,7 @@ async function main() {
   const persist = () => navigator.storage?.persist?.().then((granted) => (isLasting = granted), () => {});
   addEventListener("submit", persist, { once: true });
   const shell = {
+    ...phone.calls,
     http,
     sleep,
     scan,
@@ -120,10 +138,19 @@ async function main() {
       ended.signal.throwIfAborted();
       await home.commit(keys, values).catch((error) => (notSaved(error), Promise.reject(error)));
     },
+    erase: async (path) => {
+      await home.erase().catch((error) => (notSaved(error), Promise.reject(error)));
+      ended.abort();
+      page.close();
+      await phone.calls.keep_subscriptions([]).catch(() => {});
+      history.replaceState({ path }, "");
+      location.reload();
+    },
     space: home.space,
     describe: () => {
       const [host, is_iphone_tab] = [location.hostname, navigator.standalone === false];
-      return JSON.stringify({ host, is_lasting: Boolean(isLasting), is_iphone_tab });
+      const tab = { is_lasting: Boolean(isLasting), is_iphone_tab, is_opened_by_code: isOpenedByCode };
+      return JSON.stringify({ ...phone.describe(), ...tab, host });
     },
     news: () => setTimeout(() => page?.look()),
     stopped: () => end("crashed")

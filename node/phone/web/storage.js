@@ -45,8 +45,8 @@ function remembered(name, value) {
   }
 }
 
-// Takes the home over. Gives its keys, their values, the function that commits, and those that tell and measure its
-// room.
+// Takes the home over. Gives its keys, their values, the functions that commit and erase, and those that tell and
+// measure its room.
 export async function open() {
   const opening = indexedDB.open("allod", 1);
   opening.onupgradeneeded = () => opening.result.createObjectStore(ROWS);
@@ -84,5 +84,15 @@ export async function open() {
     unmeasured += values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
     if (unmeasured >= MEASURE_EVERY) await measure();
   }
-  return { keys: keys.result, values: values.result, commit, measure, space: () => space };
+
+  // The writer's name goes too, so this tab can commit nothing more.
+  async function erase() {
+    const transaction = begin("readwrite");
+    const rows = transaction.objectStore(ROWS);
+    const writer = rows.get(WRITER);
+    writer.onsuccess = () => writer.result === name && rows.clear();
+    await committed(transaction);
+    if (writer.result !== name) throw new TakenOver();
+  }
+  return { keys: keys.result, values: values.result, commit, erase, measure, space: () => space };
 }

@@ -19,7 +19,8 @@ addEventListener("install", (event) => {
 });
 
 addEventListener("activate", (event) => {
-  const older = (names) => names.filter((name) => name !== CACHE).map((name) => caches.delete(name));
+  // The cache "push" holds the texts of notifications.
+  const older = (names) => names.filter((name) => ![CACHE, "push"].includes(name)).map((name) => caches.delete(name));
   event.waitUntil(caches.keys().then((names) => Promise.all(older(names))).then(() => clients.claim()));
 });
 

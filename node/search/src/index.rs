@@ -19,6 +19,7 @@ pub mod query;
 mod refresh;
 mod search;
 mod table;
+pub mod terms;
 #[cfg(test)]
 mod tests;
 mod words;
@@ -149,6 +150,26 @@ impl Index {
             .collect();
         sorted_page(given, EncodedRecord::compare_newest_first, 0, u32::MAX)
             .map(|record| record.path(kind))
+            .collect()
+    }
+
+    /// The newest `limit` of [`Self::gift_paths`], each with these fields in the form of
+    /// [`Self::list_records`].
+    #[must_use]
+    pub fn list_gifts(
+        &self,
+        giver: RelationshipId,
+        kind: &str,
+        fields: &[&str],
+        limit: u32,
+    ) -> Vec<(String, Json)> {
+        let given = self
+            .records_of_kind(kind)
+            .filter(|record| record.giver() == Some(giver))
+            .collect();
+        let is_wanted = |name: &str| fields.contains(&name);
+        sorted_page(given, EncodedRecord::compare_newest_first, 0, limit)
+            .map(|record| (record.path(kind), record.to_json(is_wanted)))
             .collect()
     }
 

@@ -6,6 +6,7 @@
 //! - [`Index::search`] finds fields by their words, and returns each as a [`SearchHit`].
 //! - [`Index::list_records`] lists the records of a kind, and [`links`] finds a company's records
 //!   that are linked to no customer.
+//! - [`terms`] is the rule by which a company finds a customer, also by lent values.
 //! - [`Index::lazy_books`] caches the books of `allod-finance`, as [`LazyBooks`].
 //! - `Index::prepare_query` prepares read-only SQL. WebAssembly does not get it.
 
@@ -13,4 +14,4 @@ mod index;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::index::query::Query;
-pub use self::index::{Index, LazyBooks, SearchHit, links};
+pub use self::index::{Index, LazyBooks, SearchHit, links, terms};

@@ -56,7 +56,7 @@ const HEADINGS: [Group; 11] = [
     ),
     (
         "help-group-lend",
-        "ask asks answer decline lend loans take-back give-back gifts rules",
+        "ask asks answer decline lend loans addresses take-back give-back gifts rules",
     ),
     ("help-group-watch", "access used log watch breaches"),
     (
@@ -71,7 +71,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-tools", "agent mcp completions man"),
     (
         "help-group-company",
-        "reach code customers downloads recipients breach intents offers review \
+        "reach app code customers downloads recipients breach intents offers review \
          staff audit keys systems mirror store",
     ),
 ];

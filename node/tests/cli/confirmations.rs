@@ -55,6 +55,15 @@ fn acme() -> Answer {
     )
 }
 
+/// The answer to the preview of a person's invitation, which has no request to show.
+fn no_preview() -> Answer {
+    let body = r#"{"error": {"code": "not_found", "message": "", "try": "", "id": "no-preview", "facts": {}}}"#;
+    Answer {
+        status: 404,
+        ..answer(("POST", "/v1/previews"), body)
+    }
+}
+
 /// A command that asks for confirmation, the node's answers before it, the request that it guards
 /// with its answer, and what the person must see.
 struct Case<'a> {
@@ -484,8 +493,11 @@ fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
     let typed = [
         ("Name [Ana]: ", ""),
         ("Street: ", " 3 rue des Lilas "),
+        ("Address line 2: ", ""),
+        ("PO box: ", ""),
         ("Postcode: ", ""),
         ("City [Paris]: ", "Lyon"),
+        ("Region: ", ""),
         ("Country: ", ""),
         ("Phone: ", ""),
         ("Email: ", ""),
@@ -537,7 +549,8 @@ fn words_that_nobody_said_are_the_same_are_different() {
         order,
         r#"{"id": "v-1", "stage": "ended", "words": [], "emoji": [], "others_tried": 2}"#,
     );
-    let talk = talk(&[accepted, ended], "accept ALLOD:ABC", &[(YES_NO, "")]);
+    let answers = [no_preview(), accepted, ended];
+    let talk = talk(&answers, "accept ALLOD:ABC", &[(YES_NO, "")]);
     assert_eq!(
         (talk.status, talk.asked(order)),
         (5, Some(r#"{"same":false}"#)),
@@ -596,7 +609,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
 
     let accepted = answer(("POST", "/v1/accept"), over);
     let talked = talk(
-        &[status, accepted],
+        &[status, no_preview(), accepted],
         "invite",
         &[("1 or 2? ", "2"), ("ALLOD:): ", "ALLOD:THEIRS")],
     );
@@ -637,7 +650,7 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
         (format!("accept {first}"), &[(": ", rest)]),
         (format!("accept {first} {rest}"), &[]),
     ] {
-        let talk = talk(std::slice::from_ref(&ended), &line, typed);
+        let talk = talk(&[no_preview(), ended.clone()], &line, typed);
         assert_eq!(
             talk.asked(order),
             Some(&*format!(r#"{{"text":"{}"}}"#, whole.as_str())),

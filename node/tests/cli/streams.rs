@@ -128,7 +128,7 @@ fn a_line_that_is_no_text_is_kept_as_its_bytes() {
 fn of_an_invitation_on_stdin_no_more_is_read_than_is_searched() {
     let refused = Answer {
         status: 400,
-        ..answer("POST", "/v1/accept", &json!({ "error": {} }))
+        ..answer("POST", "/v1/previews", &json!({ "error": {} }))
     };
     let fake = Fake::answering([refused]);
     fake.run(

@@ -81,9 +81,18 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
         "/v1/staff-page",
         "/v1/directory",
         "/v1/mail/servers",
+        "/v1/lost-device/revoke",
     ] {
         assert_eq!(
             request(&demo.shop, "POST", path, "{}").json()["error"]["id"],
+            "node-not-in-demo",
+            "{path}"
+        );
+    }
+    let scanned = json!({ "text": code }).to_string();
+    for path in ["/v1/previews", "/v1/accept"] {
+        assert_eq!(
+            request(&demo.ana, "POST", path, &scanned).json()["error"]["id"],
             "node-not-in-demo",
             "{path}"
         );

@@ -7,7 +7,7 @@ use crate::{
     model::id::GrantId,
     peer::{
         capabilities::{self, Capabilities},
-        domain,
+        company_key, domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
@@ -26,10 +26,11 @@ use crate::{
     },
 };
 
-/// Appends the first entry of our log to a newly paired peer. It carries the proof of our domain
-/// and the sets of terms that we accept, if we have any.
+/// Appends the first entry of our log to a newly paired peer. It carries the proofs of our domain
+/// and our company key, and the sets of terms that we accept, if we have any.
 pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) -> StepResult<()> {
     let extras = Extras::from_option(domain::announce(tx, peer)?.as_ref())
+        .with_optional(company_key::announce(tx, peer)?)
         .with_optional(sets::mark_announced(tx, peer.id)?);
     begin_log_with(tx, peer, first, extras)
 }

@@ -140,6 +140,7 @@ kinds! {
     33 => Chosen(crate::exchanges::offers::Chosen),
     34 => Device(crate::exchanges::devices::DeviceEntry),
     35 => Said(crate::exchanges::threads::MessageEntry),
+    36 => CheckedIn(crate::wire::preview::CheckedIn),
     #[cfg(test)]
     9_000 => Greeted(crate::dispatch::test_versions::Greeted),
 }

@@ -16,7 +16,6 @@ use crate::{
         audit::Actor,
         id::RelationshipId,
         path::{Path, Selector},
-        purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -24,6 +23,7 @@ use crate::{
     peer::{
         case::Case,
         incarnation, log, naming,
+        pairing::returning::Returning,
         relationship::{Freeze, Relationship},
     },
     record,
@@ -34,7 +34,7 @@ use crate::{
         audit, delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
-        lending::{create_grant, split_off_answers},
+        lending::{create_grant, split_off_answers, terms_to_complete},
         reading,
         staff::Login,
         suspended,
@@ -57,6 +57,8 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
     matches!(
         command,
         AnyCommand::Set { .. }
+            | AnyCommand::SetAddress { .. }
+            | AnyCommand::CompleteAddress { .. }
             | AnyCommand::Import {
                 page: ImportPage { dry_run: false, .. }
             }
@@ -64,6 +66,7 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
             | AnyCommand::Invite { .. }
             | AnyCommand::AddCode { .. }
             | AnyCommand::Accept { .. }
+            | AnyCommand::CheckIn { .. }
             | AnyCommand::Ask { .. }
             | AnyCommand::AnswerAsk { .. }
             | AnyCommand::Grant { .. }
@@ -143,6 +146,11 @@ impl EngineState {
             }
             AnyCommand::Status {} => return Ok(self.run_status(tx, ticket)?),
             AnyCommand::Set { items, about } => return self.set_fields(tx, ticket, &items, about),
+            AnyCommand::SetAddress {
+                records,
+                lines,
+                beside,
+            } => return self.set_address(tx, ticket, &records, &lines, &beside),
             AnyCommand::Import { page } => command::Import::box_output(self.import_page(tx, page)?),
             AnyCommand::UndoImport {
                 import,
@@ -172,6 +180,7 @@ impl EngineState {
                 self.list_records(tx, query)?
             }
             AnyCommand::Remove { path } => return self.remove_path(tx, ticket, &path),
+            AnyCommand::RemoveAddress { record } => return self.remove_address(tx, ticket, record),
             AnyCommand::Invite {
                 lifetime,
                 account,
@@ -186,12 +195,53 @@ impl EngineState {
                 };
                 self.create_invitation(tx, invite)?
             }
-            AnyCommand::AddCode { ask, at, app } => {
-                command::AddCode::box_output(self.add_code(tx, ask, at, app)?)
+            AnyCommand::AddCode { ask, at } => {
+                command::AddCode::box_output(self.add_code(tx, ask, at)?)
             }
             AnyCommand::Codes {} => command::Codes::box_output(self.list_codes(tx)?),
             AnyCommand::Accept { text, petname } => {
                 return self.accept_invitation(tx, ticket, &text, petname);
+            }
+            AnyCommand::Preview { text } => return self.fetch_preview(tx, ticket, &text),
+            AnyCommand::CheckIn {
+                token,
+                lend,
+                until,
+                mode,
+                terms,
+                address,
+            } => {
+                let tap = command::CheckIn {
+                    token,
+                    lend,
+                    until,
+                    mode,
+                    terms,
+                    address,
+                };
+                command::CheckIn::box_output(self.check_in(tx, tap)?)
+            }
+            AnyCommand::CancelCheckIn { person } => {
+                self.cancel_check_in(tx, person)?;
+                command::CancelCheckIn::box_output(())
+            }
+            AnyCommand::RetryCheckIns {} => {
+                self.check_in_timers.restart(tx)?;
+                self.sync_now(tx, None)?;
+                command::RetryCheckIns::box_output(())
+            }
+            AnyCommand::ClaimInvitation {
+                id,
+                person,
+                peer,
+                words,
+            } => {
+                let customer = Returning {
+                    person,
+                    petname: peer,
+                    words,
+                };
+                command::ClaimInvitation::box_output(self.pairings.claim(tx, id, customer)?)
             }
             AnyCommand::Moved { text, peer } => {
                 return self.search_moved_peer(tx, ticket, &text, &peer);
@@ -281,6 +331,13 @@ impl EngineState {
             }
             AnyCommand::Grant { lending, lease } => {
                 return self.grant_without_ask(tx, ticket, command::Grant { lending, lease });
+            }
+            AnyCommand::CompleteAddress { grant } => {
+                let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
+                let name = Relationship::load(tx, grant.relationship)?.petname;
+                let relationship = Relationship::resolve_paired(tx, &name)?;
+                let terms = terms_to_complete(tx, &grant)?;
+                return self.grant_and_reply(tx, ticket, &relationship, terms);
             }
             AnyCommand::Give {
                 peer,
@@ -480,11 +537,7 @@ impl EngineState {
         let ask = ask::find_open_incoming(tx, &answer.ask)?;
         let relationship = Relationship::load(tx, ask.relationship)?;
         let relationship = Relationship::resolve_paired(tx, &relationship.petname)?;
-        if !ask.purpose.is_known() {
-            let word = ask.purpose.to_string();
-            let nearest = Purpose::parse(&word).err().unwrap_or_default().join(", ");
-            return Err(Refusal::UnknownPurpose { word, nearest }.into());
-        }
+        ask::require_known_purpose(&ask)?;
 
         let selectors = selectors_to_lend(&ask, answer.only)?;
         let default_end = agent::default_end(tx, &relationship, &ask)?;

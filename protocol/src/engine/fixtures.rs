@@ -408,6 +408,11 @@ impl Ours {
             .map(|(output, _)| output))
     }
 
+    /// Makes our node draw other random bytes than the nodes that were created like it.
+    pub fn draws_apart(&mut self) {
+        self.rng.0 += 1 << 32;
+    }
+
     /// Restarts our node, which loses its links and its in-memory state.
     pub fn starts_again(&mut self) {
         self.starts_again_as(settings().kind);

@@ -2,6 +2,7 @@
 
 use super::{EngineState, host, resuming::Requester};
 use crate::{
+    exchanges::check_ins::make_preview,
     link::session::Hello,
     model::{
         codec::Coded,
@@ -39,7 +40,9 @@ impl EngineState {
         };
 
         let profile = self.pairing_profile(tx);
-        let answer = self.pairings.on_request(tx, link, request, &profile)?;
+        let answer = self
+            .pairings
+            .on_request(tx, link, request, &profile, make_preview)?;
         answer_or_refuse(tx, exchange, answer.map(|answer| answer.encode()));
         Ok(())
     }
@@ -115,6 +118,7 @@ impl EngineState {
         let profile = self.pairing_profile(tx);
         let next_request = self.pairings.on_answer(tx, id, answer, &profile)?;
         self.send_pair_request(tx, id, next_request);
+        self.confirm_for_check_in(tx, id)?;
         self.send_hello_to_chooser(tx, id)
     }
 

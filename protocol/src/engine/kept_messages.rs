@@ -26,6 +26,7 @@ use crate::{
         id::{OutboundId, RelationshipId},
         limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
     },
+    operations::push,
     peer::{
         boxes::derive_slot,
         capabilities,
@@ -37,7 +38,7 @@ use crate::{
     sharing::{delivery, grant::Grant, usage},
     step::{
         command::{DeliveryObstacle, PeerState},
-        effect::{Effect, MarketAction},
+        effect::{Effect, MarketAction, Urgency},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -65,6 +66,7 @@ struct Draft {
     digest: Hash,
     /// The sequence of the last entry of our log that it carries.
     through: u64,
+    urgency: Urgency,
 }
 
 impl EngineState {
@@ -207,10 +209,13 @@ impl EngineState {
             at: tx.wall(),
             sync,
         };
+        // A repetition is no news.
+        let first_unposted = first.max(postings.stored_through + 1);
         let draft = Draft {
             kept,
             digest,
             through,
+            urgency: push::urgency_of(tx, &relationship, first_unposted..=through)?,
         };
         self.send_kept_message(tx, &relationship, &key, draft, failures)?;
         Ok(is_complete)
@@ -282,6 +287,7 @@ impl EngineState {
             kept,
             digest,
             through,
+            urgency,
         } = draft;
         let own_log = log::load_own(tx, relationship)?;
         let their_log = log::load_peer(tx, relationship)?;
@@ -310,6 +316,7 @@ impl EngineState {
             outbound_id,
             boxes: relationship.boxes.shared_boxes().collect(),
             post,
+            urgency,
         }));
         Ok(())
     }

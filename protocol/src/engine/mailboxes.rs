@@ -260,7 +260,10 @@ impl EngineState {
         match (self.mailbox_links.get(&link), request) {
             (Some(BoxAudience::Peer(_)), _) => false,
             (Some(BoxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
-            (Some(BoxAudience::Invitation(id)), PairRequest::Named { name, .. }) => {
+            (
+                Some(BoxAudience::Invitation(id)),
+                PairRequest::Named { name, .. } | PairRequest::Look { name, .. },
+            ) => {
                 // The last byte may be a shard's number.
                 tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
             }

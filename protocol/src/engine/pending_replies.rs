@@ -10,6 +10,7 @@ use crate::{
     model::{
         id::{GrantId, Pseudonym, RelationshipId},
         refusal::Refusal,
+        time::Timestamp,
     },
     step::{
         command::{
@@ -98,6 +99,8 @@ struct PendingGet {
     views: Vec<Option<FieldView>>,
     copies: CopiesRead,
     peer: String,
+    /// When the lender answered the first line of an address, by its own clock.
+    address_read_at: Option<Timestamp>,
     deadline: Duration,
 }
 
@@ -113,6 +116,10 @@ pub struct LiveRead {
     pub selector: u16,
     pub record: Option<Pseudonym>,
     pub path: String,
+    /// Whether it is a line of an address.
+    pub is_address_line: bool,
+    /// Whether that address is lent whole, so that the line may have no value.
+    pub may_be_empty: bool,
 }
 
 /// The replies to commands that wait for a peer. Each is removed when it is sent, at its deadline
@@ -296,6 +303,7 @@ impl PendingReplies {
             views,
             copies,
             peer: peer.to_owned(),
+            address_read_at: None,
             deadline: tx.now.running + LIVE_READ_TIMEOUT,
         };
         self.gets.insert(id, get);
@@ -320,24 +328,42 @@ impl PendingReplies {
             .cloned()
     }
 
-    /// Fills in the value of the live read with this nonce. If that was the last one of its
-    /// command, it sends the reply. Only then does it return the lender and the stored copies in
-    /// that reply, whose use the caller has to count.
+    /// Notes when the lender answered a read. Returns `false` for a line of an address that was
+    /// answered at another time than an earlier line of the same command.
+    pub(crate) fn note_answer_time(&mut self, read: &LiveRead, at: Timestamp) -> bool {
+        match self.gets.get_mut(&read.get) {
+            Some(get) if read.is_address_line => *get.address_read_at.get_or_insert(at) == at,
+            _ => true,
+        }
+    }
+
+    /// Fills in the value of the live read with this nonce, which an empty line lacks. If that was
+    /// the last one of its command, it sends the reply.
+    /// Only then does it return the lender and the stored copies in that reply, whose use the
+    /// caller has to count.
     pub fn complete_live_read(
         &mut self,
         tx: &mut Tx<'_>,
         nonce: &[u8; 16],
-        view: FieldView,
+        view: Option<FieldView>,
     ) -> Option<(RelationshipId, CopiesRead)> {
         let read = self.reads.remove(nonce)?;
         let get = self.gets.get_mut(&read.get)?;
-        get.views[read.index] = Some(view);
-        if !get.views.iter().all(Option::is_some) {
+        get.views[read.index] = view;
+        if self.reads.values().any(|other| other.get == read.get) {
             return None;
         }
 
         let get = self.gets.remove(&read.get)?;
-        let views = get.views.into_iter().flatten().collect();
+        let views: Vec<FieldView> = get.views.into_iter().flatten().collect();
+        if views.is_empty() {
+            let refusal = Refusal::NotArrived {
+                peer: get.peer,
+                path: read.path,
+            };
+            tx.reply(get.ticket, Err(refusal));
+            return None;
+        }
         tx.reply(get.ticket, Ok(command::Get::box_output(views)));
         Some((read.relationship, get.copies))
     }

@@ -8,7 +8,11 @@ use crate::{
         address::{dialable_addresses, is_loopback},
         id::RelationshipId,
     },
-    peer::relationship::Relationship,
+    peer::{
+        arrival::Arrival,
+        platform::Platform,
+        relationship::{Relationship, Side},
+    },
     step::{
         command::{NodeKind, PeerState},
         tx::{StepResult, Tx},
@@ -117,8 +121,15 @@ impl EngineState {
 
     /// Our profile for this peer. Its `mailbox` is the number of the gossip topic for hints. Each
     /// peer gets a random one, since a shared one would let peers link us.
-    pub(super) fn profile_for(&self, relationship: &Relationship) -> Profile {
+    pub(super) fn profile_for(
+        &self,
+        tx: &Tx<'_>,
+        relationship: &Relationship,
+    ) -> StepResult<Profile> {
         let mut profile = self.profile_with_mailbox(relationship.mailbox);
+        if profile.kind == NodeKind::Person && self.withholds_name(tx, relationship)? {
+            profile.name.clear();
+        }
         // A remote peer cannot use a loopback address, and companies could link us by its port.
         let is_remote = relationship
             .their_profile
@@ -128,7 +139,16 @@ impl EngineState {
         if is_remote {
             profile.addresses.retain(|address| !is_loopback(address));
         }
-        profile
+        Ok(profile)
+    }
+
+    /// Whether a person's profiles for this peer have no name: she came by its counter code, or her
+    /// phone scanned a company's invitation.
+    fn withholds_name(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<bool> {
+        let is_phone_at_company = self.settings.platform == Platform::Phone
+            && peer.side == Side::Scanner
+            && peer.their_profile.kind == NodeKind::Company;
+        Ok(is_phone_at_company || Arrival::load_or_default(tx, peer.id)?.by_code.is_some())
     }
 
     /// Our profile during pairing. Its `mailbox`, the gossip topic for hints, is a random

@@ -25,7 +25,7 @@ use crate::{
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
         command::{Direction, PeerState},
-        effect::{Channel, Effect, MarketAction, Message},
+        effect::{Channel, Effect, MarketAction, Message, Urgency},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -283,6 +283,7 @@ impl EngineState {
             outbound_id,
             boxes,
             post,
+            urgency: Urgency::Routine,
         }));
         Ok(true)
     }

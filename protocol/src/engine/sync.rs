@@ -14,7 +14,7 @@ use crate::{
     peer::{
         arrival::Arrival,
         case::Case,
-        domain,
+        company_key, domain,
         log::{self, HeadReceived},
         postings::{PendingReply, Postings},
         relationship::{PeerRef, Relationship},
@@ -46,7 +46,7 @@ pub(super) enum WaitEvent {
     /// A live read was answered.
     LiveReadAnswered {
         nonce: [u8; 16],
-        answer: Box<Result<FieldView, Refusal>>,
+        answer: Box<Result<Option<FieldView>, Refusal>>,
     },
     /// An ask arrived that a rule may answer.
     AskReceived(RelationshipId, AskId),
@@ -237,7 +237,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         mut relationship: Relationship,
     ) -> StepResult<()> {
-        let mut profile = self.profile_for(&relationship);
+        let mut profile = self.profile_for(tx, &relationship)?;
         if let Some(announced) = &relationship.announced_profile
             && self.has_lost_network_since(announced)
         {
@@ -261,10 +261,12 @@ impl EngineState {
             || relationship.boxes.needs_announcing
             || relationship.announced_counter != counter
             || domain::needs_announcing(tx, relationship.id)?
+            || company_key::needs_announcing(tx, relationship.id)?
             || sets::needs_announcing(tx, relationship.id)?;
 
         if has_changed {
             let extras = Extras::from_option(domain::announce(tx, &relationship)?.as_ref())
+                .with_optional(company_key::announce(tx, &relationship)?)
                 .with_optional(sets::mark_announced(tx, relationship.id)?);
             let extras = relationship.add_home_extras(tx, extras)?;
             log::append_with_extras(tx, &relationship, &profile, &extras, None)?;
@@ -419,15 +421,21 @@ impl EngineState {
                 Note::LimitReached(limit, peer) => {
                     self.reached_limits.insert(limit, (tx.wall(), peer));
                 }
+                Note::InvitationClaimed(id, person) => self.claim_for_customer(tx, id, person)?,
                 Note::InvitationDropped(id) => self.cancel_choice_invitation(tx, id)?,
                 Note::Ended(id) => {
                     let peer = Relationship::load(tx, id)?;
                     self.uses.report_last(tx, &peer)?;
                     self.expedite_delivery(tx, &peer)?;
                 }
-                Note::Served { peer, body, value } => {
+                Note::Served {
+                    peer,
+                    body,
+                    at,
+                    value,
+                } => {
                     let lender = Relationship::load(tx, peer)?;
-                    self.on_live_read_answer(tx, &lender, &body, value.map(|value| *value))?;
+                    self.on_live_read_answer(tx, &lender, &body, at, value.map(|value| *value))?;
                 }
             }
         }
@@ -445,7 +453,7 @@ impl EngineState {
             return Ok(());
         }
 
-        let profile = self.profile_for(&relationship);
+        let profile = self.profile_for(tx, &relationship)?;
         relationship.announced_counter = relationship.counter_to_announce(tx)?;
         relationship.confirm(tx, profile.clone());
         capability_entries::begin_log(tx, &relationship, &Paired { profile })?;
@@ -494,6 +502,7 @@ impl EngineState {
         tx: &Tx<'_>,
         relationship: &Relationship,
         body: &Served,
+        at: Timestamp,
         value: Option<StepResult<FieldView>>,
     ) -> StepResult<()> {
         let Some(read) = self.replies.find_live_read(relationship.id, &body.nonce) else {
@@ -508,8 +517,11 @@ impl EngineState {
         let peer = relationship.petname.clone();
         let path = read.path.clone();
         let answer = match body.outcome {
+            // A lender answers the reads of one message in one step, in which no address changes.
+            _ if !self.replies.note_answer_time(&read, at) => Err(Refusal::NoLiveAnswer { peer }),
+            ServedOutcome::Nothing if read.may_be_empty => Ok(None),
             ServedOutcome::Value { .. } => match value {
-                Some(view) => Ok(FieldView { path, ..view? }),
+                Some(view) => Ok(Some(FieldView { path, ..view? })),
                 // The lender withdrew the payload after a revocation or removal.
                 None => Err(Refusal::NoLiveAnswer { peer }),
             },
@@ -536,6 +548,7 @@ impl EngineState {
                 WaitEvent::InSync(id) => {
                     self.release_delayed_reads(tx, id)?;
                     wishes::recheck_choices(tx, id)?;
+                    self.advance_check_in(tx, id)?;
                     self.apply_notes(tx)?;
                 }
                 WaitEvent::Acknowledged {
@@ -557,7 +570,10 @@ impl EngineState {
                     Err(refusal) => self.replies.fail_live_read(tx, &nonce, refusal),
                 },
                 WaitEvent::AskReceived(peer, ask) => self.apply_rules(tx, peer, ask)?,
-                WaitEvent::Paired(id) => self.pairings.complete(tx, id),
+                WaitEvent::Paired(id) => {
+                    self.pairings.complete(tx, id);
+                    self.advance_check_in(tx, id)?;
+                }
                 WaitEvent::LogEnded(id) => self.replies.stop_waiting_for(tx, id),
             }
         }

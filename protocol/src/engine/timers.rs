@@ -47,6 +47,11 @@ const TIMERS: &[Timer] = &[
         work: EngineState::expire_pairings,
     },
     Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| until_monotonic(state.check_in_timers.next_at(), now),
+        work: EngineState::try_due_check_ins,
+    },
+    Timer {
         runs: Runs::EveryTick,
         due_in: |state, now| until_monotonic(state.replies.next_at(), now),
         work: EngineState::expire_replies,

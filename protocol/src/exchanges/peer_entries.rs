@@ -6,7 +6,7 @@ use crate::{
         arrival::Arrival,
         capabilities,
         case::Case,
-        domain,
+        company_key, domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
@@ -33,6 +33,7 @@ impl EntryHandler for Paired {
         ("log-paired", &["name"]),
         ("log-paired-by-code", &["name"]),
         ("log-paired-by-offer", &["name"]),
+        ("log-paired-nameless", &[]),
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
@@ -51,6 +52,7 @@ impl EntryHandler for Paired {
         peer.confirmed_there = true;
         peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
         peer.their_live = entry.extras().get();
+        company_key::learn(tx, peer, entry.extras())?;
         domain::schedule_check(tx, peer)?;
         capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         peer.save(tx);
@@ -59,6 +61,9 @@ impl EntryHandler for Paired {
     }
 
     fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        if self.profile.name.is_empty() {
+            return Ok(LogLine::new("log-paired-nameless"));
+        }
         let id = match Arrival::load_or_default(names.tx, names.peer.id)? {
             Arrival {
                 by_code: Some(_), ..
@@ -74,7 +79,7 @@ impl EntryHandler for Paired {
 
 impl EntryHandler for Profile {
     type Row = ();
-    const LINES: LogMessages = &[("log-profile", &["name"])];
+    const LINES: LogMessages = &[("log-profile", &["name"]), ("log-profile-nameless", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
@@ -90,12 +95,16 @@ impl EntryHandler for Profile {
         peer.set_their_profile(entry.body().clone(), entry.extras(), tx.wall());
         domain::schedule_check(tx, peer)?;
         peer.learn_live_key(entry.extras().get());
+        company_key::learn(tx, peer, entry.extras())?;
         tx.note(Note::ProfileReceived(peer.id));
         peer.save(tx);
         Ok(())
     }
 
     fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        if self.name.is_empty() {
+            return Ok(LogLine::new("log-profile-nameless"));
+        }
         Ok(LogLine::new("log-profile").fact("name", &self.name))
     }
 }

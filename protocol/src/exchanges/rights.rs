@@ -46,7 +46,7 @@ use crate::{
         relationship::{Freeze, Relationship},
         watch_event,
     },
-    sharing::{audit, downloads, systems},
+    sharing::{audit, downloads, showings, systems},
     step::{
         deadline::Deadline,
         store::StoreResult,
@@ -227,6 +227,7 @@ impl Request {
             // The erasure of one field must not wipe out who looked at the others.
             if self.body.paths.is_empty() {
                 audit::erase(tx, self.relationship)?;
+                showings::erase(tx, self.relationship)?;
             }
         }
 

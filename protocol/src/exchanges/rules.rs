@@ -9,7 +9,7 @@ mod flags;
 mod precedents;
 mod tasks;
 
-pub use flags::{Flags, GetFlags, category_of};
+pub use flags::{Flags, GetFlags, category_of, is_beyond_purpose};
 use serde::{Deserialize, Serialize};
 pub use tasks::{AddRule, ListLendable, ListRules, MarkReviewed, RuleOutcome, RuleView};
 

@@ -124,8 +124,8 @@ struct Thread {
     awaits_answer: bool,
     /// The number of the newest message.
     last_number: u64,
-    /// The thread's rank in the list of threads, where the highest is the newest, and the time of
-    /// its last message. `None` if it has no messages.
+    /// The thread's rank in the list of threads, where the highest is the newest, and when its
+    /// last message was written. `None` if it has no messages.
     listed: Option<(u64, Timestamp)>,
     /// The day that the two counts are for.
     day: u64,
@@ -188,7 +188,7 @@ impl Thread {
         tx.put(&Key::meta("threads"), &LastRank(rank));
         tx.put(&Key::message(peer, message.number), message);
         self.last_number = message.number;
-        self.listed = Some((rank, tx.wall()));
+        self.listed = Some((rank, message.at));
         self.awaits_answer = message.state == MessageState::Received;
         self.save(tx, peer)
     }
@@ -294,6 +294,11 @@ impl EntryHandler for MessageEntry {
         }
         Ok(thread.save(tx, peer.id)?)
     }
+}
+
+/// Whether our person has muted this peer.
+pub(crate) fn is_muted(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(Thread::load_or_default(tx, peer)?.is_muted)
 }
 
 /// Handles the peer's notice that it will never act on an entry, which may be a message of ours.

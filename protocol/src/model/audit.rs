@@ -152,8 +152,33 @@ pub struct AuditLine {
     /// It is absent if none was named, or if the line stands for several.
     pub purpose: Option<Purpose>,
     /// The first of the paths that were read, of the records that were given, or of the operations
-    /// that were called.
+    /// that were called. A handover also names its recipient here, so that stored lines keep their
+    /// form.
     pub paths: Vec<String>,
+}
+
+impl AuditLine {
+    /// What a recipient's name begins with in [`Self::paths`]. No path has a space in its kind.
+    const RECIPIENT_PREFIX: &str = "to ";
+
+    /// The item of [`Self::paths`] that names this recipient.
+    pub(crate) fn name_recipient(name: &str) -> String {
+        format!("{}{name}", Self::RECIPIENT_PREFIX)
+    }
+
+    /// Those to whom values were handed over. Only old lines that were merged have several.
+    pub fn recipients(&self) -> impl Iterator<Item = &str> {
+        self.paths
+            .iter()
+            .filter_map(|path| path.strip_prefix(Self::RECIPIENT_PREFIX))
+    }
+
+    /// The items of [`Self::paths`] that name no recipient.
+    pub fn subjects(&self) -> impl Iterator<Item = &String> {
+        self.paths
+            .iter()
+            .filter(|path| !path.starts_with(Self::RECIPIENT_PREFIX))
+    }
 }
 
 /// A line as it is listed.

@@ -63,17 +63,20 @@ pub(crate) const USED_REPORTS_AT_ONCE: u32 = 6;
 /// Most pairings under way as the scanner, and as many as a person's inviter. Each costs a row and
 /// two keys.
 pub const PENDING_MAX: usize = 64;
+/// Most check-ins of a person that wait to connect with their companies.
+pub const CHECK_INS_WAITING_MAX: usize = 8;
+/// Bytes of the largest preview without its proofs, so that it fits into one answer with them.
+pub const PREVIEW_MAX_BYTES: usize = 12 * 1024;
+/// Most keys that a company proves in a preview: its present one, and those that it replaced last.
+pub const COMPANY_KEYS_MAX: usize = 4;
 /// Most open invitations of a person.
 pub const INVITATIONS_MAX: usize = 32;
 /// Most open invitations of a company, and most pairings under way that began with one.
 pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 /// Most counter codes that are not withdrawn: one for each counter and each kind of letter.
 pub const CODES_MAX: usize = 32;
-/// The new boxes that a market allows one address in a day, unless its operator has raised that.
+/// The new boxes that a market allows one address in a day, unless the caller has an allowance.
 pub const BOXES_A_DAY: u64 = 500;
-/// How far an operator can multiply that. A counter then takes about as many through markets as it
-/// does directly.
-pub const MARKET_SCALE_MAX: u32 = 16;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
 /// Most recipients of one purpose, ask or grant. A person has to read them all before consenting.

@@ -472,6 +472,10 @@ refusals! {
     SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
     /// The parts of an address were lent at different times, so they may not belong together.
     MixedAddress { peer: Text, record: Text } = "mixed-address", Conflict;
+    /// The peer lends a whole address, in which this line is empty.
+    EmptyLine { peer: Text, path: Text, record: Text } = "empty-line", NotFound;
+    /// The record holds no address of the person's own, or can't hold one.
+    NotAnAddress { record: Text } = "not-an-address", Usage;
     /// The field is lent for `purposes`, and the read names another.
     OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text }
         = "other-purpose", NoGrant;
@@ -649,6 +653,18 @@ refusals! {
     CodeUnknownThere { } = "code-unknown-there", NotFound;
     /// Whoever answered there did not sign with the code's key.
     CodeNotProved { } = "code-not-proved", Declined;
+    /// Whoever answered a check-in's pairing proved another key than its preview did.
+    OtherCompany { } = "code-other-company", Declined;
+    /// The invitation is a person's, so it has no preview.
+    NoPreview { } = "no-preview", NotFound;
+    /// The text is not the token of a preview.
+    PreviewDamaged { } = "preview-damaged", Invalid;
+    /// The invitation is that of a company that we don't know, so its words must be compared.
+    WordsNeeded { } = "words-needed", Conflict;
+    /// The company was not reached in the three days after a check-in.
+    CheckInUnanswered { peer: Text } = "check-in-unanswered", Unreachable;
+    /// The preview no longer fits how things stand with the company.
+    CheckInFailed { peer: Text } = "check-in-failed", Conflict;
     /// Nobody answered there.
     CounterSilent { } = "code-silent", Unreachable;
     /// The counter's rate is used up, or the company's disk is nearly full.

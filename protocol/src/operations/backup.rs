@@ -53,6 +53,7 @@ pub fn export_row<'row>(
         Table::FormerKeys => return row.redact(FormerKeys::blank_keys, rng),
         Table::Recalls => return row.redact(Recalls::change_slot, rng),
         Table::HintKeys | Table::Invitations | Table::Postings => false,
+        Table::OwnCheckIns => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
         Table::PairingBoxes => invitation_boxes::COUNTERS
@@ -143,9 +144,11 @@ pub fn export_row<'row>(
         | Table::Logins
         | Table::Audit
         | Table::AuditOrder
+        | Table::Showings
         | Table::Calls
         | Table::CallEnds
         | Table::LogStarts
+        | Table::OtherAddresses
         | Table::UseTotals
         | Table::LostBoxes => true,
     };

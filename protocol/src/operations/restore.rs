@@ -14,6 +14,7 @@
 //! side's grants are suspended until the person resumes them.
 
 pub(crate) mod claim;
+pub mod early_resume;
 pub(crate) mod first_entry;
 pub(crate) mod former_keys;
 pub(crate) mod giving;
@@ -225,8 +226,10 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     crate::operations::layout::require_current(tx)?;
     // An invitation that was used after the backup must not be open again.
     tx.delete_all(&Key::table(Table::Invitations))?;
+    tx.delete_all(&Key::table(Table::OwnCheckIns))?;
     crate::operations::feed_updates::restart_after_restore(tx)?;
     crate::exchanges::wishes::cancel_choices_after_restore(tx)?;
+    early_resume::clear(tx);
     if kind != NodeKind::Company {
         return Ok(None);
     }

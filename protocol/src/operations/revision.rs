@@ -107,6 +107,7 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
         | AnyCommand::WithAnswers(_, inner)
         | AnyCommand::RecordingChanges(_, inner) => is_removal(inner),
         AnyCommand::Remove { .. }
+        | AnyCommand::RemoveAddress { .. }
         | AnyCommand::RemoveGift { .. }
         | AnyCommand::UndoImport { .. }
         | AnyCommand::RevokeGrant { .. }

@@ -18,8 +18,8 @@ use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
-        domain, markets,
-        pairing::{code, invitation_boxes},
+        company_key, domain, markets,
+        pairing::{app_address, code, invitation_boxes},
         restore_key, subject,
     },
     sharing::{api_keys, mirror, recipients, staff, systems},
@@ -39,9 +39,11 @@ const SORTS: &[SharedKind] = &[
     api_keys::SHARED,
     staff::SHARED,
     domain::SHARED,
+    company_key::SHARED,
     restore_key::SHARED,
     mirror::SHARED,
     markets::SHARED,
+    app_address::SHARED,
     invitation_boxes::SHARED,
     code::SHARED,
     offers::SHARED,
@@ -347,7 +349,9 @@ fn reconcile(
 
     if tx.has(&item.mark_key(tx))? {
         tx.delete(&item.mark_key(tx));
-        if !is_same {
+        // Shards that begin together each draw a key for the company, and keep the one that lost.
+        let is_first_key = agreed == 0 && item.sort.prefix == company_key::SHARED.prefix;
+        if !is_same && !is_first_key {
             outcome.lost.push(remote.name.clone());
         }
     }

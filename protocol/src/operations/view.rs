@@ -28,6 +28,7 @@ use crate::{
         id::{Link, LogId, RelationshipId},
         limits::PREVIEW_MAX_VALUES,
         path::{FieldName, FieldPath, Kind, Selector},
+        postal::{self, Line},
         time::Timestamp,
     },
     peer::{
@@ -37,6 +38,7 @@ use crate::{
         concern, domain,
         entry_handler::{LogContext, LogLine, LogMessages},
         incarnation, log,
+        postings::Postings,
         relationship::{Freeze, Relationship},
         restore_key,
         subject::{self, load_home_kind},
@@ -46,7 +48,8 @@ use crate::{
         ask::Ask,
         delivery, gift,
         grant::{Ended, Grant, hex},
-        recalls,
+        lending::is_in_lendable_address,
+        other_address, recalls,
         status::DeliveryEvidence,
         suspended, sweeps, usage,
     },
@@ -175,8 +178,15 @@ pub fn peer_view(
     Ok(PeerView {
         is_device: !subject::is_company(tx)? && tx.has(&Key::device(relationship.id))?,
         by_code: uncompared_words.is_some(),
+        receipt_words: match &uncompared_words {
+            Some(words) => words.clone(),
+            None => relationship.derived_words(),
+        },
         words: uncompared_words.unwrap_or_default(),
+        number: relationship.short_number(),
         self_named: subject::is_company(tx)?
+            && crate::peer::petname::short_number_in(&relationship.petname)
+                != Some(relationship.short_number())
             && labels.labels().all(|word| word != relationship.petname),
         account: labels.account,
         customer: labels.customer,
@@ -514,6 +524,16 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
         let mut view = grant.view(&facts.petname, self.tx.wall(), lease_head);
         if grant.direction == Direction::Given {
             self.add_status(grant, &mut view)?;
+            view.address = other_address::find_for_grant(self.tx, grant)?;
+        }
+
+        // `lease_until` counts every post that may have reached the holder. Only one that a market
+        // is known to have stored puts the lapse off.
+        if grant.direction == Direction::Given && grant.posted_at.is_some() {
+            let stored_at = Postings::load_or_default(self.tx, grant.relationship)?.stored_at;
+            let mut confirmed = grant.clone();
+            confirmed.posted_at = grant.posted_at.min(Some(stored_at));
+            view.lapses = confirmed.lapses_at(self.tx.wall(), lease_head);
         }
 
         let is_peer_suspended = facts.suspended && view.state == GrantState::Active;
@@ -522,6 +542,7 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
         {
             view.state = GrantState::Suspended;
             view.lease_until = None;
+            view.lapses = None;
             view.ended_at = None;
         }
         Ok(Some(view))
@@ -607,6 +628,26 @@ pub fn field_access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>
     field_access_among(tx, path, &Grant::load_all(tx)?)
 }
 
+/// The path under which a grant would lend the field at `path`. A line of the address that was
+/// chosen for the peer is lent as a line of the home, whose own lines are then not lent: `None`.
+fn lent_as(tx: &Tx<'_>, grant: &Grant, path: &FieldPath) -> StoreResult<Option<FieldPath>> {
+    if grant.direction == Direction::Held || Line::at(path).is_none() {
+        return Ok(Some(path.clone()));
+    }
+    let home_line = postal::home().field(path.field.clone());
+    if !grant.names(&home_line) {
+        return Ok(Some(path.clone()));
+    }
+
+    if other_address::source_under(tx, grant, &home_line)? == *path {
+        Ok(Some(home_line))
+    } else if home_line == *path {
+        Ok(None)
+    } else {
+        Ok(Some(path.clone()))
+    }
+}
+
 /// Builds the views of those of `grants` under which this field is or was lent, oldest first.
 /// Grants whose copies the holder has deleted are left out, except for the latest of a peer that
 /// has no other.
@@ -617,11 +658,14 @@ fn field_access_among(
 ) -> StoreResult<Vec<GrantView>> {
     let audience = subject::load_audience(tx, &path.record)?;
     let mut covering = Vec::new();
-    for grant in grants
-        .iter()
-        .filter_map(|grant| grant.narrowed_to_field(path, tx.wall()))
-    {
-        if grant.direction == Direction::Held || may_have_delivered(tx, audience, &grant, path)? {
+    for grant in grants {
+        let Some(lent) = lent_as(tx, grant, path)? else {
+            continue;
+        };
+        let Some(grant) = grant.narrowed_to_field(&lent, tx.wall()) else {
+            continue;
+        };
+        if grant.direction == Direction::Held || may_have_delivered(tx, audience, &grant, &lent)? {
             covering.push(grant);
         }
     }
@@ -705,10 +749,20 @@ pub fn preview(
     for selector in selectors {
         let values = match selector {
             Selector::Field(path) => {
+                let source = other_address::source_for(tx, peer, path)?;
+                if is_in_lendable_address(tx, peer, selector, selectors)?
+                    && record::current_value(tx, &source)?.is_none()
+                {
+                    continue;
+                }
+
                 let read = subject::reject_other_subject(tx, peer, path)
-                    .and_then(|()| record::read_field(tx, path));
+                    .and_then(|()| record::read_field(tx, &source));
                 match read {
-                    Ok(view) => vec![view],
+                    Ok(view) => vec![FieldView {
+                        path: path.text(),
+                        ..view
+                    }],
                     Err(StepError::Refused(_)) if missing == OnMissingField::Skip => continue,
                     Err(error) => return Err(error),
                 }

@@ -67,6 +67,13 @@ pub(crate) struct CodeArrival {
 
 impl Coded for Arrival {}
 
+/// The six words that a receipt and the counter show for a relationship.
+pub(crate) fn receipt_words(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<String>> {
+    let arrival = Arrival::load_or_default(tx, peer.id)?;
+    let kept = arrival.by_code.map(|code| code.words).or(arrival.by_offer);
+    Ok(kept.unwrap_or_else(|| peer.derived_words()))
+}
+
 impl Arrival {
     pub(crate) fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::arrival(id))?.unwrap_or_default())
@@ -95,6 +102,7 @@ impl Arrival {
             tx.delete(&Key::scanned_code(tx.invitation_tag(&by_code.name)).join(id.as_bytes()));
         }
         tx.delete(&Key::arrival(id));
+        tx.delete(&Key::last_check_in(id));
         Ok(())
     }
 

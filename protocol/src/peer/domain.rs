@@ -329,11 +329,15 @@ impl DomainChecks {
     }
 }
 
+/// Whether a proof names a domain that can be checked, and has not expired.
+pub(crate) fn is_claim_valid(proof: &DomainProof, now: Timestamp) -> bool {
+    now < proof.until && is_domain(&proof.domain)
+}
+
 /// The domain that a peer claims, if it is a company and its proof has not expired.
 fn current_claim(tx: &Tx<'_>, peer: &Relationship) -> Option<DomainClaim> {
     let proof = peer.their_domain.as_ref()?;
-    let is_valid = tx.wall() < proof.until && is_domain(&proof.domain);
-    if !is_valid || peer.their_profile.kind != NodeKind::Company {
+    if !is_claim_valid(proof, tx.wall()) || peer.their_profile.kind != NodeKind::Company {
         return None;
     }
 

@@ -1,7 +1,7 @@
 //! Creates and erases a relationship, together with its logs and other rows.
 
 use crate::{
-    model::time::Timestamp,
+    model::{id::RelationshipId, time::Timestamp},
     peer::{
         arrival::Arrival,
         boxes::{self, RelationshipBoxes},
@@ -28,8 +28,18 @@ impl Relationship {
         new: NewRelationship,
         pending_until: Timestamp,
     ) -> StoreResult<Self> {
+        Self::create_with_id(tx, new, pending_until, None)
+    }
+
+    /// Like [`Self::create`]. `id` is one that a check-in has chosen, or `None` for a random one.
+    pub(crate) fn create_with_id(
+        tx: &mut Tx<'_>,
+        new: NewRelationship,
+        pending_until: Timestamp,
+        id: Option<RelationshipId>,
+    ) -> StoreResult<Self> {
         let mut relationship = Self::new_pending(tx, &new, pending_until);
-        relationship.id = shared::with_shard_byte(tx, relationship.id)?;
+        relationship.id = shared::with_shard_byte(tx, id.unwrap_or(relationship.id))?;
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).schedule(tx, pending_until, relationship.id);
 
@@ -115,6 +125,7 @@ impl Relationship {
         subject::clear_subject(tx, self.id)?;
         ChosenLabels::default().save(tx, self.id)?;
         crate::peer::domain::erase(tx, self.id);
+        crate::peer::company_key::erase(tx, self.id);
         crate::peer::restore_key::erase(tx, self.id);
         self.delete_hint_keys(tx);
         tx.delete(&Key::peer_to_dial(self.id));
@@ -146,6 +157,7 @@ impl Relationship {
         tx.delete(&Key::counter_boxes(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));
+        tx.delete(&Key::other_address(self.id));
         tx.delete(&Key::thread(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.note_erased(self.id);

@@ -113,6 +113,47 @@ impl Task for SetCustomer {
     }
 }
 
+/// Gives a customer the account and the customer number of an invitation that she has used, unless
+/// she has either already. Returns the labels that she has afterwards.
+pub(crate) fn adopt_labels(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    account: Option<String>,
+    customer: Option<String>,
+) -> StepResult<ChosenLabels> {
+    let mut labels = ChosenLabels::load_or_default(tx, peer.id)?;
+    if labels.account.is_none() && labels.customer.is_none() {
+        for label in account.iter().chain(&customer) {
+            prepare_label(tx, &peer.id.to_full_string(), Some(label))?;
+        }
+        labels.account = account;
+        labels.customer = customer;
+        labels.clone().save(tx, peer.id)?;
+    }
+    Ok(labels)
+}
+
+/// Gives a customer the labels of another shard's invitation that she has used, unless she has an
+/// account or a customer number already. Its output is the labels that she has afterwards.
+#[derive(Debug)]
+pub struct AdoptLabels {
+    /// The customer's petname or id.
+    pub peer: String,
+    /// The invitation's account.
+    pub account: Option<String>,
+    /// The invitation's customer number.
+    pub customer: Option<String>,
+}
+
+impl Task for AdoptLabels {
+    type Output = ChosenLabels;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ChosenLabels> {
+        let peer = Relationship::resolve(tx, &self.peer)?;
+        adopt_labels(tx, &peer, self.account, self.customer)
+    }
+}
+
 /// Finds the customer who is to get an account or a customer number, validates that label, and
 /// renames any other peer that only called itself so. Returns the customer's id.
 fn prepare_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {

@@ -17,6 +17,7 @@
 //! by itself, but only after the scanner's person has, so one that is left unfinished is erased
 //! like any other.
 
+pub mod app_address;
 pub(crate) mod by_offer;
 pub mod code;
 pub mod counter;
@@ -24,9 +25,11 @@ pub mod invitation;
 pub mod invitation_boxes;
 mod invitation_index;
 mod inviter;
+pub mod looking;
 mod pairing_table;
 mod redial;
 mod retries;
+pub(crate) mod returning;
 mod scanner;
 mod state;
 mod token_bucket;
@@ -38,11 +41,13 @@ use std::{
 
 use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, Sas, SecretKey, hmac16, open, seal};
 
+pub(crate) use self::state::ScanPurpose;
 use self::{
     counter::CounterLimiter,
     invitation::{InvitationRow, InvitationState},
     invitation_boxes::OpenInvitationBoxes,
     invitation_index::InvitationIndex,
+    looking::FinishedLook,
     pairing_table::PairingTable,
     redial::Redial,
     state::{FinishedHandshake, Handshake, Pairing},
@@ -57,12 +62,13 @@ use crate::{
     peer::{
         arrival::{Arrival, CodeArrival},
         chosen_labels::ChosenLabels,
-        naming,
-        petname::find_free_petname,
+        company_key, naming,
+        petname::{find_free_petname, numbered_name},
         relationship::{NewRelationship, Relationship, Side},
+        subject,
     },
     step::{
-        command::{self, Command, PairingStage, PairingView, PeerState, Ticket},
+        command::{self, Command, NodeKind, PairingStage, PairingView, PeerState, Ticket},
         effect::Effect,
         store::StoreResult,
         table::Key,
@@ -102,6 +108,14 @@ pub struct Pairings {
     finished_links: Vec<Link>,
     /// The further dials of scanners, until the engine takes them.
     redials: Vec<Redial>,
+    /// Our looks that are over, until the engine takes them.
+    finished_looks: Vec<FinishedLook>,
+    /// The name of the code or invitation that showed a preview last, and so is a company's.
+    last_previewed: Option<[u8; 16]>,
+    /// The newest pairing of each check-in, by the id that its relationship is to have.
+    check_ins: BTreeMap<RelationshipId, InvitationId>,
+    /// The check-ins whose pairings have ended, and why, until the engine takes them.
+    ended_check_ins: Vec<(RelationshipId, Refusal)>,
 }
 
 /// Allows [`FIRSTS_PER_SECOND`] events in each second.
@@ -202,7 +216,9 @@ fn create_relationship(
     extras: &Extras,
 ) -> StoreResult<Relationship> {
     let their_profile = new.their_profile.clone();
-    let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+    let pending_until = tx.wall().after(PENDING_LIFETIME);
+    let mut relationship =
+        Relationship::create_with_id(tx, new, pending_until, pairing.purpose.person())?;
     labels.save(tx, relationship.id)?;
 
     if let Some(seed) = pairing.live_seed.take() {
@@ -211,6 +227,7 @@ fn create_relationship(
     relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
     relationship.set_their_profile(their_profile, extras, tx.wall());
+    company_key::learn(tx, &relationship, extras)?;
 
     crate::peer::domain::schedule_check(tx, &relationship)?;
     relationship.save(tx);
@@ -239,7 +256,7 @@ fn record_arrival(
     arrival.save(tx, relationship.id);
 
     // After a direct pairing, the boxes of a code may be those of another shard.
-    let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Company;
+    let is_company = relationship.their_profile.kind == NodeKind::Company;
     if is_company
         && !pairing.named_boxes.is_empty()
         && pairing.link.is_some_and(|link| link.is_through_market())
@@ -340,6 +357,13 @@ impl Pairings {
             name: pairing.requested_petname.clone(),
             customer: pairing.customer.clone(),
         };
+        // A person who comes by our code has no name here, even if her program sends one. A phone
+        // sends none by an invitation either.
+        let is_nameless = pairing.role == Role::Inviter
+            && (pairing.code.is_some() || their_profile.name.is_empty())
+            && subject::is_company(tx)?
+            && their_profile.kind != NodeKind::Company;
+        let number = is_nameless.then(|| numbered_name(&paired.transcript));
         self.free_labels(tx, &labels)?;
 
         let seller_name = by_offer::seller_petname(tx, id)?;
@@ -347,6 +371,7 @@ impl Pairings {
             .name
             .as_ref()
             .or(seller_name.as_ref())
+            .or(number.as_ref())
             .unwrap_or(&their_profile.name);
         let petname = find_free_petname(tx, preferred_name)?;
 
@@ -428,6 +453,16 @@ impl Pairings {
         if let Some(pairing) = self.pairings.get_mut(id)
             && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
+            match pairing.purpose {
+                ScanPurpose::Pair => {}
+                ScanPurpose::Look(ticket) => {
+                    let outcome = Err(reason);
+                    return self.finish_look(id, FinishedLook { ticket, outcome });
+                }
+                ScanPurpose::CheckIn { person, .. } => {
+                    self.ended_check_ins.push((person, reason.clone()));
+                }
+            }
             pairing.end_reason = Some(reason);
             pairing.handshake = Handshake::Idle;
             pairing.deadline = tx.now.running + PENDING_LIFETIME;
@@ -508,6 +543,11 @@ impl Pairings {
             return Ok(None);
         }
 
+        if let Some(person) = pairing.returning.as_ref().map(|customer| customer.person) {
+            self.confirm_returning(tx, id, person)?;
+            return Ok(None);
+        }
+
         let peer_and_link = pairing
             .relationship
             .map(|relationship| (relationship, pairing.link));
@@ -579,6 +619,24 @@ impl Pairings {
     /// Takes the declines to send for pairings that nobody confirmed in time.
     pub(crate) fn take_timeout_declines(&mut self) -> Vec<(Link, PairRequest)> {
         std::mem::take(&mut self.timeout_declines)
+    }
+
+    /// The unfinished pairing of the check-in at this company, if there is one.
+    pub(crate) fn find_check_in(&self, person: RelationshipId) -> Option<InvitationId> {
+        let id = *self.check_ins.get(&person)?;
+        self.pairings.get(id)?.is_in_progress().then_some(id)
+    }
+
+    /// Whether this is the pairing of a check-in, and its handshake has just finished.
+    pub(crate) fn awaits_confirmation_by_check_in(&self, id: InvitationId) -> bool {
+        self.pairings.get(id).is_some_and(|pairing| {
+            pairing.purpose.person().is_some() && pairing.stage == PairingStage::Comparing
+        })
+    }
+
+    /// Takes the check-ins whose pairings have ended, each with the reason.
+    pub(crate) fn take_ended_check_ins(&mut self) -> Vec<(RelationshipId, Refusal)> {
+        std::mem::take(&mut self.ended_check_ins)
     }
 
     /// Takes the links of finished pairings, which may now be unused.

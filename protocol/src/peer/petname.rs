@@ -17,6 +17,9 @@ pub const NOBODY: &str = "nobody";
 /// What a peer is called if its own name can't be used.
 const FALLBACK_NAME: &str = "peer";
 
+/// What a company's name for a customer begins with, if she came by a code.
+const NUMBERED_PREFIX: &str = "customer-";
+
 /// The longest stride in the search for a free number. Peers who name themselves after the numbers
 /// that are tried would otherwise push it beyond the length of a name.
 const STRIDE_MAX: u64 = 1_024;
@@ -129,6 +132,35 @@ pub(crate) fn looks_like_customer_number(name: &str) -> bool {
 /// The petname that a company gives to a peer who calls itself like a customer number.
 pub(crate) fn with_peer_prefix(name: &str) -> String {
     format!("{FALLBACK_NAME}-{name}")
+}
+
+/// The short number of the relationship whose pairing has this `tag`, from 1000 to 9999. Both sides
+/// derive it, so shards need not agree on it, and it tells nobody how many customers there are.
+#[must_use]
+pub fn short_number(tag: &[u8; 32]) -> u16 {
+    let hash = allod_crypto::sha256(&[b"allod/short-number/1", tag]);
+    let drawn = u32::from_le_bytes(*hash.first_chunk().expect("a hash has 32 bytes"));
+    1_000 + u16::try_from(drawn % 9_000).expect("it is below 9,000")
+}
+
+/// What a company calls a customer who came by a code, and so without a name.
+pub(crate) fn numbered_name(tag: &[u8; 32]) -> String {
+    format!("{NUMBERED_PREFIX}{}", short_number(tag))
+}
+
+/// The short number in a petname such as `customer-4821` or `customer-4821-2`.
+#[must_use]
+pub fn short_number_in(petname: &str) -> Option<u16> {
+    let rest = petname.strip_prefix(NUMBERED_PREFIX)?;
+    let (digits, suffix) = rest.split_once('-').unwrap_or((rest, "1"));
+    let number: u16 = digits.parse().ok()?;
+    let is_numbered = digits.len() == 4 && number >= 1_000 && suffix.parse::<u64>().is_ok();
+    is_numbered.then_some(number)
+}
+
+/// What a peer calls itself, cleaned as for a petname.
+pub(crate) fn clean_name(requested: &str) -> String {
+    base_name(requested, |_| false)
 }
 
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for

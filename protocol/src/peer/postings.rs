@@ -30,7 +30,7 @@ pub(crate) struct Postings {
     /// The digest of the last post that a market stored.
     digest: Hash,
     /// When that post was written.
-    stored_at: Timestamp,
+    pub(crate) stored_at: Timestamp,
     /// When the first post with this digest was written.
     changed_at: Timestamp,
     pub(crate) pending_reply: PendingReply,

@@ -7,7 +7,7 @@
 mod keys;
 mod live;
 
-use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
+use allod_crypto::{AgreementIdentity, Role, Sas, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::keys::{HintKeyRow, RekeyStage, ReservedKeys};
@@ -29,7 +29,7 @@ use crate::{
         chosen_labels::ChosenLabels,
         doubts::Doubts,
         fallback_addresses::FallbackAddresses,
-        petname::is_valid_petname,
+        petname::{self, is_valid_petname},
     },
     step::{
         command::PeerState,
@@ -329,6 +329,17 @@ impl Relationship {
         if let Some(CounterList(counter)) = extras.get() {
             self.their_counter = counter;
         }
+    }
+
+    /// The number from 1000 to 9999 that both sides show for it.
+    #[must_use]
+    pub fn short_number(&self) -> u16 {
+        petname::short_number(&self.tag)
+    }
+
+    /// The six words that both sides show if they have kept none from their pairing.
+    pub(crate) fn derived_words(&self) -> Vec<String> {
+        Sas::from_tag(&self.tag).words().map(str::to_owned).to_vec()
     }
 
     /// Every address at which the peer may be.

@@ -9,6 +9,7 @@ use crate::{
         codec::Coded,
         limits::FIELDS_PER_RECORD_MAX,
         path::{CONCLUDED, FieldName, FieldPath, ID_FIELD, RecordPath},
+        postal::{self, LINE_MAX_BYTES, Line},
         refusal::Refusal,
         time::Timestamp,
         value::{Type, Value},
@@ -42,6 +43,42 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<WrittenField>> 
         written.push(write_field(tx, &item.path, value, SOURCE_TYPED)?);
     }
     Ok(written)
+}
+
+/// Replaces the address in a record by `lines`, which the user typed. The other lines are moved to
+/// their history. Returns the written fields and the emptied ones.
+pub(crate) fn replace_address(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    lines: &[(Line, String)],
+) -> StepResult<(Vec<WrittenField>, Vec<RemovedField>)> {
+    if lines.is_empty() || !postal::has_addresses(record.kind.as_str()) {
+        let record = record.to_string();
+        return Err(Refusal::NotAnAddress { record }.into());
+    }
+
+    let mut editor = RecordEditor::load(tx, record, Tombstones::Possible)?;
+    let mut written = Vec::new();
+    for (line, text) in lines {
+        let path = line.path_in(record);
+        Refusal::check_length(line.name(), text, LINE_MAX_BYTES)?;
+        let value = Value::parse(Type::Text, text)
+            .map_err(|error| Refusal::bad_value(&path.to_string(), &error))?;
+        written.push(editor.write(tx, &path.field, value, SOURCE_TYPED)?);
+    }
+
+    let mut emptied = Vec::new();
+    for line in Line::ALL {
+        if lines.iter().all(|(named, _)| *named != line) {
+            let name = line.path_in(record).field;
+            editor.update_import_digest(tx, &name, SOURCE_TYPED)?;
+            emptied.extend(editor.retire(tx, &name)?);
+        }
+    }
+
+    let added = editor.finish(tx)?;
+    add_to_counts(tx, added)?;
+    Ok((written, emptied))
 }
 
 /// Converts an item's input to a valid value. Text is parsed as the type that the caller names, or

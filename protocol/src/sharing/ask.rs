@@ -14,6 +14,7 @@ use crate::{
         limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
         market::ComputedAnswer,
         path::Selector,
+        postal,
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -92,6 +93,43 @@ pub struct Ask {
 impl Coded for Ask {}
 
 impl Ask {
+    /// A new ask of ours, with the recipients that we have now. It is neither stored nor sent.
+    pub(crate) fn from_planned(
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        mut planned: PlannedAsk,
+    ) -> StoreResult<Self> {
+        // A code of an earlier release may name only some lines of an address.
+        postal::widen_ask(&mut planned.required, &mut planned.optional);
+        let id = AskId::random(tx.rng);
+        let our_recipients = recipients::load_for_purpose(tx, planned.purpose.as_str())?;
+        Ok(Self {
+            recipients: recipients::narrow_to_selectors(
+                &our_recipients,
+                planned.required.iter().chain(&planned.optional),
+            ),
+            id,
+            shown_id: id,
+            relationship,
+            direction: AskDirection::Out,
+            required: planned.required,
+            optional: planned.optional,
+            purpose: planned.purpose,
+            reason: planned.reason,
+            benefit: planned.benefit,
+            until: earliest_end(planned.until, planned.duration, tx.wall()),
+            mode: planned.mode,
+            at: tx.wall(),
+            state: AskState::Open,
+            end_reason: String::new(),
+            grant: None,
+            answers_grant: None,
+            terms: planned
+                .clauses
+                .map(|clauses| sets::with_random_salt(tx, clauses)),
+        })
+    }
+
     /// Everything that it asks for, required first.
     pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
         self.required.iter().chain(&self.optional)
@@ -105,7 +143,7 @@ impl Ask {
     }
 
     /// Converts the ask to the body of its `Asked` log entry.
-    fn to_body(&self) -> Asked {
+    pub(crate) fn to_body(&self) -> Asked {
         Asked {
             ask: self.id,
             required: self.required.clone(),
@@ -174,7 +212,7 @@ fn terms_label(clauses: &[Clause]) -> String {
 }
 
 /// Counts the open asks that we sent to a peer or received from it, depending on `direction`.
-fn count_open(
+pub(crate) fn count_open(
     tx: &Tx<'_>,
     relationship: RelationshipId,
     direction: AskDirection,
@@ -213,12 +251,13 @@ pub fn create(
     send_planned(tx, relationship, planned)
 }
 
-/// Validates an ask without sending it, and replaces the name of its terms by their clauses.
+/// Validates an ask without sending it, makes each address in it whole, and replaces the name of
+/// its terms by their clauses.
 /// `latest` is the last moment at which it may be sent, and the end that it asks for must be later.
 pub(crate) fn plan(tx: &Tx<'_>, asking: PairingAsk, latest: Timestamp) -> StepResult<PlannedAsk> {
     let PairingAsk {
-        required,
-        optional,
+        mut required,
+        mut optional,
         purpose,
         reason,
         benefit,
@@ -227,6 +266,7 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: PairingAsk, latest: Timestamp) -> StepRe
         mode,
         terms,
     } = asking;
+    postal::widen_ask(&mut required, &mut optional);
     let all: Vec<Selector> = required.iter().chain(&optional).cloned().collect();
     check_terms(&all, earliest_end(until, lasts, latest), None, latest)?;
     if mode == Mode::Give {
@@ -349,33 +389,7 @@ pub(crate) fn send_planned(
         .into());
     }
 
-    let id = AskId::random(tx.rng);
-    let our_recipients = recipients::load_for_purpose(tx, planned.purpose.as_str())?;
-    let mut ask = Ask {
-        recipients: recipients::narrow_to_selectors(
-            &our_recipients,
-            planned.required.iter().chain(&planned.optional),
-        ),
-        id,
-        shown_id: id,
-        relationship: relationship.id,
-        direction: AskDirection::Out,
-        required: planned.required,
-        optional: planned.optional,
-        purpose: planned.purpose,
-        reason: planned.reason,
-        benefit: planned.benefit,
-        until: earliest_end(planned.until, planned.duration, tx.wall()),
-        mode: planned.mode,
-        at: tx.wall(),
-        state: AskState::Open,
-        end_reason: String::new(),
-        grant: None,
-        answers_grant: None,
-        terms: planned
-            .clauses
-            .map(|clauses| sets::with_random_salt(tx, clauses)),
-    };
+    let mut ask = Ask::from_planned(tx, relationship.id, planned)?;
     let sequence = ask.send(tx, relationship)?;
     ask.insert(tx)?;
     Ok((ask, sequence))
@@ -414,6 +428,16 @@ pub(crate) fn find_open_outgoing(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask
         .into());
     }
     require_open(ask)
+}
+
+/// Refuses an ask whose purpose is no term of the vocabulary, since nobody lends for such a one.
+pub(crate) fn require_known_purpose(ask: &Ask) -> Result<(), Refusal> {
+    if !ask.purpose.is_known() {
+        let word = ask.purpose.to_string();
+        let nearest = Purpose::parse(&word).err().unwrap_or_default().join(", ");
+        return Err(Refusal::UnknownPurpose { word, nearest });
+    }
+    Ok(())
 }
 
 fn require_open(ask: Ask) -> StepResult<Ask> {
@@ -669,14 +693,14 @@ impl EntryHandler for Asked {
 
 /// Whether nobody may ask for this selector: it has a reserved kind, names one record of the kind
 /// `only_for`, or is a column of computed answers.
-fn is_never_lent(selector: &Selector) -> bool {
+pub(crate) fn is_never_lent(selector: &Selector) -> bool {
     selector.kind().is_reserved()
         || selector.names_only_for_record()
         || ComputedAnswer::from_selector(selector) == Err(Refusal::AnswersByName {})
 }
 
 /// The bytes that storing a received ask costs its sender's budget.
-fn budget_weight(ask: &Ask) -> u64 {
+pub(crate) fn budget_weight(ask: &Ask) -> u64 {
     let terms_bytes = match &ask.terms {
         Some(terms) => Extras::from_option(Some(terms)).append_to(Vec::new()).len(),
         None => 0,

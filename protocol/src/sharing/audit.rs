@@ -68,7 +68,8 @@ impl AuditRow {
             let is_recent = (line.from..line.from.after(MERGE_WINDOW)).contains(&new.from);
             // A line about gifts must name each invoice, so a full line takes no more.
             let has_room = new.deed != AuditAction::Gave || line.paths.len() < PATHS_MAX;
-            is_recent && has_room && line.deed == new.deed && line.purpose == new.purpose
+            let is_same_action = line.deed == new.deed && line.purpose == new.purpose;
+            is_recent && has_room && is_same_action && line.recipients().eq(new.recipients())
         };
         match self.lines.iter_mut().rev().find(is_alike) {
             // An open screen refreshes by itself, so a repeated view is not counted.

@@ -9,6 +9,8 @@
 //! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of
 //! that moment. Those versions are recorded, so that a cell that is cut again holds the same value.
 //!
+//! The due lines of one address always go into one entry, so that a holder never has half a change.
+//!
 //! A record's own versions and exact times are never sent. Cells carry the grant's counter and the
 //! day.
 
@@ -30,6 +32,7 @@ use crate::{
         id::{GrantId, LogId, Pseudonym, RelationshipId},
         limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
         path::{RecordPath, Selector},
+        postal::Line,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship, subject},
@@ -40,6 +43,7 @@ use crate::{
         flight::{FlightRow, mark_in_flight},
         gift,
         grant::{FollowerRow, Grant, LentSelector},
+        other_address,
     },
     step::{
         command::{Direction, Mode, RemovedField},
@@ -137,6 +141,12 @@ pub(crate) fn mark_due_again(
     let selector = &grant.selectors[usize::from(cell.selector)].selector;
     match selector {
         Selector::Field(path) => {
+            // A mark that waits is newer than the cell, and may say that the field is gone.
+            let key = Key::due(grant.id, cell.selector, tx.record_tag(&path.record));
+            if tx.has(&key)? {
+                return Ok(());
+            }
+
             let record = path.record.clone();
             let gone = cell.gone.then_some(cell.version);
             DueRow {
@@ -176,14 +186,19 @@ pub(crate) fn withdraw_removed(
     let mut withdrawn = BTreeSet::new();
     for grant in grants {
         let peer = grant.relationship;
-        let removed_version = |lent: &LentSelector| {
+        let mut removed_versions = Vec::with_capacity(grant.selectors.len());
+        for LentSelector { selector, .. } in &grant.selectors {
+            let source = match selector {
+                Selector::Field(path) => {
+                    Selector::Field(other_address::source_under(tx, grant, path)?)
+                }
+                Selector::Column { .. } => selector.clone(),
+            };
             let covered = removed
                 .iter()
-                .find(|field| lent.selector.covers(&field.path))?;
-            is_concerned(peer, &lent.selector).then_some(covered.version)
-        };
-        let removed_versions: Vec<Option<u64>> =
-            grant.selectors.iter().map(removed_version).collect();
+                .find(|field| source.covers(&field.path) && is_concerned(peer, selector));
+            removed_versions.push(covered.map(|field| field.version));
+        }
         if grant.unacknowledged.is_empty() || removed_versions.iter().all(Option::is_none) {
             continue;
         }
@@ -239,13 +254,24 @@ fn drop_payloads_with(
         tx.delete(&Key::flight(log, sequence));
         grant.unacknowledged.retain(|other| *other != sequence);
 
-        // References to removed fields are in the entry itself, so they are still sent.
-        for cell in cells.iter().filter(|cell| !cell.gone) {
+        for cell in &cells {
+            // References to removed fields are in the entry itself, so they are still sent. The
+            // holder ignores one that is half a change of an address.
+            let selector = grant.selector(cell.selector);
+            if cell.gone && !grant.has_value_beside(cell, &cells) {
+                continue;
+            }
+
+            let record = match selector {
+                Selector::Field(path) => &path.record,
+                Selector::Column { .. } => record,
+            };
+            let record = record.clone();
             match removed_version(cell.selector, cell.record) {
                 None => mark_due_again(tx, grant, cell)?,
                 Some(version) => {
                     let removal = DueRow {
-                        record: record.clone(),
+                        record,
                         removed_version: Some(version),
                     };
                     removal.put(tx, grant.id, cell.selector);
@@ -425,19 +451,26 @@ fn cut_entry(
         if batch.is_full() {
             break;
         }
-        tx.delete(&key);
-        has_removals |= row.removed_version.is_some();
-        let index = key.selector_index();
-        let lent = grant.live_at(index);
-        if lent.is_some() {
-            batch.add_due_field(
-                tx,
-                relationship,
-                grant,
-                index,
-                &row.record,
-                row.removed_version,
-            )?;
+        for (key, row) in with_due_lines(tx, grant, key, row)? {
+            // Only lines that are far longer than any address has can exceed this.
+            if batch.bytes >= STEP_MAX_BYTES * 7 / 8 {
+                break;
+            }
+
+            tx.delete(&key);
+            has_removals |= row.removed_version.is_some();
+            let index = key.selector_index();
+            let lent = grant.live_at(index);
+            if lent.is_some() {
+                batch.add_due_field(
+                    tx,
+                    relationship,
+                    grant,
+                    index,
+                    &row.record,
+                    row.removed_version,
+                )?;
+            }
         }
     }
 
@@ -480,6 +513,33 @@ fn cut_entry(
 
     grant.save(tx);
     Ok(Some(sequence))
+}
+
+/// The marks that are cut together with this one. That is the mark alone, or for a line of an
+/// address the marks that are left of all its lines.
+fn with_due_lines(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    key: Key,
+    row: DueRow,
+) -> StoreResult<Vec<(Key, DueRow)>> {
+    let index = key.selector_index();
+    let line = grant
+        .live_at(index)
+        .and_then(|lent| Line::of(&lent.selector));
+    if line.is_none() {
+        return Ok(vec![(key, row)]);
+    }
+
+    let record = tx.record_tag(&row.record);
+    let mut marks = Vec::new();
+    for other in grant.address_indexes(index) {
+        let key = Key::due(grant.id, other, record);
+        if let Some(row) = tx.get(&key)? {
+            marks.push((key, row));
+        }
+    }
+    Ok(marks)
 }
 
 /// Loads the next marks of the fields that a grant has to deliver. Marks of revoked selectors yield
@@ -678,7 +738,11 @@ impl CellBatch {
         let selector = grant.selector(index);
         let may_receive = subject::load_audience(tx, record)?.may_go_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
-        match self.value_to_lend(tx, relationship, (index, selector), record, None)? {
+        let source = match selector {
+            Selector::Field(path) => other_address::source_under(tx, grant, path)?.record,
+            Selector::Column { .. } => record.clone(),
+        };
+        match self.value_to_lend(tx, relationship, (index, selector), &source, None)? {
             Some(present) if may_receive => {
                 self.add_value(tx, relationship, grant, index, record, present)
             }

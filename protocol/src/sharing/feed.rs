@@ -370,6 +370,8 @@ pub enum ActivityKind {
     TookBack,
     /// The relationship was closed, by either side.
     Left,
+    /// A customer who was connected already scanned a code or an invitation again.
+    Returned,
 }
 
 /// One thing that a customer did, without any value.

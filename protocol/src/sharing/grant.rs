@@ -18,6 +18,7 @@ use crate::{
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
         market::ComputedAnswer,
         path::{FieldPath, RecordPath, Selector},
+        postal,
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -33,7 +34,7 @@ use crate::{
         tx::Tx,
     },
     wire::{
-        body::{CellContext, Granted},
+        body::{CellContext, CellRef, Granted},
         extras::Extras,
         header::Hash,
     },
@@ -424,6 +425,52 @@ impl Grant {
             .collect()
     }
 
+    /// Whether one of its selectors, live or not, is this very field.
+    pub(crate) fn names(&self, path: &FieldPath) -> bool {
+        self.selectors
+            .iter()
+            .any(|lent| matches!(&lent.selector, Selector::Field(named) if named == path))
+    }
+
+    /// The selectors that have not been revoked.
+    pub(crate) fn live_selectors(&self) -> impl Iterator<Item = &Selector> {
+        self.selectors
+            .iter()
+            .filter(|lent| lent.revoked_at.is_none())
+            .map(|lent| &lent.selector)
+    }
+
+    /// The indexes of the live lines of the address that the selector at `index` is a line of.
+    /// There are none if it is no line.
+    pub(crate) fn address_indexes(&self, index: u16) -> Vec<u16> {
+        let line = self.selector(index);
+        if postal::Line::of(line).is_none() {
+            return Vec::new();
+        }
+
+        let mut indexes = self.live_indexes();
+        indexes.retain(|other| postal::are_of_one_address(line, self.selector(*other)));
+        indexes
+    }
+
+    /// Whether `cell` is a line of an address that is lent by name, and `cells` have a value for
+    /// one of its live lines.
+    pub(crate) fn has_value_beside(&self, cell: &CellRef, cells: &[CellRef]) -> bool {
+        if cell.record.is_some() || self.lent_at(cell.selector).is_none() {
+            return false;
+        }
+
+        let lines = self.address_indexes(cell.selector);
+        cells
+            .iter()
+            .any(|other| !other.gone && lines.contains(&other.selector))
+    }
+
+    /// Whether the selector at `index` is a line of an address that the grant lends whole.
+    pub(crate) fn lends_whole_address(&self, index: u16) -> bool {
+        self.address_indexes(index).len() == postal::Line::ALL.len()
+    }
+
     /// The lease, where there is one.
     #[must_use]
     pub fn lease(&self) -> Option<Duration> {
@@ -457,6 +504,7 @@ impl Grant {
         let shows_purge = self.mode != Mode::Give;
 
         GrantView {
+            address: None,
             recipients: self.recipients.clone(),
             grant: self.shown_id.to_string(),
             peer: peer.to_owned(),
@@ -468,6 +516,7 @@ impl Grant {
             from: self.not_before,
             until: self.not_after,
             lease_until: self.lease_until(newest_head),
+            lapses: self.lapses_at(now, newest_head),
             state,
             ended_at: match self.ended_at() {
                 None if state == GrantState::Expired => self.not_after,
@@ -558,6 +607,23 @@ impl Grant {
             Mode::Once => Some(self.not_after.unwrap_or(Timestamp::NEVER)),
             Mode::Reference | Mode::Give => None,
         }
+    }
+
+    /// When the lease runs out or ran out, if the grant is active and ends later. `newest_head` is
+    /// as in [`Self::lease_until`]. A head that expired at once means that the lender has paused,
+    /// which is not a lapse.
+    #[must_use]
+    pub fn lapses_at(
+        &self,
+        now: Timestamp,
+        newest_head: Option<(Timestamp, Timestamp)>,
+    ) -> Option<Timestamp> {
+        let (signed_at, reliable_until) = newest_head?;
+        if self.state(now) != GrantState::Active || reliable_until <= signed_at {
+            return None;
+        }
+        self.lease_until(newest_head)
+            .filter(|lapse| self.not_after.is_none_or(|end| *lapse < end))
     }
 
     /// Until when the grant's lease lets the holder read its copy. `newest_head` holds the time at

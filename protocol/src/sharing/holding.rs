@@ -11,6 +11,7 @@ use crate::{
         codec::Coded,
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
         path::{FieldPath, Selector},
+        postal::{self, Line},
         time::Timestamp,
         value::Value,
     },
@@ -215,17 +216,27 @@ pub fn apply_cells(
 
     let mut sealed_cells = decode_sealed_cells(entry)?.into_iter();
     let mut incoming = IncomingCells::default();
+    let lines_before = held_address_lines(tx, grant)?;
     for cell in &entry.body().cells {
+        // The lender withdrew the new lines of this address, and resends the change whole.
+        if cell.gone
+            && entry.payload().is_none()
+            && grant.has_value_beside(cell, &entry.body().cells)
+        {
+            continue;
+        }
+
         let sealed = if cell.gone { None } else { sealed_cells.next() };
         incoming.receive(tx, relationship, grant, cell, sealed)?;
     }
 
-    gift::store_delivery(tx, relationship, grant, incoming.given)?;
+    let given = std::mem::take(&mut incoming.given);
+    gift::store_delivery(tx, relationship, grant, given)?;
     grant.last_delivery = Some(entry.at());
     grant.save(tx);
 
     feed::mark_changed(tx, relationship.id)?;
-    record_in_feed(tx, grant, ActivityKind::Changed, &incoming.replaced)?;
+    record_changes(tx, grant, &incoming, &lines_before)?;
     if !incoming.removed.is_empty() {
         purge_removed(tx, relationship, grant, incoming.removed)?;
     }
@@ -244,6 +255,61 @@ pub fn apply_cells(
         entry.at(),
     );
     Ok(())
+}
+
+/// The indexes of the lines that we hold a value for, of the addresses that a grant lends by name.
+fn held_address_lines(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<u16>> {
+    let mut held = Vec::new();
+    for index in grant.live_indexes() {
+        let line = grant.selector(index);
+        if Line::of(line).is_none() || !postal::is_in_named_address(line, grant.live_selectors()) {
+            continue;
+        }
+
+        let key = Key::cell(grant.scoped(), index, None);
+        if tx.get_raw(&key)?.is_some() {
+            held.push(index);
+        }
+    }
+    Ok(held)
+}
+
+/// Records in a company's feed what an entry changed and removed. An address that gains or loses a
+/// line has changed, as long as it has a street or a PO box. `lines_before` is what
+/// [`held_address_lines`] gave before the entry.
+fn record_changes(
+    tx: &mut Tx<'_>,
+    grant: &Grant,
+    incoming: &IncomingCells,
+    lines_before: &[u16],
+) -> StoreResult<()> {
+    let lines_now = held_address_lines(tx, grant)?;
+    let has_place = |index: u16, held: &[u16]| {
+        held.iter().any(|other| {
+            let other = grant.selector(*other);
+            matches!(Line::of(other), Some(Line::Street | Line::PostBox))
+                && postal::are_of_one_address(grant.selector(index), other)
+        })
+    };
+
+    let mut changed = incoming.replaced.clone();
+    for index in &lines_now {
+        if !lines_before.contains(index) && has_place(*index, lines_before) {
+            changed.push(*index);
+        }
+    }
+
+    let mut removed = Vec::new();
+    for cell in &incoming.removed {
+        if has_place(cell.selector, &lines_now) {
+            changed.push(cell.selector);
+        } else {
+            removed.push(cell.selector);
+        }
+    }
+
+    record_in_feed(tx, grant, ActivityKind::Changed, &changed)?;
+    record_in_feed(tx, grant, ActivityKind::Removed, &removed)
 }
 
 /// The sealed cells of an entry, one for each reference that is not a removal. There are none if
@@ -382,9 +448,9 @@ impl IncomingCells {
     }
 }
 
-/// Completes the removal of cells that were just deleted: it updates a company's feed and
-/// downloads, makes their old keys unreadable, and confirms the purge to the lender once all our
-/// systems have dropped their copies.
+/// Completes the removal of cells that were just deleted: it updates a company's downloads, makes
+/// their old keys unreadable, and confirms the purge to the lender once all our systems have
+/// dropped their copies.
 fn purge_removed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -392,7 +458,6 @@ fn purge_removed(
     cells: Vec<CellRef>,
 ) -> StepResult<()> {
     let indexes: Vec<_> = cells.iter().map(|cell| cell.selector).collect();
-    record_in_feed(tx, grant, ActivityKind::Removed, &indexes)?;
     downloads::mark_due_for_selectors(tx, grant, &indexes)?;
 
     // The keys of removed single fields remain in the store's old bytes, sealed with the key of the

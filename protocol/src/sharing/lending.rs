@@ -8,6 +8,7 @@ use crate::{
         id::{GrantId, RelationshipId},
         limits::READS_PER_HOUR,
         path::Selector,
+        postal,
         refusal::Refusal,
     },
     peer::{
@@ -27,12 +28,13 @@ use crate::{
         field_keys::{FieldKeyRow, encode_keys},
         flight, gift,
         grant::{Grant, GrantTerms, check_terms},
-        recipients, sweeps,
+        other_address, recipients, sweeps,
         terms::{choice::agreement_for, receipt},
     },
     step::{
         command::{Direction, Mode},
         secret::StoredKey,
+        store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
     },
@@ -71,7 +73,8 @@ pub fn create_grant(
     if let Some(id) = terms.ask
         && let Some(ask) = Ask::find(tx, relationship.id, id)?
     {
-        named = recipients::narrow_to_selectors(&ask.recipients, &terms.selectors);
+        named =
+            recipients::narrow_to_selectors(&recipients::widen(ask.recipients), &terms.selectors);
     }
     // The built-in agreement has a separate text for grants that name recipients.
     let agreement = if !agreement::is_built_in(&agreement) {
@@ -168,7 +171,7 @@ fn check_new_grant(
     }
 
     for selector in &terms.selectors {
-        check_lendable(tx, Some(relationship.id), selector)?;
+        check_lendable(tx, Some(relationship.id), selector, &terms.selectors)?;
     }
     Ok(platform)
 }
@@ -227,19 +230,80 @@ pub(crate) fn split_off_answers(
 }
 
 /// Refuses to lend a single field that has no value, or whose record is about another peer than
-/// `peer`. A column always passes.
+/// `peer`. A column always passes, and so does an empty line of an address that `all` lend whole.
 pub(crate) fn check_lendable(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     selector: &Selector,
+    all: &[Selector],
 ) -> StepResult<()> {
     let Selector::Field(path) = selector else {
         return Ok(());
     };
     if !path.record.kind.is_computed() {
-        record::read_field(tx, path)?;
+        if !is_in_lendable_address(tx, peer, selector, all)? {
+            record::read_field(tx, &other_address::source_for(tx, peer, path)?)?;
+        }
     } else if record::current_value(tx, path)?.is_none() {
         return Err(Refusal::AnswerNotComputed { path: path.text() }.into());
     }
     subject::reject_other_subject(tx, peer, path)
+}
+
+/// Whether `selector` is a line of an address that `all` cover whole, and that has a line with a
+/// value for `peer`.
+pub(crate) fn is_in_lendable_address(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    selector: &Selector,
+    all: &[Selector],
+) -> StoreResult<bool> {
+    let Selector::Field(path) = selector else {
+        return Ok(false);
+    };
+    if !postal::is_in_whole_address(selector, all) {
+        return Ok(false);
+    }
+
+    let source = other_address::source_for(tx, peer, path)?.record;
+    for line in postal::Line::ALL {
+        if record::current_value(tx, &line.path_in(&source))?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The terms of a grant that lends whole the addresses of which `grant` lacks lines. It has the
+/// same purpose, mode, end, agreement and recipients.
+///
+/// # Errors
+/// `StepError::Refused` if the grant has ended, or lacks no line.
+pub(crate) fn terms_to_complete(tx: &Tx<'_>, grant: &Grant) -> StepResult<GrantTerms> {
+    if !grant.is_lending(tx.wall()) {
+        return Err(Refusal::GrantIsOver {
+            id: grant.shown_id.to_string(),
+            state: grant.state(tx.wall()).as_str().to_owned(),
+        }
+        .into());
+    }
+
+    let lent = grant.selectors_at(&grant.live_indexes());
+    let missing = postal::missing_lines(&lent);
+    let mut selectors = postal::widen(&lent);
+    selectors.retain(|line| {
+        missing
+            .iter()
+            .any(|other| postal::are_of_one_address(line, other))
+    });
+    check_terms(&selectors, None, None, tx.wall())?;
+    Ok(GrantTerms {
+        selectors,
+        purpose: grant.purpose.clone(),
+        mode: grant.mode,
+        until: grant.not_after,
+        lease: grant.lease(),
+        ask: grant.ask,
+        agreement: Some(grant.agreement),
+    })
 }

@@ -22,7 +22,7 @@ use crate::{
     sharing::{
         cell, flight, gift,
         grant::{Grant, ReadCount},
-        reading, usage,
+        other_address, reading, usage,
     },
     step::{
         command::{Direction, Mode},
@@ -93,6 +93,7 @@ impl EntryHandler for Served {
         tx.note(Note::Served {
             peer: peer.id,
             body: entry.body().clone(),
+            at: entry.at(),
             value,
         });
         Ok(())
@@ -247,7 +248,8 @@ fn current_value(
             if subject::load_subject(tx, &path.record)?.may_go_to(relationship.id, selector) =>
         {
             let Some(answer) = ComputedAnswer::from_path(path) else {
-                return Ok(record::current_value(tx, path)?);
+                let source = other_address::source_under(tx, grant, path)?;
+                return Ok(record::current_value(tx, &source)?);
             };
             // An assistant reads the answer that it was lent, even if another month has begun
             // since.

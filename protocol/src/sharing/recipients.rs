@@ -12,6 +12,7 @@ use crate::{
         codec::Coded,
         limits::{NAME_MAX_BYTES, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX},
         path::Selector,
+        postal,
         purpose::Purpose,
         refusal::Refusal,
     },
@@ -88,6 +89,17 @@ pub(crate) fn narrow_to_selectors<'s>(
         .iter()
         .filter_map(|recipient| recipient.narrowed_to(&selectors))
         .collect()
+}
+
+/// Lets each recipient of an address have all its lines, as far as its list has room.
+pub(crate) fn widen(mut recipients: Vec<Recipient>) -> Vec<Recipient> {
+    for recipient in &mut recipients {
+        let widened = postal::widen(&recipient.selectors);
+        if widened.len() <= RECIPIENT_SELECTORS_MAX {
+            recipient.selectors = widened;
+        }
+    }
+    recipients
 }
 
 /// Whether each recipient in `required` that receives this selector is also in `listed`, with the
@@ -180,10 +192,8 @@ fn key(purpose: &str) -> Key {
 
 /// Loads our recipients for a purpose.
 pub(crate) fn load_for_purpose(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Recipient>> {
-    Ok(tx
-        .get::<RecipientsRow>(&key(purpose))?
-        .unwrap_or_default()
-        .0)
+    let RecipientsRow(recipients) = tx.get(&key(purpose))?.unwrap_or_default();
+    Ok(widen(recipients))
 }
 
 /// Replaces our recipients for a purpose, and queues the change for the company's other shards.

@@ -19,6 +19,8 @@ use crate::{
     record,
     sharing::{
         grant::{Ended, Grant, GrantTerms},
+        lending::is_in_lendable_address,
+        other_address,
         revocation::revoke,
     },
     step::{
@@ -76,6 +78,12 @@ pub(crate) fn is_suspended(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
+/// The selectors that resuming a grant would lend again. There are none unless it is suspended.
+pub(crate) fn load_selectors(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<Selector>> {
+    let row: Option<SuspendedRow> = tx.get(&key(grant))?;
+    Ok(row.map_or_else(Vec::new, |SuspendedRow(selectors)| selectors))
+}
+
 /// Ends the suspension of all grants to a peer, and returns the terms from which the caller makes
 /// new grants. It leaves out expired grants, and single fields that are gone or that this peer may
 /// not get any more.
@@ -87,9 +95,9 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<G
         let is_resumable = is_suspended(tx, &grant)?;
         tx.delete(&key);
         let mut lent = Vec::with_capacity(selectors.len());
-        for selector in selectors {
-            if is_still_lendable(tx, peer, &selector)? {
-                lent.push(selector);
+        for selector in &selectors {
+            if is_still_lendable(tx, peer, selector, &selectors)? {
+                lent.push(selector.clone());
             }
         }
 
@@ -113,12 +121,19 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<G
 }
 
 /// Whether a selector is a column, or a field that still has a value and may go to this peer.
-fn is_still_lendable(tx: &Tx<'_>, peer: RelationshipId, selector: &Selector) -> StoreResult<bool> {
+fn is_still_lendable(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    selector: &Selector,
+    all: &[Selector],
+) -> StoreResult<bool> {
     let Selector::Field(path) = selector else {
         return Ok(true);
     };
-    Ok(record::current_value(tx, path)?.is_some()
-        && subject::load_subject(tx, &path.record)?.may_go_to(peer, selector))
+    let source = other_address::source_for(tx, Some(peer), path)?;
+    let has_value = record::current_value(tx, &source)?.is_some()
+        || is_in_lendable_address(tx, Some(peer), selector, all)?;
+    Ok(has_value && subject::load_subject(tx, &path.record)?.may_go_to(peer, selector))
 }
 
 /// Removes the selectors that `is_revoked` accepts from a suspended grant, so that resuming does

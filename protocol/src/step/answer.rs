@@ -3,6 +3,7 @@
 //! They are apart from the commands because a transaction needs them, and commands need a
 //! transaction. [`crate::step::command`] re-exports them.
 
+mod check_ins;
 mod grants;
 mod peers;
 mod people;
@@ -10,7 +11,7 @@ mod records;
 
 use std::{any::Any, fmt::Debug};
 
-pub use self::{grants::*, peers::*, people::*, records::*};
+pub use self::{check_ins::*, grants::*, peers::*, people::*, records::*};
 use crate::model::{refusal::Refusal, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 

@@ -19,6 +19,7 @@ use crate::{
         id::{AgentId, InvitationId, RelationshipId},
         market::{MarketUrl, OfferId, WishId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
+        postal::Line,
         purpose::Purpose,
         time::Timestamp,
         value::{Type, Value},
@@ -381,6 +382,16 @@ commands! {
         /// Records, each with a name that [`crate::peer::subject::resolve_subject`] resolves.
         about: Vec<(RecordPath, String)>,
     } -> Vec<WrittenField>;
+    /// Replaces the address in each of these records, in one step. A line that is not named is
+    /// emptied, and stays in its field's history.
+    SetAddress {
+        /// Records of the kinds `contact` and `address`.
+        records: Vec<RecordPath>,
+        /// The lines that have a value. There must be one.
+        lines: Vec<(Line, String)>,
+        /// Other fields to write in that step, such as a label.
+        beside: Vec<SetItem>,
+    } -> Vec<WrittenField>;
     /// Imports one page of records.
     Import {
         /// The records, and how to import them.
@@ -420,6 +431,12 @@ commands! {
         /// What to remove.
         path: Path,
     } -> u64;
+    /// Removes all lines of a record's address in one step, as `Remove` does with one field.
+    /// Returns how many lines were removed. It is refused if there are none.
+    RemoveAddress {
+        /// The record. Its other fields stay.
+        record: RecordPath,
+    } -> u64;
 
     // Pairing.
     /// Makes an invitation. Returns its id, its text and when it expires.
@@ -439,8 +456,6 @@ commands! {
         ask: Option<Box<PairingAsk>>,
         /// The addresses that the code names.
         at: CodeAddresses,
-        /// The URL to which its picture links.
-        app: Option<String>,
     } -> CodeView;
     /// The counter codes that are not withdrawn, newest first.
     Codes {} -> Vec<CodeView>;
@@ -450,6 +465,48 @@ commands! {
         text: String,
         /// The petname to give the new peer.
         petname: Option<String>,
+    } -> PairingView;
+    /// Fetches the preview of a company's counter code or invitation. It connects nobody, uses
+    /// nothing up, and sends the same whether we know the company or not.
+    Preview {
+        /// A text that contains it.
+        text: String,
+    } -> PreviewView;
+    /// Acts on a preview: connects if need be, tells the company that our person is here, and lends.
+    /// It is stored before it answers, and tried for three days. Repeating it changes nothing.
+    CheckIn {
+        /// The `token` of the preview.
+        token: String,
+        /// The part of its ask to lend, which may be empty. What is lent already is left out.
+        lend: Vec<Selector>,
+        /// When the grant ends. Defaults to the end in the ask.
+        until: Option<Timestamp>,
+        /// Defaults to the mode of the ask.
+        mode: Option<Mode>,
+        /// The terms of the grant.
+        terms: CheckInTerms,
+        /// The record whose address the company gets from now on. Defaults to the one that it has,
+        /// or else to `contact/me`.
+        address: Option<RecordPath>,
+    } -> OwnCheckInView;
+    /// Drops the check-in at a company, so that nothing more is sent for it. A sent one stays.
+    CancelCheckIn {
+        /// The `person` of its preview.
+        person: RelationshipId,
+    } -> ();
+    /// Tries now to reach the companies whose check-ins have not arrived.
+    RetryCheckIns {} -> ();
+    /// Uses up an invitation of this shard for a customer of another, who has checked in with it.
+    /// Its words are then to be compared.
+    ClaimInvitation {
+        /// The invitation.
+        id: InvitationId,
+        /// The customer.
+        person: RelationshipId,
+        /// Her petname.
+        peer: String,
+        /// The `receipt_words` of her relationship.
+        words: Vec<String>,
     } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these
     /// addresses.
@@ -567,6 +624,11 @@ commands! {
         lending: Lending,
         /// How long the holder may read without hearing from us, in place of the default.
         lease: Option<Duration>,
+    } -> GrantedView;
+    /// Lends whole the addresses of which a grant lacks lines, in a new grant on the same terms.
+    CompleteAddress {
+        /// The grant's id, or its beginning.
+        grant: String,
     } -> GrantedView;
     /// Writes fields of one record about a customer, and gives them for good, all or nothing.
     /// Repeating it changes nothing.

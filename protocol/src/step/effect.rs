@@ -146,7 +146,18 @@ pub enum MarketAction {
         boxes: Vec<(MarketAccess, BoxName)>,
         /// The bytes of the post.
         post: Vec<u8>,
+        /// Whether the markets should wake the boxes' owner.
+        urgency: Urgency,
     },
+}
+
+/// Whether a post is worth a notification to a person whose app is closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Urgency {
+    /// It can wait until the app is opened.
+    Routine,
+    /// It brings a message, a request, an answer, a gift or the report of a leak.
+    News,
 }
 
 /// A way to call somebody through a market.

@@ -178,7 +178,7 @@ tables! {
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours we announced to a
     /// peer (1). The keys of our restores (2), and what may end a peer's pause (3). Earlier
-    /// releases used 4.
+    /// releases used 4. The company key that a peer has proven (5), and which of ours it knows (6).
     Domains = b'8', Unpadded;
     /// The asks that a rule answered.
     AsksAnsweredByRules = b'9', Unpadded;
@@ -207,7 +207,8 @@ tables! {
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter
-    /// code that it came by. The boxes that it came through follow it (0).
+    /// code that it came by. The boxes that it came through follow it (0), and when it last checked
+    /// in (1).
     Arrivals = b'Q', Unpadded;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
@@ -217,6 +218,8 @@ tables! {
     Codes = b'x', Unpadded;
     /// Index from a counter code that we scanned to its relationships.
     ScannedCodes = b'[', Unpadded;
+    /// A person's latest check-in at each company.
+    OwnCheckIns = 0xd0, Padded;
     /// The files that a company downloaded. Each is followed by its people (0), and by when it is
     /// due for whom (1).
     Downloads = b'z', Unpadded;
@@ -271,6 +274,8 @@ tables! {
     /// These lines by their time, for everybody and for each name. The keys hold all the data, so
     /// the rows are empty.
     AuditOrder = 0x92, Raw;
+    /// Which lent values of each customer each employee was shown on the last day that they looked.
+    Showings = 0x93, Unpadded;
     /// The calls of the gateway that a program may repeat, and how many bytes those of each key
     /// take (0).
     Calls = 0xa0, Padded;
@@ -283,6 +288,8 @@ tables! {
     LostBoxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
     UseTotals = 0xb8, Unpadded;
+    /// The address that a person chose for a peer in place of her home.
+    OtherAddresses = 0xc8, Unpadded;
 }
 
 impl Table {
@@ -567,6 +574,7 @@ keys! {
     /// All relationships whose ids start with these bytes.
     relationships(beginning: &[u8]) = Relationships[beginning];
     device(id: RelationshipId) = Devices[id.as_bytes()];
+    other_address(id: RelationshipId) = OtherAddresses[id.as_bytes()];
     hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];
     /// It sorts directly after the current hint key.
     former_hint_key(id: RelationshipId) = HintKeys[id.as_bytes(), &[0]];
@@ -665,6 +673,8 @@ keys! {
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
     /// The counter's boxes through which the relationship began.
     counter_boxes(id: RelationshipId) = Arrivals[id.as_bytes(), &[0]];
+    last_check_in(id: RelationshipId) = Arrivals[id.as_bytes(), &[1]];
+    own_check_in(id: RelationshipId) = OwnCheckIns[id.as_bytes()];
     code(id: CodeId) = Codes[id.as_bytes()];
     scanned_code(tag: [u8; 16]) = ScannedCodes[&tag];
 
@@ -710,6 +720,7 @@ keys! {
     login(id: [u8; 16]) = Logins[&id];
     audit_of(person: RelationshipId) = Audit[person.as_bytes()];
     audit_order(name: [u8; 16]) = AuditOrder[&name];
+    showings_of(person: RelationshipId) = Showings[person.as_bytes()];
 
     // Downloads.
     download(id: DownloadId) = Downloads[id.as_bytes()];

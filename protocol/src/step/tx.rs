@@ -128,6 +128,8 @@ pub enum Note {
     LimitReached(Limit, Option<RelationshipId>),
     /// Something may be due for this wish.
     WishDue(WishId),
+    /// This customer has checked in with this invitation, which may be another shard's.
+    InvitationClaimed(InvitationId, RelationshipId),
     /// A choice no longer wants this invitation.
     InvitationDropped(InvitationId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a
@@ -137,6 +139,8 @@ pub enum Note {
         peer: RelationshipId,
         /// Its answer.
         body: Served,
+        /// When it answered, by its own clock.
+        at: Timestamp,
         /// The opened value, if the answer has one.
         value: Option<Box<StepResult<FieldView>>>,
     },

@@ -6,11 +6,14 @@
 //! pairs with the company itself.
 
 use allod_crypto::{
-    Aad, CryptoRng, Domain, Invitation, Padding, SecretKey, SigningIdentity, XWingSecret, open,
-    pairing::CounterCode, seal, sha256, xwing,
+    Aad, CryptoRng, Domain, Invitation, Padding, SecretKey, SigningIdentity, VerifyKey,
+    XWingSecret, open, pairing::CounterCode, seal, sha256, xwing,
 };
 
-use crate::{model::refusal::Refusal, wire::pair::PairAnswer};
+use crate::{
+    model::refusal::Refusal,
+    wire::{extras::is_valid_signature, pair::PairAnswer},
+};
 
 const ISSUED_DOMAIN: &str = "allod/code/issued/1";
 const WITHDRAWN_DOMAIN: &str = "allod/code/withdrawn/1";
@@ -64,9 +67,28 @@ impl FetchRequest<'_> {
         }
     }
 
+    /// Why an answer to this request brings nothing. `key` is the code's.
+    pub(super) fn refusal_for(&self, key: &VerifyKey, answer: &PairAnswer) -> Refusal {
+        match answer {
+            PairAnswer::Withdrawn { signature }
+                if is_valid_signature(
+                    key,
+                    WITHDRAWN_DOMAIN,
+                    &self.bytes_to_sign(&[], &[]),
+                    signature,
+                ) =>
+            {
+                Refusal::CodeWithdrawn {}
+            }
+            PairAnswer::NoSuchCode => Refusal::CodeUnknownThere {},
+            PairAnswer::Busy => Refusal::CounterBusy {},
+            _ => Refusal::CodeNotProved {},
+        }
+    }
+
     /// The bytes that the code's key signs in an answer. They include the scanner's fresh key, so
     /// the answer can't be replayed. Both arguments are empty for a withdrawn code.
-    fn bytes_to_sign(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
+    pub(super) fn bytes_to_sign(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
         [
             &self.code[..],
             &sha256(&[self.receiver]),
@@ -122,20 +144,16 @@ pub fn open_fetch_answer(
         code: code.name(),
         receiver: &receiver,
     };
-    let is_signed = |domain, signed: Vec<u8>, signature: &[u8]| {
-        signature
-            .try_into()
-            .is_ok_and(|signature| code.key().verify(domain, &signed, signature).is_ok())
-    };
 
     match answer {
         PairAnswer::Issued {
             ciphertext,
             sealed,
             signature,
-        } if is_signed(
+        } if is_valid_signature(
+            code.key(),
             ISSUED_DOMAIN,
-            fetch.bytes_to_sign(ciphertext, sealed),
+            &fetch.bytes_to_sign(ciphertext, sealed),
             signature,
         ) =>
         {
@@ -143,13 +161,6 @@ pub fn open_fetch_answer(
                 .open_invitation(secret, ciphertext, sealed)
                 .ok_or(Refusal::CodeNotProved {})
         }
-        PairAnswer::Withdrawn { signature }
-            if is_signed(WITHDRAWN_DOMAIN, fetch.bytes_to_sign(&[], &[]), signature) =>
-        {
-            Err(Refusal::CodeWithdrawn {})
-        }
-        PairAnswer::NoSuchCode => Err(Refusal::CodeUnknownThere {}),
-        PairAnswer::Busy => Err(Refusal::CounterBusy {}),
-        _ => Err(Refusal::CodeNotProved {}),
+        _ => Err(fetch.refusal_for(code.key(), answer)),
     }
 }

@@ -98,6 +98,7 @@ extras! {
     35 => LiveProof, on [21];
     37 => SpentSweeps, on [7, 21];
     39 => UndeliveredGrants, on [34];
+    41 => CompanyProof, on [1, 2];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -287,7 +288,7 @@ impl DomainProof {
 }
 
 /// Verifies a signature whose length is not checked yet.
-fn is_valid_signature(
+pub(super) fn is_valid_signature(
     key: &VerifyKey,
     domain: &'static str,
     statement: &[u8],
@@ -301,6 +302,45 @@ fn is_valid_signature(
 impl WithinLimits for DomainProof {
     fn is_within_limits(&self) -> bool {
         is_host(&self.domain) && self.signature.len() == 64
+    }
+}
+
+/// A company's lasting key vouches for one side of one relationship, or for one preview.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CompanyProof {
+    /// The company's Ed25519 public key.
+    pub key: [u8; 32],
+    /// The key's signature of [`Self::statement`].
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl CompanyProof {
+    /// The domain-separation string of the signature.
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/company/1";
+
+    /// The bytes that the company's key signs. `tag` is the hash of a pairing's handshake or of a
+    /// preview, and `role` the company's role in it.
+    #[must_use]
+    pub fn statement(tag: &Hash, role: Role) -> Vec<u8> {
+        [&tag[..], &[role.byte()]].concat()
+    }
+
+    /// Whether the proof's own key signed it for this `tag` and `role`.
+    #[must_use]
+    pub fn is_signed_for(&self, tag: &Hash, role: Role) -> bool {
+        is_valid_signature(
+            &VerifyKey::from_bytes(self.key),
+            Self::SIGNATURE_DOMAIN,
+            &Self::statement(tag, role),
+            &self.signature,
+        )
+    }
+}
+
+impl WithinLimits for CompanyProof {
+    fn is_within_limits(&self) -> bool {
+        self.signature.len() == 64
     }
 }
 

@@ -1,7 +1,7 @@
 //! Messages of `/allod/pair/1` (`docs/PROTOCOL.md` §6.3).
 //!
 //! Three requests and their answers carry the five handshake messages. A fourth request declines,
-//! and another fetches the invitation of a counter code.
+//! another fetches the invitation of a counter code, and the last asks for a preview.
 
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +64,14 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         receiver: Vec<u8>,
     },
+    /// Asks for the preview of a counter code or an invitation, and uses nothing up.
+    Look {
+        /// The name of the code or invitation.
+        name: [u8; 16],
+        /// A fresh X-Wing public key of the scanner, which is also the nonce.
+        #[serde(with = "serde_bytes")]
+        receiver: Vec<u8>,
+    },
 }
 
 /// An answer on the pairing channel.
@@ -117,6 +125,20 @@ pub enum PairAnswer {
     NoSuchCode,
     /// The counter takes nobody from this address now.
     Busy,
+    /// A preview, sealed to the receiver.
+    Shown {
+        /// The X-Wing ciphertext for the receiver.
+        #[serde(with = "serde_bytes")]
+        ciphertext: Vec<u8>,
+        /// The signed preview, sealed under the encapsulated secret and what was scanned.
+        #[serde(with = "serde_bytes")]
+        sealed: Vec<u8>,
+        /// The signature by the code's key. Empty for an invitation.
+        #[serde(with = "serde_bytes")]
+        signature: Vec<u8>,
+    },
+    /// The invitation is a person's, and has no preview.
+    NoPreview,
 }
 
 impl Coded for PairRequest {

@@ -15,7 +15,9 @@ use allod_protocol::{
         SupportedKind, UseNote, UseNotes,
     },
     wire::{
-        extras::{CounterList, LiveKey, LiveProof, UndeliveredGrant, UndeliveredGrants},
+        extras::{
+            CompanyProof, CounterList, LiveKey, LiveProof, UndeliveredGrant, UndeliveredGrants,
+        },
         recall::{SpentSweeps, Sweep},
         session::LogOffer,
     },
@@ -26,6 +28,7 @@ use crate::{
     bodies::{at, bodies},
     bytes16, bytes32, check, hex,
     home::tag,
+    preview::company_proof,
     shown,
 };
 
@@ -308,6 +311,15 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             "read",
         ),
         on("Device, state", &UndeliveredGrants(Vec::new()), "malformed"),
+        on("Profile", &company_proof("company key", &tag()), "read"),
+        on(
+            "Paired",
+            &CompanyProof {
+                key: [7; 32],
+                signature: vec![7; 63],
+            },
+            "malformed",
+        ),
     ];
 
     let many = |count: u8| {

@@ -11,6 +11,7 @@ use allod_crypto::{
     seal,
 };
 use allod_protocol::{
+    exchanges::check_ins::make_preview,
     model::{codec::Coded, id::Link},
     peer::{pairing::Pairings, relationship::Side},
     wire::{
@@ -216,7 +217,7 @@ impl Invited {
         let pairings = &mut self.pairings;
         self.home
             .step(now, &mut self.rng, |tx| {
-                pairings.on_request(tx, link, request, &profile)
+                pairings.on_request(tx, link, request, &profile, make_preview)
             })
             .unwrap()
     }

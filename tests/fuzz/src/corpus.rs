@@ -10,6 +10,7 @@ type Target = fn(&[u8]);
 const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
     ("counter_code", wire::counter_code),
+    ("preview", wire::preview),
     ("pairing", wire::pairing),
     ("session", wire::session),
     ("entry", wire::entry),
@@ -33,6 +34,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("ofx", files::ofx),
     ("qif", files::qif),
     ("label", files::label),
+    ("sheet", files::sheet),
     ("mt940", files::mt940),
     ("camt", files::camt),
     ("espi", files::espi),

@@ -1,5 +1,6 @@
 //! The fuzz target for what linked markets send each other.
 
+use allod_core::market::allowance_proof::AllowanceProof;
 use allod_market::{
     catch_up::{NoticePage, Request},
     notice::Notice,
@@ -7,7 +8,12 @@ use allod_market::{
 use allod_protocol::model::{codec::Coded, market::MarketUrl};
 
 /// A notice, a request or a page: each has one encoding, and a notice's signature binds its origin.
+/// The header with a company's proofs is the other text of strangers that only a market parses.
 pub fn gossip(bytes: &[u8]) {
+    for proof in AllowanceProof::parse_header(&String::from_utf8_lossy(bytes)) {
+        assert!(AllowanceProof::parse_header(&proof.to_string()) == [proof]);
+    }
+
     notice(bytes);
     if let Ok(request) = Request::decode(bytes) {
         assert_eq!(request.encode(), bytes);

@@ -33,6 +33,7 @@ use allod_protocol::{
         kept::{KeptBinding, KeptMessage},
         pair::{PairAnswer, PairRequest},
         post::Post,
+        preview::SignedPreview,
         recall::{Recall, RecallBinding, RecallReceipt},
         session::{Resumption, SessionAnswer, SessionRequest, SyncMessage},
     },
@@ -106,6 +107,16 @@ pub fn pairing(bytes: &[u8]) {
     coded::<PairAnswer>(bytes);
     if let Ok(bundle) = Bundle::from_bytes(bytes) {
         assert_eq!(bundle.to_bytes().as_slice(), bytes);
+    }
+}
+
+/// The preview of a code or an invitation, as it is inside its seal.
+pub fn preview(bytes: &[u8]) {
+    if let Some(mut read) = coded::<SignedPreview>(bytes)
+        && read.is_valid()
+    {
+        read.body.nonce[0] ^= 1;
+        assert!(!read.is_valid(), "a proof holds for another scanner");
     }
 }
 

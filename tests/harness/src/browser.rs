@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 
 use super::{BackgroundCommand, find_tool, http::Http, pause, require_tools};
 use crate::free_port;
+use crate::marionette::Marionette;
 
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
@@ -69,6 +70,8 @@ pub struct Browser {
     _driver: BackgroundCommand,
     /// The X server, which only WebKitGTK needs.
     screen: Option<BackgroundCommand>,
+    /// The connection to Firefox, which takes the place of `host`.
+    marionette: Option<RefCell<Marionette>>,
 }
 
 /// The source of axe-core, as `npm install -g axe-core` leaves it.
@@ -209,6 +212,49 @@ impl Browser {
         browser
     }
 
+    /// Starts Firefox with these preferences. It is there for Web Push, and can't be resized,
+    /// audited or photographed.
+    ///
+    /// # Panics
+    /// If `firefox-esr` is missing.
+    #[must_use]
+    pub fn firefox(place: &Path, preferences: &Value) -> Self {
+        super::require_tools(&["firefox-esr"]);
+        let port = free_port();
+        let mut script = format!("user_pref('marionette.port', {port});\n");
+        for (name, value) in preferences.as_object().expect("an object") {
+            script += &format!("user_pref('{name}', {value});\n");
+        }
+        let profile = place.join("firefox");
+        fs::create_dir(&profile).expect("a new folder");
+        fs::write(profile.join("user.js"), script).expect("a new file");
+
+        let driver = BackgroundCommand::start(
+            Command::new("firefox-esr")
+                .args(["--headless", "--marionette", "--no-remote", "--profile"])
+                .arg(profile)
+                .env("HOME", place)
+                .env("no_proxy", "*"),
+        );
+        let marionette =
+            super::eventually("Firefox listens", 180, || Marionette::connect(port).ok());
+
+        let browser = Self {
+            habits: BrowserSetup::from_bits(0),
+            audits: false,
+            camera: PathBuf::new(),
+            clicks: Cell::new(0),
+            findings: RefCell::default(),
+            host: String::new(),
+            session: String::new(),
+            _driver: driver,
+            screen: None,
+            marionette: Some(RefCell::new(marionette)),
+        };
+        browser.order("", json!({}));
+        browser
+    }
+
     fn driven_by(
         driver: BackgroundCommand,
         port: &str,
@@ -226,6 +272,7 @@ impl Browser {
             session: "/session".to_owned(),
             _driver: driver,
             screen: None,
+            marionette: None,
         };
         let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
         browser.session = format!(
@@ -283,6 +330,10 @@ impl Browser {
     }
 
     fn try_order(&self, path: &str, body: Value) -> Result<Value, String> {
+        if let Some(marionette) = &self.marionette {
+            return marionette.borrow_mut().order(path, body);
+        }
+
         let sent = Http::to(&self.host).and_then(|mut http| {
             http.send(
                 "POST",
@@ -468,7 +519,7 @@ impl Browser {
             "const field = document.querySelector({}); field.focus(); field.select()",
             json!(selector)
         ));
-        if self.screen.is_some() {
+        if self.screen.is_some() || self.marionette.is_some() {
             self.order(
                 &format!("{}/value", self.find(selector)),
                 json!({ "text": text }),
@@ -476,6 +527,17 @@ impl Browser {
         } else {
             self.devtools("Input.insertText", json!({ "text": text }));
         }
+    }
+
+    /// Chooses the option of a list that has this value.
+    #[track_caller]
+    pub fn select(&self, selector: &str, value: &str) {
+        self.find(selector);
+        self.run_script(&format!(
+            "document.querySelector({}).value = {}",
+            json!(selector),
+            json!(value)
+        ));
     }
 
     /// Chooses a file in a file field.

@@ -21,6 +21,7 @@ pub mod demo;
 pub mod desktop;
 pub mod http;
 pub mod mail;
+mod marionette;
 pub mod market;
 pub mod memory;
 pub mod namespace;

@@ -249,7 +249,10 @@ impl Actors<'_> {
         let begun_us = self.world.now_us;
         let given = commands.map(|command| {
             let is_read = matches!(command, AnyCommand::Get { .. });
-            let patience = if matches!(command, AnyCommand::Accept { .. }) {
+            let patience = if matches!(
+                command,
+                AnyCommand::Accept { .. } | AnyCommand::Preview { .. }
+            ) {
                 ACCEPT_WITHIN
             } else {
                 PATIENCE

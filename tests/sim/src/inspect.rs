@@ -9,7 +9,14 @@ use allod_protocol::{
         time::Timestamp,
     },
     operations::view,
-    peer::{case::Case, incarnation::Incarnation, log, relationship::Relationship, subject},
+    peer::{
+        case::Case,
+        incarnation::Incarnation,
+        log,
+        petname::short_number_in,
+        relationship::{self, Relationship},
+        subject,
+    },
     record,
     sharing::{
         ask::Ask,
@@ -35,7 +42,7 @@ pub struct KnownPeer {
     /// The hash of the pairing: both sides have it, and no other relationship has the same.
     pub tag: Hash,
     pub petname: String,
-    /// What the peer calls itself: the name of its node in this world.
+    /// The name of the peer's node in this world, also if it came by a code and has not told it.
     pub calls_itself: String,
     pub state: PeerState,
     /// This side was restored, and has not heard the peer since.
@@ -105,6 +112,41 @@ impl World {
         })
     }
 
+    /// Remembers the pairings in which this node scanned, so that it is found without its name.
+    pub(crate) fn record_scans(&mut self, id: NodeId) {
+        let all = self.inspect(id, |tx| Relationship::load_all(tx).unwrap_or_default());
+        for scanned in all {
+            if scanned.side == relationship::Side::Scanner {
+                self.scanners.entry(scanned.tag).or_insert(id);
+            }
+        }
+    }
+
+    /// What a peer calls itself, or the name of its node if it came by a code without one.
+    pub(crate) fn name_of_peer(&self, peer: &Relationship) -> String {
+        match self.scanners.get(&peer.tag) {
+            Some(scanner) if peer.their_profile.name.is_empty() => self.name(*scanner).to_owned(),
+            _ => peer.their_profile.name.clone(),
+        }
+    }
+
+    /// The name by which a node's commands address another: its own, or the numbered one of a
+    /// customer who came by a code.
+    #[must_use]
+    pub fn name_at(&self, id: NodeId, other: NodeId) -> String {
+        let name = self.name(other);
+        let is_named = self.inspect(id, |tx| {
+            tx.has(&Key::petname(tx.petname_tag(name))).unwrap_or(true)
+        });
+        if !is_named
+            && let Some(known) = self.known_peer(id, other)
+            && short_number_in(&known.petname).is_some()
+        {
+            return known.petname;
+        }
+        name.to_owned()
+    }
+
     /// All relationships of a node.
     #[must_use]
     pub fn known_peers(&self, id: NodeId) -> Vec<KnownPeer> {
@@ -115,7 +157,7 @@ impl World {
                 KnownPeer {
                     tag: relationship.tag,
                     petname: relationship.petname.clone(),
-                    calls_itself: relationship.their_profile.name.clone(),
+                    calls_itself: self.name_of_peer(&relationship),
                     state: relationship.state,
                     waits: intact(Incarnation::load(tx, &relationship))
                         .is_some_and(|row| row.awaits_peer()),

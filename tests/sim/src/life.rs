@@ -554,14 +554,11 @@ impl Life {
         // Heads signed in the future are accepted only when their time has come.
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
-        if self.weather.backup > 0 {
-            for id in self.ids() {
-                self.resume(id);
-            }
-            self.world.run_for(Duration::from_secs(2_700));
-        }
+        self.resume_all();
         if market_faults_for_seed(self.world.seed).is_some() {
             self.wait_for_posts();
+            // Two restored peers may meet only during that wait, and then pause each other.
+            self.resume_all();
         }
 
         // A grant may end after its holder's system has followed, which then has to follow again.
@@ -624,6 +621,18 @@ impl Life {
                 }
             }
         }
+    }
+
+    /// Has every node resume what restores have suspended, and lets that arrive.
+    fn resume_all(&mut self) {
+        if self.weather.backup == 0 {
+            return;
+        }
+
+        for id in self.ids() {
+            self.resume(id);
+        }
+        self.world.run_for(Duration::from_secs(2_700));
     }
 
     fn check_agreement(&mut self) {

@@ -66,6 +66,7 @@ pub struct Posted {
     pub to: BoxLocation,
     pub at_us: u64,
     pub bytes: Vec<u8>,
+    pub urgency: allod_protocol::step::effect::Urgency,
 }
 
 /// All markets of a world.

@@ -510,7 +510,7 @@ impl Model {
     pub fn observe_grants(&mut self, world: &World, owner: NodeId, span: Span) {
         let peers: BTreeMap<_, _> = world.inspect(owner, |tx| {
             let all = Relationship::load_all(tx).unwrap_or_default();
-            let named = |one: Relationship| (one.id, (one.their_profile.name.clone(), one.tag));
+            let named = |one: Relationship| (one.id, (world.name_of_peer(&one), one.tag));
             all.into_iter().map(named).collect()
         });
         for row in world.stored_grants(owner, Direction::Given) {

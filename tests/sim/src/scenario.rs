@@ -197,19 +197,19 @@ impl World {
 
     /// What one node knows of another.
     pub fn peer(&mut self, node: NodeId, other: NodeId) -> PeerView {
-        let name = self.name(other).to_owned();
+        let name = self.name_at(node, other);
         self.run_ok(node, command::Peer { name })
     }
 
     /// Ends a relationship.
     pub fn forget(&mut self, node: NodeId, other: NodeId) {
-        let peer = self.name(other).to_owned();
+        let peer = self.name_at(node, other);
         self.run_ok(node, command::Forget { peer });
     }
 
     /// Resumes the grants to a peer after a restore, and returns them.
     pub fn resume(&mut self, node: NodeId, other: NodeId) -> Vec<GrantView> {
-        let peer = self.name(other).to_owned();
+        let peer = self.name_at(node, other);
         self.run_ok(node, command::Resume { peer })
     }
 
@@ -345,7 +345,7 @@ impl World {
         until: Option<Duration>,
     ) -> Lending {
         Lending {
-            peer: self.name(vendor).to_owned(),
+            peer: self.name_at(owner, vendor),
             selectors: selectors
                 .iter()
                 .map(|selector| selector.parse().expect("a selector"))
@@ -439,7 +439,7 @@ impl World {
         owner: NodeId,
         path: &str,
     ) -> Result<FieldView, Refusal> {
-        let command = self.get_command(owner, path);
+        let command = command::Get::new(vec![parsed(path)], Some(self.name_at(reader, owner)));
         self.try_run(reader, command)
             .map(|mut fields| fields.remove(0))
     }
@@ -488,7 +488,7 @@ impl World {
         owner: NodeId,
         kind: &str,
     ) -> Vec<(String, Vec<String>)> {
-        let from = Some(self.name(owner).to_owned());
+        let from = Some(self.name_at(reader, owner));
         let kind = Some(allod_protocol::model::path::Kind::parse(kind).expect("a kind"));
         self.run_ok(
             reader,
@@ -525,7 +525,7 @@ impl World {
 
     /// Uses that a node knows of with another.
     pub fn reported_uses(&mut self, node: NodeId, other: NodeId) -> Vec<UsedView> {
-        let peer = Some(self.name(other).to_owned());
+        let peer = Some(self.name_at(node, other));
         self.run_ok(
             node,
             view::ListUses {

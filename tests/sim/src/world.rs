@@ -177,6 +177,8 @@ pub struct World {
     sequence: u64,
     chance: TestRng,
     known: BTreeMap<(NodeId, String), Vec<String>>,
+    /// Who scanned, for each pairing by a counter code. A company is not told her name.
+    pub(crate) scanners: BTreeMap<[u8; 32], NodeId>,
     answers: BTreeMap<u64, Outcome>,
     asked: BTreeMap<u64, Process>,
     /// Answers to requests from outside this world.
@@ -210,6 +212,7 @@ impl World {
             sequence: 0,
             chance: TestRng::stream(seed, "network"),
             known: BTreeMap::new(),
+            scanners: BTreeMap::new(),
             answers: BTreeMap::new(),
             asked: BTreeMap::new(),
             strays: StrayAnswers::default(),
@@ -228,6 +231,7 @@ impl World {
         copy.chance = self.chance.clone();
         copy.markets = self.markets.clone();
         copy.known = self.known.clone();
+        copy.scanners = self.scanners.clone();
         copy
     }
 

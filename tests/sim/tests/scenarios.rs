@@ -7,6 +7,7 @@ mod scenarios {
     mod backup_pruning;
     mod budgets;
     mod bulk_asks;
+    mod check_ins;
     mod clocks;
     mod company_specific_fields;
     mod computed_answers;
@@ -32,6 +33,7 @@ mod scenarios {
     mod overlapping_grants;
     mod pairing;
     mod persistence;
+    mod postal_addresses;
     mod published_restore_key;
     mod purposes;
     mod random_lives;
@@ -53,6 +55,7 @@ mod scenarios {
     mod sealed_quotes;
     mod session_limits;
     mod shards;
+    mod showings;
     mod step_invariants;
     mod stolen_backup;
     mod store_and_forward;

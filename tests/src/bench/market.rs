@@ -1,10 +1,11 @@
-//! MARKET and LINKED: one market under a million wishes a day, and ten linked markets of which
-//! three are killed.
+//! MARKET, BOXES and LINKED: one market under a million wishes a day, one that carries a large
+//! shop, and ten linked markets of which three are killed.
 //!
 //! Each market is a process of its own, which is this program started again. It is the product's
 //! market, except that every seller's site says yes, and that `https://PORT.example` leads to that
 //! port on this machine.
 
+mod large_shop;
 mod linked;
 mod load;
 
@@ -22,10 +23,11 @@ use futures::{FutureExt, future::BoxFuture};
 use super::{machine, node::Dir};
 
 /// The first arguments that [`run`] takes.
-pub const NAMES: [&str; 3] = ["MARKET", "LINKED", CHILD];
+pub const NAMES: [&str; 4] = ["MARKET", "BOXES", "LINKED", CHILD];
 const CHILD: &str = "child-market";
+const GOAL_MIB: f64 = 256.0;
 
-/// Runs `MARKET [SECONDS [READERS]]` or `LINKED [WISHES]`.
+/// Runs `MARKET [SECONDS [READERS]]`, `BOXES [BOXES]` or `LINKED [WISHES]`.
 ///
 /// # Errors
 /// If the arguments are not these.
@@ -43,6 +45,8 @@ pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
     machine::print();
     if name == "MARKET" {
         threads.block_on(load::run(number(0, 60)?, number(1, 5_000)?));
+    } else if name == "BOXES" {
+        threads.block_on(large_shop::run(number(0, 100_000)?));
     } else {
         threads.block_on(linked::run(number(0, 10_000)?));
     }
@@ -59,10 +63,10 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         certificate: None,
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
-        scale: 1,
         carried: BoardFilter::default(),
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         metrics: None,
+        push_services: Vec::new(),
     };
 
     let mut market = Market::start(config, Arc::new(ThisMachine))
@@ -71,6 +75,14 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
     println!("ready");
     market.failed().await;
     Err("the market failed".to_owned())
+}
+
+/// The most memory that a market's process has had.
+fn peak_mib(market: &BackgroundCommand) -> f64 {
+    let peak =
+        machine::field(&format!("/proc/{}/status", market.id()), "VmHWM").expect("the market runs");
+    let kib = peak.trim_end_matches("kB").trim().parse::<f64>();
+    kib.expect("a number of KiB") / 1_024.0
 }
 
 struct ThisMachine;
@@ -85,6 +97,10 @@ impl Outside for ThisMachine {
             &seller_key(&domain).public().to_bytes(),
         )]))
         .boxed()
+    }
+
+    fn send_push(&self, push: allod_market::Push) -> BoxFuture<'static, Option<u16>> {
+        Internet.send_push(push)
     }
 
     fn is_local(&self, _: &MarketUrl) -> bool {

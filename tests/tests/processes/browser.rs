@@ -9,6 +9,7 @@ mod company_page;
 mod company_shards;
 mod computed_answers;
 mod corrections;
+mod counter;
 mod counter_codes;
 mod customer;
 mod demo;
@@ -225,6 +226,7 @@ impl Visit {
     }
 
     fn address(&self, lines: [&str; 3]) {
+        self.browser.select("#country", "FR");
         ["#street", "#postcode", "#city"]
             .iter()
             .zip(lines)

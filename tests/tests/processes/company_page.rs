@@ -98,23 +98,22 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
 
     ben.run("set contact/me/city=Nantes");
     until("Ben's move arrives", 20, || lenders(&shop, "Nantes") == 1);
-    assert_eq!(
-        [
-            refresh(&mut tab, &table).status,
-            refresh(&mut tab, &values).status
-        ],
-        [204, 204]
-    );
+    assert!(refresh(&mut tab, &table).body.contains("1 rue Haute"));
+    assert!(refresh(&mut tab, &values).body.contains("Orléans"));
 
     ana.run("set contact/me/city=Lyon");
     until("Ana's move arrives", 20, || lenders(&shop, "Lyon") == 1);
-    assert_eq!(refresh(&mut tab, &table).status, 303);
+    assert!(!refresh(&mut tab, &table).body.contains("1 rue Haute"));
     let values = refresh(&mut tab, &values).body;
     assert!(
         values.contains("Lyon") && !values.contains("Orléans"),
         "{values}"
     );
-    assert_eq!(refresh(&mut tab, &values).status, 204);
+    let audit = shop.items("audit --customer Ana");
+    assert_eq!(
+        audit[0]["count"], 1,
+        "neither a refresh nor a change is another use"
+    );
 
     ana.run("take-back shop --yes");
     until("it is taken back", 20, || lenders(&shop, "Lyon") == 0);
@@ -150,7 +149,7 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
         !shown.contains("0639981234") && !shown.contains("Paris"),
         "{shown}"
     );
-    assert_eq!(refresh(&mut tab, &shown).status, 204);
+    assert_eq!(refresh(&mut tab, &shown).status, 200);
     // Reports come in order, so this last use shows that all earlier ones have arrived.
     shop.run("get contact/me/phone --from Ana");
     until("Ana is told", 20, || {
@@ -169,7 +168,7 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     assert_eq!(lenders(&shop, "Orleans"), 0);
     ben.run("revoke shop --yes");
     until("Ben is found no more", 20, || lenders(&shop, "Paris") == 0);
-    let today = tab.get("/").body;
+    let today = tab.get("/activity").body;
     for said in [
         "has a new address",
         "took back their <bdi>address",

@@ -47,16 +47,25 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
 
     let connected = ana.run(&format!("accept --image {picture} --yes"));
     until("the request arrives", 60, || !ana.items("asks").is_empty());
-    let customer = shop.run("peers show ana");
+    let customer = shop.items("peers").remove(0);
     assert_eq!(
         (&customer["words"], &customer["by_code"]),
         (&connected["words"], &true.into())
     );
     assert!(customer["account"].is_null() && ana.items("asks")[0]["until"].is_string());
+
+    // The same code again only says that she is there, unless she asks to lend.
+    let here = ana.run(&format!("accept {text} --yes"));
     assert_eq!(
-        ana.expect_refusal(&format!("accept {text} --yes")).code,
-        "already_exists"
+        (&here["delivery"], &here["number"], &here["grants"]),
+        (&json!("delivered"), &customer["number"], &json!([]))
     );
+    let lend = format!("accept {text} --lend --yes");
+    assert_eq!(ana.expect_refusal(&lend).code, "not_found");
+    ana.run("set contact/me/city=Lyon contact/me/phone=0639981234");
+    assert_eq!(ana.run(&lend)["lend"], json!(["contact/me/city"]));
+    shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
+    assert_eq!(shop.items("peers").len(), 1);
 
     shop.run(&format!("code remove {}", &id[..10]));
     assert_eq!(
@@ -129,16 +138,15 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let ana = world.person("ana");
     let ben = world.person("ben");
     let picture = world.directory().join("code.png").display().to_string();
-    for line in ["code add", "invite --yes"] {
-        assert_eq!(
-            shop.expect_refusal(&format!("{line} --app http://app.example"))
-                .code,
-            "usage"
-        );
-    }
-    assert!(shop.items("code").is_empty() && shop.items("invitations").is_empty());
-    let code = shop.run("code add --app App.example/get");
-    let link = format!("https://app.example/get#{}", code["code"].as_str().unwrap());
+    assert_eq!(shop.expect_refusal("app http://app.example").code, "usage");
+    assert!(shop.run("app")["url"].is_null());
+    let code = shop.run("code add");
+    let said = shop.run_text(&format!("code --png {picture}"));
+    assert!(said.stdout_text().contains("camera will open nothing"));
+    assert!(read(&mut enter(&shop), "/code").contains("camera will open nothing"));
+
+    shop.run("app App.example");
+    let link = format!("https://app.example/#{}", code["code"].as_str().unwrap());
     shop.kill_and_restart();
     let said = shop
         .run_text(&format!("code --png {picture}"))
@@ -153,16 +161,39 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
         &format!("/code/{}", code["id"].as_str().unwrap()),
     );
     assert!(
-        sheet.contains("Get it at app.example/get") && sheet.contains("Phones can’t use"),
+        sheet.contains("Opens app.example")
+            && !sheet.contains("ALLOD:")
+            && sheet.contains("Phones can’t use"),
         "{sheet}"
     );
     ana.run(&format!("accept --image {picture} --yes"));
 
-    let mut inviting = shop.spawn("invite --app app.example --yes --json");
+    let mut inviting = shop.spawn("invite --yes --json");
     ben.run(&format!(
         "accept '{}' --yes",
         inviting.next_json()["link"].as_str().unwrap()
     ));
+
+    shop.run("app --remove");
+    assert!(shop.items("code")[0]["link"].is_null());
+}
+
+#[test]
+fn a_code_asks_for_nothing_that_a_phone_cannot_answer() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    for options in [
+        "--ask answer/age/over-18",
+        "--ask contact/me/city --optional answer/income/monthly",
+        "--ask 'transaction/*/amount'",
+        "--ask contact/me/city --mode reference",
+    ] {
+        let refusal = shop.expect_refusal(&format!("code add {options} --purpose delivery"));
+        assert_eq!(refusal.code, "usage", "{options}");
+    }
+    assert!(shop.items("code").is_empty());
+    assert!(!read(&mut enter(&shop), "/code/new").contains("Age check"));
+    shop.run("code add --ask contact/me/city --optional 'only_for/*/floor' --purpose delivery");
 }
 
 #[test]
@@ -170,20 +201,42 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
     let world = World::new(Engine::Sled);
     let mut shop = world.company("shop");
     let address = format!("127.0.0.1:{}", free_port());
-    let serve = format!("market serve --url http://{address} --listen {address} --json --scale");
-    assert_eq!(
-        world
-            .uninitialised_node("greedy")
-            .run_text(&format!("{serve} 17"))
-            .exit,
-        2
-    );
-
-    let mut market = world
-        .uninitialised_node("market")
-        .spawn(&format!("{serve} 4"));
+    let operator = world.uninitialised_node("market");
+    let serve = format!("market serve --url http://{address} --listen {address} --json");
+    let mut market = operator.spawn(&serve);
     market.next_json();
-    shop.run(&format!("market add http://{address} --yes"));
+    let added = shop.run(&format!("market add http://{address} --yes"));
+    assert!(added["items"][0]["allowance"].is_null());
+    let key = added["items"][0]["company_key"].as_str().unwrap();
+    assert!(shop.run_text("markets").stdout_text().contains(key));
+
+    for wrong in [
+        "shop.example --customers 5",
+        &format!("{key} --customers 0"),
+        key,
+    ] {
+        let refused = operator.run_text(&format!("market allow {wrong}"));
+        assert_eq!(refused.exit, 2, "{wrong}");
+    }
+    assert_ne!(
+        operator
+            .run_text(&format!("market allow {key} --undo"))
+            .exit,
+        0
+    );
+    operator.run(&format!("market allow {key} --customers 2000"));
+    assert_eq!(operator.run("market allow")["items"][0]["key"], key);
+    assert_eq!(shop.run("markets")["items"][0]["allowance"], 2_000);
+
+    let ana = world.person("ana");
+    let added = ana.run(&format!("market add http://{address} --yes"));
+    assert!(added["items"][0]["company_key"].is_null());
+
+    // Its former key goes on proving the allowance.
+    shop.run("code replace --yes");
+    let listed = shop.run("markets");
+    assert_ne!(listed["items"][0]["company_key"], key);
+    assert_eq!(listed["items"][0]["allowance"], 2_000);
     assert!(
         !shop
             .run_text("code add")
@@ -306,7 +359,8 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
         );
     }
     page.submit(&ask, &ask, "lend=contact/me/city");
-    shop.wait_for_value("contact/me/city", "ana", "Lyon");
+    let customer = shop.items("peers").remove(0);
+    shop.wait_for_value("contact/me/city", customer["id"].as_str().unwrap(), "Lyon");
     assert!(!today(&ana).contains("now connected"));
 }
 

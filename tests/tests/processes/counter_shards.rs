@@ -3,7 +3,12 @@
 use allod_harness::{Company, Engine, Member, Node, Postgres, World, until};
 use serde_json::{Value, json};
 
-use crate::routers::holds_with;
+use crate::{
+    counter::customer_by_code,
+    cross_shard_commands::two_shards,
+    insights::{enter, read},
+    routers::holds_with,
+};
 
 fn text(value: &Value) -> &str {
     value.as_str().unwrap()
@@ -92,6 +97,40 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
             .message
             .contains("withdrawn")
     );
+}
+
+#[test]
+fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her_number() {
+    let postgres = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &postgres.url());
+    let ([first, second], _others) = two_shards(&world, &company);
+    let code_of = |shard: &Member| {
+        let add = "code add --ask contact/me/name --purpose delivery --front";
+        text(&shard.run(&format!("{add} {}", shard.listen[0]))["code"]).to_owned()
+    };
+    let (dan, _) = customer_by_code(&world, &second, &code_of(&second));
+    let number = dan.items("peers")[0]["number"].clone();
+    let search = format!("customers --search {number}");
+    let row = || first.items(&search).remove(0);
+    assert_eq!(row()["shard"], 1);
+
+    dan.run(&format!("accept {} --yes", code_of(&first)));
+    let mut page = enter(&first);
+    until("her visit is at the other shard's counter", 60, || {
+        let counter = read(&mut page, "/");
+        counter.contains(&format!("No. {number} Scanned again")) && counter.contains("Quillévéré")
+    });
+
+    for (shard, offered) in [(&first, "K-1"), (&first, "K-2"), (&second, "K-3")] {
+        let mut inviting = shard.spawn(&format!("invite --customer {offered} --yes --json"));
+        let invitation = inviting.next_json();
+        dan.run(&format!("accept {} --yes", text(&invitation["invitation"])));
+        assert_eq!(inviting.wait_for_exit().0, 0);
+        assert_eq!(row()["who"]["customer"], "K-1", "{offered}");
+    }
+    assert_eq!(dan.items("peers").len(), 1);
+    assert_eq!(first.items("customers").len(), 4);
 }
 
 #[test]

@@ -191,8 +191,9 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
         shop.run("code add")["code"].as_str().unwrap()
     ))["words"]
         .clone();
+    let name = format!("customer-{}", ana.items("peers")[0]["number"]);
     let known = || {
-        shop.try_run("peers show Ana")
+        shop.try_run(&format!("peers show {name}"))
             .ok()
             .filter(|peer| peer["state"] == "paired")
     };
@@ -212,10 +213,11 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
             .contains("Compare the six words first")
     );
     assert_eq!(
-        shop.expect_refusal("peers customer Ana 10042").code,
+        shop.expect_refusal(&format!("peers customer {name} 10042"))
+            .code,
         "usage"
     );
-    assert!(shop.run("peers show Ana")["customer"].is_null());
+    assert!(known().unwrap()["customer"].is_null());
 
     tab.post(&path, "number=10042&same=yes");
     assert_eq!(shop.run("peers show 10042")["id"], peer["id"]);

@@ -180,10 +180,9 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
     assert_eq!(status(&its.get("/customer-list/row/me")), 404);
     let hers = its.get(&screen);
     assert!(
-        hers.contains("3 rue des Lilas") && !hers.contains("Perrache"),
+        hers.contains("3 rue des Lilas") && hers.contains("Perrache"),
         "{hers}"
     );
-    assert!(anne.items("used").is_empty());
 
     until("the phone arrives", 20, || {
         shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2

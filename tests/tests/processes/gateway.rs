@@ -1,6 +1,7 @@
 //! A company's gateway, as its programs see it: keys, the feed, reading, giving and rights.
 
 mod access_control;
+mod addresses;
 mod age_checks;
 mod idempotency;
 mod invoices;
@@ -311,12 +312,17 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     );
 
     let ask = json!({ "selectors": ["contact/me/name", "contact/me/city"], "purpose": "delivery" });
+    shop.node.run("app https://app.example");
     let invited = shop.ok(
         &site,
         "POST /v1/invitations",
         json!({ "customer": "C7", "ask": ask, "svg": true }),
     );
     assert!(text(&invited["svg"]).starts_with("<svg"));
+    let link = format!("https://app.example/#{}", text(&invited["invitation"]));
+    let picture = allod_formats::qr::Code::new(&link).unwrap().to_svg();
+    assert_eq!(invited["link"], link);
+    assert!(picture.ends_with(&*text(&invited["svg"])));
     let pairing = format!("/v1/pairings/{}", text(&invited["id"]));
     assert_eq!(shop.get(&site, &pairing)["stage"], "open");
     assert_eq!(

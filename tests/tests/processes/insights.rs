@@ -187,7 +187,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
             .contains("location: /insights/energy")
     );
     let readings = read(&mut page, "/data/consumption?skip=0");
-    let places = ["2 December, ", "1 December, ", "1 November"]
+    let places = ["2 December 2030, ", "1 December 2030, ", "1 November 2030"]
         .map(|day| readings.find(day).expect(&readings));
     assert!(
         places.is_sorted() && !readings.contains("2030-"),

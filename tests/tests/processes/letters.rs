@@ -223,7 +223,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     page.submit(
         "/move",
         "/move",
-        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15",
+        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&country=FR&on=2024-01-15",
     );
     shop.wait_for_value("contact/me/city", "ana", "Lyon");
     let list = page.get("/move").body;

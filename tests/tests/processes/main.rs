@@ -1,6 +1,8 @@
 //! Stories between real processes, of which many need root or a tool. The main job is in
 //! `node/tests/stories`.
 
+mod address_readers;
+mod addresses;
 mod agents;
 mod ambiguous_tables;
 mod backup;
@@ -12,6 +14,7 @@ mod buying;
 mod closed_output;
 mod company_page;
 mod computed_answers;
+mod counter;
 mod counter_codes;
 mod counter_shards;
 mod cross_shard_commands;

@@ -92,10 +92,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     ana.start();
     shop.wait_for_value(&street, "ana", NEW);
     assert_eq!(shop.read_lent("contact/me/city", "ana").unwrap(), "Lyon");
-    assert_eq!(
-        shop.read_lent("contact/me/address_extra", "ana").unwrap(),
-        ""
-    );
+    assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
     assert_eq!(ana.get("contact/me/country"), "France");
     has(
         &ana.expect_refusal("rights moving --cancel").message,

@@ -203,7 +203,7 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
         &["your moving date"],
     );
     let mut page = page_of(&ana);
-    let form = "street=8+rue+des+Glycines&postcode=69003&city=Lyon";
+    let form = "street=8+rue+des+Glycines&postcode=69003&city=Lyon&country=FR";
     has(
         &page.submit("/move", "/move", form).body,
         &["Enter your moving date", r#"value="69003""#],

@@ -621,7 +621,7 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
         enter(&alice).submit(
             "/move",
             "/move",
-            "street=Quai&postcode=69003&city=Lyon&on=2024-01-15",
+            "street=Quai&postcode=69003&city=Lyon&country=FR&on=2024-01-15",
         );
         assert_eq!(
             [alice.get("contact/me/city"), alice.get("address/home/city")],

@@ -3,8 +3,13 @@
 //! The app needs a compiler for WebAssembly, so `cargo xtask full phone` builds it and runs these
 //! tests.
 
+mod bills;
 mod hostile;
 mod interruptions;
+mod new_phone;
+mod notifications;
+mod push_service;
+mod returning;
 mod shipped;
 
 use std::{
@@ -90,6 +95,10 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
 
 impl Counter {
     fn new() -> Self {
+        Self::with_market_options(&[])
+    }
+
+    fn with_market_options(options: &[&str]) -> Self {
         let world = World::new(Engine::Sled);
         let port = free_port();
         let traffic = Arc::<Mutex<Vec<u8>>>::default();
@@ -110,6 +119,7 @@ impl Counter {
             world
                 .uninitialised_node("market")
                 .command(&serve)
+                .args(options)
                 .envs(environment.clone()),
         );
         market.next_json();
@@ -166,32 +176,58 @@ impl Counter {
         phone.find("nav");
     }
 
+    /// Opens a code as her camera would.
+    fn scan(&self, phone: &Browser, code: &str) {
+        phone.go("about:blank");
+        phone.go(&format!("{}/#{code}", self.site.url));
+    }
+
     /// Goes from the link to the shop's request, and fills it in.
     fn connect(&self, phone: &Browser, look: impl Fn(&str)) {
         phone.go(&self.link());
-        phone.fill("#name", ANA);
+        phone.find("#markets");
         look("phone-first");
         phone.follow(BUTTON);
-        phone.find("[value=yes]");
-        look("phone-yes");
-        phone.follow("[value=yes]");
-        ADDRESS
-            .iter()
-            .for_each(|(field, value)| phone.fill(&format!("[name$='/{field}']"), value));
+        fill_in_the_sheet(phone);
         look("phone-ask");
     }
 
-    fn lend(&self, phone: &Browser) {
+    /// Lends her name and address on her first visit. Returns what the shop calls her.
+    fn lend(&self, phone: &Browser) -> String {
         self.connect(phone, |_| ());
         phone.follow("#lend");
-        self.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+        let customer = self.customer();
+        self.shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
+        customer
+    }
+
+    /// What the shop calls its customer.
+    fn customer(&self) -> String {
+        customer_of(&self.shop)
+    }
+}
+
+/// Waits for a shop's first customer, and returns what it calls her.
+fn customer_of(shop: &Node) -> String {
+    until("the shop has a customer", 60, || {
+        !shop.items("peers").is_empty()
+    });
+    shop.items("peers")[0]["peer"].as_str().unwrap().to_owned()
+}
+
+/// Types her name and address into a request.
+fn fill_in_the_sheet(phone: &Browser) {
+    phone.fill("[name$='/name']", ANA);
+    phone.select("#country", "FR");
+    for (line, value) in ADDRESS {
+        phone.fill(&format!("[name={line}]"), value);
     }
 }
 
 fn code_of(shop: &Node, more: &str) -> String {
     let asked = String::from_iter(ADDRESS.map(|(field, _)| format!(" --ask contact/me/{field}")));
     let code = shop.run(&format!(
-        "code add{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"
+        "code add --ask contact/me/name{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"
     ));
     code["code"].as_str().unwrap().to_owned()
 }
@@ -215,9 +251,9 @@ fn jump(phone: &Browser, path: &str) {
 
 /// Types a new city under My data. Returns the selector of the button that saves it.
 fn type_city(phone: &Browser, city: &str) -> String {
-    jump(phone, "/set?path=contact/me/city");
-    phone.fill("#value", city);
-    "form[action^='/set'] button".to_owned()
+    jump(phone, "/address?record=contact/me");
+    phone.fill("#city", city);
+    "form[action^='/address'] button".to_owned()
 }
 
 /// A script that moves the page's clock ahead. The global `shift` holds the milliseconds.
@@ -231,25 +267,13 @@ fn shifted_clock(days: u32) -> String {
     )
 }
 
-/// Goes on from the screen with the 24 words, and returns them.
-fn write_down_the_words(phone: &Browser) -> Vec<String> {
-    let words = phone.texts(".words li");
-    phone.audit_screen("phone-words");
-    visit(phone, "/words/check");
-    for label in phone.texts("label[for^=w]") {
-        let number: usize = label.split_whitespace().last().unwrap().parse().unwrap();
-        phone.fill(&format!("#w{number}"), &words[number - 1]);
-    }
-    phone.follow(BUTTON);
-    words
-}
-
 /// Takes back all that the shop has.
 #[track_caller]
 fn take_back(phone: &Browser) {
     jump(phone, "/companies");
     visit(phone, "/companies/Corner");
-    phone.follow("main a[data-to*='take']");
+    // The rows above this link each take back one detail.
+    phone.follow("#lent footer a[data-to^='/take-back']");
     phone.audit_screen("phone-take-back");
     phone.follow(BUTTON);
     phone.find("#steps");
@@ -282,7 +306,8 @@ fn look_at_all_screens(phone: &Browser) {
             .filter_map(|link| link.as_str()?.split('#').next())
         {
             let screen = |path: &str| path.split('?').next().unwrap_or_default().to_owned();
-            let is_screen = found.starts_with('/') && !found.starts_with(EXPORT);
+            let is_download = found.starts_with(EXPORT) || found.ends_with("/file");
+            let is_screen = found.starts_with('/') && !is_download;
             if is_screen && paths.iter().all(|known| screen(known) != screen(found)) {
                 paths.push(found.to_owned());
             }
@@ -293,18 +318,21 @@ fn look_at_all_screens(phone: &Browser) {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
+fn a_new_customer_lends_in_two_taps_and_takes_back_while_the_shop_is_off() {
     for language in [0, FRENCH] {
         let mut counter = Counter::new();
         let mut phone = counter.phone(language);
         phone.audits = true;
         counter.connect(&phone, |name| phone.audit_screen(name));
         phone.follow("#lend");
-        assert_eq!(phone.clicks.get(), 3);
-        counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+        assert_eq!(phone.clicks.get(), 2);
+        phone.find("#receipt");
         counter
             .shop
-            .wait_for_refusal("contact/me/phone", ANA, "no_grant");
+            .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
+        counter
+            .shop
+            .wait_for_refusal("contact/me/phone", &counter.customer(), "no_grant");
         jump(&phone, "/");
         phone.wait_for_text(
             "#activity",
@@ -314,12 +342,12 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
                 "Shop used"
             },
         );
-        phone.find("#open-by");
+        phone.find("#holders .lapse");
 
         phone.follow(&type_city(&phone, "Valparaiso"));
         counter
             .shop
-            .wait_for_value("contact/me/city", ANA, "Valparaiso");
+            .wait_for_value("contact/me/city", &counter.customer(), "Valparaiso");
         jump(&phone, "/requests/new");
         visit(&phone, "/requests/new?");
         phone.click("[value=access]");
@@ -351,7 +379,9 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         );
         phone.kill(&counter.profile());
         counter.shop.start();
-        counter.shop.wait_for_refusal(STREET, ANA, "revoked");
+        counter
+            .shop
+            .wait_for_refusal(STREET, &counter.customer(), "revoked");
 
         let traffic = String::from_utf8_lossy(&counter.traffic.lock().unwrap()).into_owned();
         let asked = counter.site.asked().concat();
@@ -384,17 +414,21 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     counter.lend(&phone);
     phone.go("about:blank");
     counter.clock.set("+89d");
-    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+    counter
+        .shop
+        .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
     counter.clock.set("+91d");
     counter.shop.kill_and_restart();
-    assert!(counter.shop.read_lent(STREET, ANA).is_err());
+    assert!(counter.shop.read_lent(STREET, &counter.customer()).is_err());
 
     phone.devtools(
         "Page.addScriptToEvaluateOnNewDocument",
         json!({ "source": shifted_clock(91) }),
     );
     counter.open(&phone);
-    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+    counter
+        .shop
+        .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
 }
 
 #[test]
@@ -403,18 +437,12 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     let picture = counter.world.directory().join("code.png");
-    code_of(
-        &counter.shop,
-        &format!(
-            "--app https://elsewhere.example --png {}",
-            picture.display()
-        ),
-    );
+    counter.shop.run("app https://elsewhere.example");
+    code_of(&counter.shop, &format!("--png {}", picture.display()));
     phone.go(&format!("file://{}", picture.display()));
     phone.save_screenshot(&phone.camera);
     phone.go(&counter.site.url);
-    phone.fill("#name", ANA);
-    phone.follow(BUTTON);
+    phone.follow("form[action^='/first?'] button");
     visit(&phone, "/connect");
     phone.choose_file(&picture);
     phone.wait_for_text("#markets", &counter.market_url);

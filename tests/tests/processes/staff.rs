@@ -35,7 +35,8 @@ const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /cu
     GET /connect/{id}, \
     GET /connect/{id}/code, POST /connect/{id}/words, POST /connect/{id}/stop, GET /requests, GET /requests/received, \
     GET /requests/earlier, GET /shop/wishes, GET /shop/wishes/{id}, GET /customers/{id}/passed, \
-    POST /customers/{id}/passed, POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
+    POST /customers/{id}/passed, POST /customers/{id}/ready, \
+    POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
     POST /messages/{id}/done, POST /messages/{id}/mute, POST /messages/{id}/unmute";
 const NOT_EVEN_THE_OWNER: &str = "/lock /first /link /settings/passphrase /settings/words /settings/restart \
     /settings/copies /collect /assistant /staff/page";
@@ -43,7 +44,7 @@ const PUBLIC: [&str; 4] = ["/style.css", "/page.js", "/icon.svg", "/allod.crt"];
 
 /// A browser at the port for employees. Each request has a connection of its own.
 #[derive(Clone, Default)]
-struct Tablet {
+pub struct Tablet {
     host: String,
     cookie: String,
     headers: String,
@@ -52,7 +53,7 @@ struct Tablet {
 
 impl Tablet {
     /// Opens the page for a proxy, which the test then plays. Returns the proxy's secret too.
-    fn at(shop: &Node) -> (Self, String) {
+    pub fn at(shop: &Node) -> (Self, String) {
         let page = shop.run("staff open --address 127.0.0.1:0 --behind-proxy --single-sign-on");
         let host = text(&page["url"]).replace("http://", "");
         (
@@ -64,7 +65,7 @@ impl Tablet {
         )
     }
 
-    fn send(&mut self, method: &str, path: &str, form: &str) -> Response {
+    pub fn send(&mut self, method: &str, path: &str, form: &str) -> Response {
         let mut http = Http::to(&self.host).unwrap();
         http.cookie = self.cookie.clone();
         http.headers = self.headers.clone();
@@ -81,7 +82,7 @@ impl Tablet {
         response
     }
 
-    fn get(&mut self, path: &str) -> Response {
+    pub fn get(&mut self, path: &str) -> Response {
         self.send("GET", path, "")
     }
 
@@ -95,7 +96,7 @@ impl Tablet {
     }
 
     /// The tablet of a new employee, who has signed in.
-    fn hired(&self, shop: &Node, name: &str, role: &str) -> Self {
+    pub fn hired(&self, shop: &Node, name: &str, role: &str) -> Self {
         let mut tablet = self.clone();
         let password = hire(shop, name, role);
         assert_eq!(
@@ -552,14 +553,18 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     let mut vic = stranger.hired(&shop, "Vic", "view");
     let mut olga = stranger.hired(&shop, "Olga", "owner");
     hire(&shop, "Sam", "serve");
-    assert_eq!(audit(&shop, "--by Vic"), [""; 0]);
+    // Signing in leads to the counter, which shows the address of the customer who came last.
+    assert_eq!(audit(&shop, "--by Vic"), ["Vic read Ana"]);
 
     let table = vic.get("/customers").body;
     assert!(
         table.contains("ana@example.org") && table.contains("ben@example.org"),
         "{table}"
     );
-    assert_eq!(audit(&shop, "--by Vic"), ["Vic viewed -", "Vic viewed Ana"]);
+    assert_eq!(
+        audit(&shop, "--by Vic"),
+        ["Vic read Ana", "Vic viewed -", "Vic viewed Ana"]
+    );
 
     let invoice = json!({"number": "1", "issue_date": "2026-03-05", "currency": "EUR", "total_with_vat": "86.40"});
     let ask = json!({"peer": id, "selectors": ["contact/me/email"], "purpose": "care"});
@@ -595,7 +600,7 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     );
 
     olga.get("/audit");
-    assert_eq!(audit(&shop, "--by Olga"), [""; 0]);
+    assert_eq!(audit(&shop, "--by Olga"), ["Olga read Ana"]);
     olga.get("/data/contact");
     call_as(
         &shop,
@@ -611,7 +616,12 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     );
     assert_eq!(
         audit(&shop, "--by Olga"),
-        ["Olga changed Anna", "Olga renamed Anna", "Olga viewed -"]
+        [
+            "Olga changed Anna",
+            "Olga read Anna",
+            "Olga renamed Anna",
+            "Olga viewed -"
+        ]
     );
 
     olga.send("POST", "/settings/language", "lang=en");
@@ -896,7 +906,12 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     assert_eq!(audit(&shop, "--customer Ben"), about_him);
     assert_eq!(
         audit(&second, "--by sam"),
-        ["Sam opened Ben", "Sam read Ben", "Sam refused -"]
+        [
+            "Sam opened Ben",
+            "Sam read Ben",
+            "Sam read Cleo",
+            "Sam refused -"
+        ]
     );
     // The change is the node's note of the files that she made.
     let hers = [
@@ -905,6 +920,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         "Olga downloaded Ben",
         "Olga downloaded Cleo",
         "Olga exported -",
+        "Olga read Cleo",
     ];
     assert_eq!(audit(&shop, "--by Olga"), hers);
     let all = shop.items("audit");
@@ -963,5 +979,5 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         audit(&shop, &format!("--customer {his}")),
         ["Olga answered Ben"]
     );
-    assert_eq!(audit(&shop, "--by Sam"), ["Sam refused -"]);
+    assert_eq!(audit(&shop, "--by Sam"), ["Sam read Cleo", "Sam refused -"]);
 }

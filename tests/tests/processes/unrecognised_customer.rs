@@ -23,7 +23,13 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
     ana.run(&accept);
     ana.run("set contact/me/city=Lyon contact/me/phone=1");
     ana.run("grant shop contact/me/city contact/me/phone --purpose delivery --yes");
-    shop.wait_for_value("contact/me/city", "ana", "Lyon");
+    let name_at_shop = |peer: &str| {
+        format!(
+            "customer-{}",
+            ana.run(&format!("peers show {peer}"))["number"]
+        )
+    };
+    shop.wait_for_value("contact/me/city", &name_at_shop("shop"), "Lyon");
     let request = ana.run("rights request shop access --yes")["request"]
         .as_str()
         .unwrap()
@@ -86,7 +92,7 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
         "{shown}"
     );
     ana.run("grant shop-2 contact/me/city --purpose delivery --yes");
-    shop.wait_for_value("contact/me/city", "ana", "Brest");
+    shop.wait_for_value("contact/me/city", &name_at_shop("shop-2"), "Brest");
     ana.run("forget shop --yes");
     // The shop never heard that her loan has ended, though it is not unreachable.
     let today = read(&mut page, "/");

@@ -36,12 +36,16 @@ const SHIPPED: [(&str, &str); 8] = [
 ];
 
 /// The licences among the project's files, likewise.
-const LICENCES: [(&str, &str); 3] = [
+const LICENCES: [(&str, &str); 4] = [
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),
     (
         "node/formats/src/payee/brands/LICENSE-open.md",
         "share/doc/allod/LICENSE-name-suggestion-index",
+    ),
+    (
+        "node/formats/src/address/NOTICE.md",
+        "share/doc/allod/NOTICE-addresses",
     ),
 ];
 
@@ -53,13 +57,14 @@ const COMPLETIONS: [(&str, &str); 3] = [
 ];
 
 /// The project's files from which the installer for Windows is made.
-const IN_INSTALLER: [&str; 6] = [
+const IN_INSTALLER: [&str; 7] = [
     "node/package/allod.wxs",
     "node/package/allod.ico",
     "README.md",
     "LICENSE-MIT",
     "LICENSE-APACHE",
     "node/formats/src/payee/brands/LICENSE-open.md",
+    "node/formats/src/address/NOTICE.md",
 ];
 
 const PATH_QUERIES: [&str; 4] = [

@@ -10,13 +10,14 @@ use std::{
 };
 
 /// The content types that a browser insists on.
-const TYPES: [(&str, &str); 7] = [
+const TYPES: [(&str, &str); 8] = [
     ("html", "text/html; charset=utf-8"),
     ("js", "text/javascript"),
     ("wasm", "application/wasm"),
     ("css", "text/css"),
     ("svg", "image/svg+xml"),
     ("png", "image/png"),
+    ("txt", "text/plain; charset=utf-8"),
     ("webmanifest", "application/manifest+json"),
 ];
 

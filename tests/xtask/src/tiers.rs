@@ -40,7 +40,7 @@ const CI: &[&str] = &[
     // as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
-    "test(phone::a_new_customer_lends_in_three_taps)",
+    "test(phone::a_new_customer_lends_in_two_taps)",
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
     "test(mirror::a_purge_waits_for_a_locked_row)",
@@ -127,7 +127,7 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "phone",
-        about: "The phone's app in Chromium.",
+        about: "The phone's app in Chromium, and its notifications in Firefox.",
         tests: &["test(/^phone::/)"],
         run: |tests| run_with_app(tests, Build::Quick),
     },
@@ -180,7 +180,7 @@ pub static FULL: &[Group] = &[
         name: "company",
         about: "The counter, customers, employees and the gateway.",
         tests: &[
-            "test(/^(company_page|counter_codes|customer_isolation|customer_linking|examples)::/)",
+            "test(/^(company_page|counter|counter_codes|customer_isolation|customer_linking|examples)::/)",
             "test(/^(gateway|operations|rights_answers|staff)::/)",
         ],
         run: run_tests,

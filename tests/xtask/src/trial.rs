@@ -65,15 +65,15 @@ pub fn run() -> Done {
         "shop",
         &format!("market add http://{address} --yes"),
     ))?;
+    output(&mut allod("shop", &format!("app {}", site.url)))?;
     let code = output(&mut allod("shop", &format!("code add {ASK}")))?;
     let page = output(&mut allod("shop", "open --print"))?;
     println!(
         "\nAs the customer, open this link in a narrow browser window. It is what the shop's QR code holds:\n"
     );
     println!(
-        "{}/#{}\n",
-        site.url,
-        json_text(&code, "code").ok_or("The shop made no code.")?
+        "{}\n",
+        json_text(&code, "link").ok_or("The shop made no code.")?
     );
     println!(
         "As Corner Shop, open this one within a minute:\n\n{}\n",

@@ -1,6 +1,6 @@
 //! Builds the phone's app as static files.
 //!
-//! All but four files lie in a folder that is named by their checksums. So a browser never mixes
+//! All but five files lie in a folder that is named by their checksums. So a browser never mixes
 //! two versions.
 
 use std::{
@@ -15,9 +15,17 @@ use crate::{
 
 /// Each crate's library, with the name under which the app loads it.
 const MODULES: [(&str, &str); 2] = [("allod_phone", "app"), ("allod_phone_reader", "qr")];
-const OF_SHELL: [&str; 4] = ["shell.js", "screens.js", "storage.js", "reader.js"];
+const OF_SHELL: [&str; 5] = [
+    "shell.js",
+    "screens.js",
+    "storage.js",
+    "device.js",
+    "reader.js",
+];
 const OF_PAGE: [&str; 3] = ["page.js", "style.css", "icon.svg"];
 const SHELL: &str = "node/phone/web";
+/// The notice for the table of countries, which is in the app.
+const ADDRESS_NOTICE: &str = "node/formats/src/address/NOTICE.md";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {
@@ -137,13 +145,14 @@ fn assemble(modules: &Path, out: &Path) -> Done {
             fs::copy(Path::new(from).join(name), modules.join(name)).map(drop)
         })?;
     }
+    fs::copy(ADDRESS_NOTICE, modules.join("NOTICE-addresses.txt"))?;
 
     let source = |name: &str| fs::read_to_string(Path::new(SHELL).join(name));
     let catalogue =
         |lang: &str| fs::read_to_string(format!("node/messages/catalogues/phone.{lang}.ftl"));
     let index = with_sentences(&source("index.html")?, &catalogue("en")?, &catalogue("fr")?)?;
     fs::write(out.join("index.html"), &index)?;
-    for name in ["icon.png", "manifest.webmanifest", "sw.js"] {
+    for name in ["icon.png", "manifest.webmanifest", "push.js", "sw.js"] {
         fs::copy(Path::new(SHELL).join(name), out.join(name))?;
     }
 

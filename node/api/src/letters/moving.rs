@@ -4,14 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::{Day, MoveRole};
 
-/// The lines of a postal address by the names of their fields. Empty lines are left out.
-pub type AddressLines = BTreeMap<String, String>;
-
-/// The lines that every address has.
-pub const MAIN_LINES: [&str; 3] = ["street", "postcode", "city"];
-/// The lines that some addresses have.
-pub const FURTHER_LINES: [&str; 4] = ["address_extra", "post_office_box", "region", "country"];
-
 operations! {
     /// The move and its checklist. Without a move, the checklist says who would have to be told.
     GET "/v1/move" ShowMove {
@@ -25,8 +17,8 @@ operations! {
     /// stays as planned. The address changes on that day, or at once if the day has come. A change
     /// discards the unsent letters.
     POST "/v1/move" PlanMove {
-        /// `street`, `postcode` and `city`, and any of `address_extra`, `post_office_box`, `region`
-        /// and `country`. Of the former address only the country stays.
+        /// The lines that its country needs, by the names of their fields. Of the former address
+        /// only the country stays.
         address: BTreeMap<String, String>,
         on: String,
         /// The language in which the day is typed.
@@ -177,21 +169,4 @@ impl MoveJson {
     pub fn is_due(&self) -> bool {
         self.day.is_some_and(|day| day <= self.today)
     }
-}
-
-/// An address as one line.
-pub fn address_line(address: &AddressLines) -> String {
-    let line = |name: &str| address.get(name).map_or("", String::as_str);
-    let town = format!("{} {}", line("postcode"), line("city"));
-    let [extra, post_box, region, country] = FURTHER_LINES.map(line);
-    let lines = [
-        line("street"),
-        extra,
-        post_box,
-        town.trim(),
-        region,
-        country,
-    ];
-    let lines: Vec<&str> = lines.into_iter().filter(|line| !line.is_empty()).collect();
-    lines.join(", ")
 }

@@ -6,20 +6,19 @@ use allod_api::{
 };
 use allod_protocol::{
     exchanges::rules::GetFlags,
-    operations::view,
+    operations::{addresses::ChooseAddress, view},
     sharing::terms::choice::PlannedGrant,
     step::command::{self, AskDirection, AskState, Lending, PairingAsk},
 };
 
-use super::similar_values;
 use crate::{
     pairing::routes::parse_planned_ask,
     server::{
         Api, PassphraseVerified, Reply, Routes, bad_parameter,
-        input::{parse_selectors, require_mode},
+        input::{parse_record_path, parse_selectors, require_mode},
         parse_optional_timestamp, parse_page,
     },
-    terms,
+    similar_values, terms,
 };
 
 pub fn routes() -> Routes {
@@ -193,6 +192,16 @@ async fn answer(
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing"));
+    }
+
+    if let Some(record) = &request.address {
+        let record = parse_record_path(record)?;
+        let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
+        // The answer to any other ask is refused below, and must change nothing.
+        if ask.direction == AskDirection::In && ask.state == AskState::Open {
+            let peer = ask.peer;
+            api.run(ChooseAddress { peer, record }).await?;
+        }
     }
 
     let make_command = || command::AnswerAsk {

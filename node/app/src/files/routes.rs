@@ -24,8 +24,13 @@ use crate::server::{
     input::{BufferedBody, parse_path},
 };
 
-pub fn routes() -> Routes {
-    routes!("records", [keep_answer_file, stored_file])
+/// The route that stores a file, which a phone lacks.
+pub fn upload_routes() -> Routes {
+    routes!("records", [keep_answer_file])
+}
+
+pub fn download_routes() -> Routes {
+    routes!("records", [stored_file])
 }
 
 /// Handles `POST /v1/files`.

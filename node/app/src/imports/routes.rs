@@ -281,7 +281,10 @@ async fn take_own_card(
 ) -> Reply<Option<command::ImportItem>> {
     let known_details = load_own_details(api).await?;
     match own_card::find_own_card(format, records, &known_details) {
-        Ok(index) => Ok(Some(records.remove(index))),
+        Ok(index) => Ok(Some(command::ImportItem {
+            record: allod_protocol::model::postal::home(),
+            ..records.remove(index)
+        })),
         // The export of a home without own details still has its corrections, letters and rules.
         Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => Ok(None),
         Err(failure) => Err(failure),

@@ -2,10 +2,16 @@
 
 use std::time::Duration;
 
-use allod_core::{market::client::MarketClient, system::wait_for_flag};
+use allod_core::{
+    market::{allowance_proof::AllowanceProof, client::MarketClient},
+    system::wait_for_flag,
+};
 use allod_protocol::{
     model::market::{MarketUrl, NamedBy},
-    peer::markets::{self, ManageMarkets, Market},
+    peer::{
+        company_key::SignMarketChallenge,
+        markets::{self, ManageMarkets, Market},
+    },
     sharing::lost_boxes::GiveUpMarket,
 };
 use tokio::sync::watch;
@@ -28,6 +34,34 @@ pub async fn clients(api: &Api) -> Reply<Vec<(Market, MarketClient)>> {
         clients.push((market, client));
     }
     Ok(clients)
+}
+
+/// Has a company's client prove its key with each call of today and tomorrow, so that its allowance
+/// at that market applies. Returns the key, or `None` for a person, who proves nothing.
+///
+/// # Errors
+/// While the node is locked.
+pub async fn prove_company(api: &Api, client: &MarketClient) -> Reply<Option<[u8; 32]>> {
+    if !api.is_company() {
+        return Ok(None);
+    }
+
+    let day = api.now().day();
+    let signing = SignMarketChallenge(AllowanceProof::signed_bytes(client.url(), day));
+    let mut proofs = Vec::new();
+    for (key, signature) in api.output(signing).await? {
+        if let Ok(signature) = signature.try_into() {
+            proofs.push(AllowanceProof {
+                day,
+                key,
+                signature,
+            });
+        }
+    }
+
+    let key = proofs.first().map(|proof| proof.key);
+    client.set_allowance_proofs(proofs);
+    Ok(key)
 }
 
 /// The client for any market. One that is not ours is contacted only at a public address.

@@ -22,7 +22,7 @@ use allod_protocol::{
 };
 use futures::future::join_all;
 
-use super::own_markets::{WAIT_MAX, apply_market_list, clients, give_up};
+use super::own_markets::{WAIT_MAX, apply_market_list, clients, give_up, prove_company};
 use crate::server::{Api, Reply, Routes};
 
 const PROXY_MAX_BYTES: usize = 512;
@@ -36,14 +36,15 @@ async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
     let markets = clients(&api).await?;
     let probes = markets
         .into_iter()
-        .map(|(market, client)| probe_market(market, client));
+        .map(|(market, client)| probe_market(&api, market, client));
     Ok(Items::single_page(join_all(probes).await))
 }
 
 /// Describes a market, after asking it whether it is online.
-async fn probe_market(market: Market, client: MarketClient) -> MarketJson {
+async fn probe_market(api: &Api, market: Market, client: MarketClient) -> MarketJson {
+    let company_key = prove_company(api, &client).await.ok().flatten();
     let about = client.fetch_info_within(WAIT_MAX).await.ok();
-    let round_s = about.map(|about| about.round_s);
+    let round_s = about.as_ref().map(|about| about.round_s);
     MarketJson {
         market: market.url.to_string(),
         online: round_s.is_some(),
@@ -51,6 +52,8 @@ async fn probe_market(market: Market, client: MarketClient) -> MarketJson {
         sells: to_texts(market.sells.iter().map(|category| category.as_str())),
         areas: to_texts(&market.areas),
         proxy: market.proxy.as_deref().map(without_login),
+        company_key: company_key.as_ref().map(domain_file::format_key),
+        allowance: about.and_then(|about| about.allowance),
     }
 }
 

@@ -22,17 +22,21 @@ use allod_protocol::{
         limits::{GRANT_DURATION_MAX, INVITATION_LIFETIME},
         refusal::Refusal,
     },
-    peer::pairing::invitation::{Scanned, parse_scanned},
+    peer::pairing::{
+        app_address::ShowAppAddress,
+        invitation::{Scanned, parse_scanned},
+    },
     step::command::{self, PairingAsk, PairingStage, PairingView, WordsComparison},
 };
 
 use super::{
-    links::{app_link, parse_app_url},
+    links::app_link,
     market_consent::{allow_dialling, explain_silence},
     retry_list::retry_id,
     retrying,
 };
 use crate::{
+    customer_numbers::link_numbers,
     devices,
     server::{
         Api, Reply, Routes, bad_parameter,
@@ -93,7 +97,7 @@ pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
     }
 }
 
-fn error_body(failure: Failure) -> Option<serde_json::Value> {
+pub(super) fn error_body(failure: Failure) -> Option<serde_json::Value> {
     serde_json::to_value(error_json(&failure).error).ok()
 }
 
@@ -160,7 +164,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
         .expires_s
         .map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(parse_planned_ask).transpose()?;
-    let app = request.app.as_deref().map(parse_app_url).transpose()?;
+    let app = api.output(ShowAppAddress).await?;
     let invite = command::Invite {
         lifetime,
         account: request.account,
@@ -281,8 +285,29 @@ async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply
         devices::mark_as_device(&api, id, peer).await?;
     }
 
-    let pairing = api.output(command::Confirm { id, words }).await?;
+    let pairing = confirm_words(&api, id, words).await?;
     Ok(remember_pairing(&api, pairing))
+}
+
+/// Says whether the words of a pairing are the same. A known customer who gets her first number by
+/// it is linked to the records that carry that number.
+pub async fn confirm_words(
+    api: &Api,
+    id: InvitationId,
+    words: WordsComparison,
+) -> Reply<PairingView> {
+    if words == WordsComparison::Same
+        && let Some(before_confirming) = api.host.hooks.before_confirming
+    {
+        before_confirming(api, &id).await?;
+    }
+
+    let pairing = api.output(command::Confirm { id, words }).await?;
+    if pairing.is_returning && pairing.stage == PairingStage::Paired {
+        // If this fails, the screen of each such record still offers the link.
+        let _ = link_numbers(api, pairing.customer.iter().cloned().collect()).await;
+    }
+    Ok(pairing)
 }
 
 #[cfg(test)]
@@ -321,6 +346,7 @@ mod tests {
             person: None,
             customer: None,
             by_code: false,
+            is_returning: false,
             markets: Vec::new(),
         };
         assert_eq!(pairing_json(view).others_tried, 2);

@@ -323,8 +323,13 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
 /// Handles `POST /v1/remove`.
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = parse_path(&request.path)?;
-    let kind = record_of(path.clone()).kind;
-    let (removed, deliveries) = api.run(command::Remove { path }).await?;
+    let record = record_of(path.clone());
+    let kind = record.kind.clone();
+    let (removed, deliveries) = if request.whole_address {
+        api.run(command::RemoveAddress { record }).await?
+    } else {
+        api.run(command::Remove { path }).await?
+    };
 
     // The removal is durable, so the answer must not say that it failed. A later cleanup takes what
     // is left.

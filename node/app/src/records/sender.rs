@@ -1,6 +1,9 @@
 //! The person's name and address for use as a letter's sender.
 
-use allod_formats::json;
+use allod_formats::{
+    address::{Address, Line},
+    json,
+};
 use allod_messages::letter_format::is_email;
 use allod_protocol::step::command::{self, FieldView};
 use serde_json::Value as Json;
@@ -12,8 +15,8 @@ use crate::server::{Api, Reply, input::parse_path};
 pub struct LetterSender {
     pub name: String,
     pub email: String,
-    /// The lines of the postal address.
-    pub address: Vec<String>,
+    /// It is empty unless a letter can reach it.
+    pub address: Address,
     pub postcode: String,
     pub country: String,
 }
@@ -47,10 +50,10 @@ pub async fn load_sender(api: &Api) -> Reply<LetterSender> {
             .unwrap_or_default()
     };
 
-    let town = format!("{} {}", detail("postcode"), detail("city"));
-    let mut address = vec![detail("street"), town.trim().to_owned()];
-    if address.iter().any(String::is_empty) {
-        address.clear();
+    let mut address = Address::from_fn(&detail);
+    let lacks = |lines: [Line; 2]| lines.iter().all(|line| address.get(*line).is_empty());
+    if lacks([Line::Street, Line::PostBox]) || lacks([Line::Postcode, Line::City]) {
+        address = Address::default();
     }
 
     // Any other text in this field may be private, and gives the company no way to answer.

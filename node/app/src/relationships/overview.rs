@@ -7,13 +7,14 @@ use allod_api::{
     ChosenOfferJson, DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson,
     ShowDealings, Time, to_texts,
 };
-use allod_formats::{json, offer};
+use allod_formats::{json, offer, time_text};
 use allod_protocol::{
     exchanges::offers,
-    model::purpose::Purpose,
+    model::{path::Selector, purpose::Purpose, time::Timestamp},
     operations::{checks::ListChecks, peer_overview::ReadPeerOverview},
     step::command::{self, Mode, Page, Usage},
 };
+use jiff::tz::TimeZone;
 
 use crate::server::{
     Api, Reply, Routes,
@@ -86,10 +87,27 @@ async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJso
 /// purpose. It counts as one use of each field.
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     let purposes = Some(vec![require_purpose(&request.purpose)?]);
-    let usage = Usage::Counted {
-        reason: request.reason,
+    let reason = request.reason;
+    let usage = if request.shown {
+        shown_today(&api, reason, None)
+    } else {
+        Usage::Counted { reason }
     };
     read_lent_values(&api, request.name, purposes, usage).await
+}
+
+/// The use of values that a screen shows, on the current day of this computer's time zone. With
+/// `only`, no other selector is read.
+#[must_use]
+pub fn shown_today(api: &Api, reason: String, only: Option<Vec<Selector>>) -> Usage {
+    let now = api.now();
+    let day = start_of_local_day(now).unwrap_or(now);
+    Usage::Shown { day, reason, only }
+}
+
+fn start_of_local_day(time: Timestamp) -> Option<Timestamp> {
+    let local = time_text::to_jiff(time)?.to_zoned_datetime(TimeZone::system());
+    time_text::from_jiff(local.start_of_day().ok()?.timestamp())
 }
 
 /// Handles `POST /v1/peers/{name}/passed`, by which a company reads the lent values that the
@@ -107,7 +125,7 @@ async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
 /// Reads what the customer `name` lends for these purposes, or for any if there are none. `usage`
 /// is the kind of use that is reported to the customer. In the result, `live` lists the selectors
 /// that are lent by reference, and `is_cut` says that some values were left out.
-async fn read_lent_values(
+pub async fn read_lent_values(
     api: &Api,
     name: String,
     purposes: Option<Vec<Purpose>>,

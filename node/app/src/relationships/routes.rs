@@ -22,6 +22,7 @@ pub fn routes() -> Routes {
         ]
     )
     .merge(super::overview::routes())
+    .merge(super::resumption::routes())
 }
 
 /// Handles `POST /v1/peers/{name}/forget`, which ends a relationship and revokes its grants. The

@@ -2,7 +2,6 @@
 //!
 //! None of them enters the index, and each result counts as an ordinary read.
 
-use allod_formats::payee::key;
 use allod_protocol::{
     model::{
         path::{FieldPath, Kind, Path},
@@ -16,6 +15,7 @@ use allod_protocol::{
         tx::{StepResult, Tx},
     },
 };
+use allod_search::terms;
 
 use crate::server::{Api, Reply};
 
@@ -37,7 +37,7 @@ type Matches = Vec<(usize, FieldPath)>;
 
 impl LentSearch {
     /// Searches one page of the records that the peer lends. Returns the paths of the matching
-    /// fields, each with the length of its normalised text, and the cursor of the next page.
+    /// fields, each with the length of its text, and the cursor of the next page.
     fn search_page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
         let peer = Relationship::resolve(tx, &self.peer)?;
         let purpose = self.purpose.as_ref();
@@ -46,7 +46,7 @@ impl LentSearch {
             after: self.after,
         };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
-        let query = key(&self.text);
+        let query = terms::words(&self.text);
         let mut found = Vec::new();
 
         for record in &listed.items {
@@ -61,8 +61,9 @@ impl LentSearch {
                     continue;
                 };
 
-                let text = key(&view.value.to_string());
-                if view.value.value_type() != Type::Bytes && matches_query(&text, &query) {
+                let text = view.value.to_string();
+                let terms = terms::of_value(path.field.as_str(), &text);
+                if view.value.value_type() != Type::Bytes && matches_query(&terms, &query) {
                     found.push((text.len(), path));
                 }
             }
@@ -114,8 +115,11 @@ impl LentSearch {
     }
 }
 
-/// Whether each word of the query begins a word of the text. An empty query matches nothing.
-fn matches_query(text: &str, query: &str) -> bool {
-    let begins_a_word = |prefix: &str| text.split(' ').any(|word| word.starts_with(prefix));
-    !query.is_empty() && query.split(' ').all(begins_a_word)
+/// Whether each word of the query begins one of a value's terms, or the whole query is one of them.
+/// An empty query matches nothing.
+fn matches_query(value_terms: &[String], query: &[String]) -> bool {
+    let begins_a_term = |word: &String| value_terms.iter().any(|term| term.starts_with(word));
+    let is_a_term = |whole: &String| value_terms.contains(whole);
+    !query.is_empty()
+        && (query.iter().all(begins_a_term) || terms::of_search(query).iter().any(is_a_term))
 }

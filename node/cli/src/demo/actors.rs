@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use allod_protocol::step::command::NodeKind;
 use strum::{EnumIter, IntoStaticStr};
 
-use crate::terminal::screen::translate;
+use crate::terminal::screen::{lang, translate};
 
 /// Somebody who has a node in the demo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
@@ -163,7 +163,8 @@ impl Address {
     }
 
     pub fn to_single_line(&self) -> String {
-        format!("{}, {} {}", self.street, self.postcode, self.city)
+        let fields = Self::PATHS.into_iter().zip(self.lines());
+        allod_formats::address::Address::from_fields(fields).one_line(lang())
     }
 }
 

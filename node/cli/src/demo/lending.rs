@@ -3,9 +3,9 @@
 
 use std::path::Path;
 
-use allod_api::{AskJson, ErrorJson, FieldJson, GrantJson, GrantedJson, Items};
+use allod_api::{AskJson, ErrorJson, FieldJson, GrantJson, GrantedJson, Items, PeerJson, to_texts};
 use allod_protocol::{
-    model::refusal::Code,
+    model::{postal, refusal::Code},
     step::command::{AskState, PurgeState},
 };
 use serde::Deserialize;
@@ -63,9 +63,10 @@ pub fn check_lending(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     check_unreadable(&shop, &ben, street, Code::NoGrant)?;
 
     progress.begin(Step::Lend);
-    let granted: GrantedJson = ben.run_json(&[
-        "answer", &ask, "--only", street, "--only", postcode, "--only", city, "--yes",
-    ])?;
+    let lines = to_texts(postal::own_selectors());
+    let mut answer = vec!["answer", &ask, "--yes"];
+    answer.extend(lines.iter().flat_map(|line| ["--only", line]));
+    let granted: GrantedJson = ben.run_json(&answer)?;
     wait_for_address(&shop, &ben, &BEN.address)?;
     check_unreadable(&shop, &ben, PHONE, Code::NoGrant)?;
     progress.report(msg!("demo-reads", address = BEN.address.to_single_line()));
@@ -132,12 +133,25 @@ pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
         customer.set_details(person)?;
         customer.run(&scan)?;
         customer.run(&["answer", &wait_for_ask(&customer)?, "--yes"])?;
-        shop.run(&["peers", "customer", &customer.name, number, "--yes"])?;
+        let petname = find_at_counter(&shop, &customer)?;
+        shop.run(&["peers", "customer", &petname, number, "--yes"])?;
     }
 
     let ana = DemoNode::new(Actor::Ana, folder);
     ana.run(&scan)?;
     wait_for_ask(&ana).map(drop)
+}
+
+/// Returns the shop's name for a customer who came by its code, by the six words of her receipt.
+fn find_at_counter(shop: &DemoNode, customer: &DemoNode) -> DemoResult<String> {
+    let words = customer.wait_for(&["peers"], |peers: Items<PeerJson>| {
+        let only_peer = peers.items.into_iter().next()?;
+        Some(only_peer.receipt_words)
+    })?;
+    shop.wait_for(&["peers"], |peers: Items<PeerJson>| {
+        let mut peers = peers.items.into_iter();
+        Some(peers.find(|peer| peer.receipt_words == words)?.peer)
+    })
 }
 
 /// Waits until the node has an open incoming ask, and returns its id.

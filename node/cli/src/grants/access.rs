@@ -66,7 +66,7 @@ async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
         }
     }
 
-    crate::devices::print_grants_of_other_devices(session, &[path]).await?;
+    super::other_devices::print_grants_of_other_devices(session, &[path]).await?;
     if grants.is_empty() {
         warn_if_unknown(session, path).await;
     }

@@ -85,7 +85,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
         .flat_map(|grant| &grant.selectors)
         .map(String::as_str)
         .collect_vec();
-    crate::devices::print_grants_of_other_devices(session, &revoked_selectors).await
+    super::other_devices::print_grants_of_other_devices(session, &revoked_selectors).await
 }
 
 /// Lists what a peer holds and asks whether to revoke it all. If it holds nothing, nobody is asked.

@@ -2,8 +2,9 @@
 
 use allod_api::{
     AddressLines, CancelMove, MoveJson, MoveStage, MoveTaskJson, MoveTaskState, MoveTick, PlanMove,
-    ShowMove, Text, TickMove, address_line,
+    ShowMove, Text, TickMove,
 };
+use allod_formats::address::{Address, Line};
 use allod_messages::{letters::moving, plain};
 use clap::Args;
 use itertools::Itertools;
@@ -32,9 +33,15 @@ struct PlanOptions {
     #[arg(long)]
     street: Option<String>,
     #[arg(long)]
+    extra: Option<String>,
+    #[arg(long)]
+    po_box: Option<String>,
+    #[arg(long)]
     postcode: Option<String>,
     #[arg(long)]
     city: Option<String>,
+    #[arg(long)]
+    region: Option<String>,
     #[arg(long)]
     country: Option<String>,
     #[arg(long, value_name = "DATE")]
@@ -60,14 +67,17 @@ impl PlanOptions {
     /// The lines of the new address that were given.
     fn address(&self) -> AddressLines {
         let lines = [
-            ("street", &self.street),
-            ("postcode", &self.postcode),
-            ("city", &self.city),
-            ("country", &self.country),
+            (Line::Street, &self.street),
+            (Line::Extra, &self.extra),
+            (Line::PostBox, &self.po_box),
+            (Line::Postcode, &self.postcode),
+            (Line::City, &self.city),
+            (Line::Region, &self.region),
+            (Line::Country, &self.country),
         ];
         lines
             .into_iter()
-            .filter_map(|(name, text)| Some((name.to_owned(), text.clone()?)))
+            .filter_map(|(line, text)| Some((line.name().to_owned(), text.clone()?)))
             .collect()
     }
 }
@@ -115,7 +125,7 @@ pub async fn run(session: &Session, args: MovingArgs) -> CliResult {
 /// Says what changes, when and for whom, and asks.
 async fn confirm_plan(view: &MoveJson, consent: Consent) -> CliResult {
     if consent.require_obtainable()?.has_human_reader() {
-        let address = plain(&address_line(&view.pending));
+        let address = new_address(view);
         eprint_line(&labelled(translate("moving-new"), address));
         eprint_message(moving::effect(view, lang()));
 
@@ -134,6 +144,10 @@ async fn confirm_plan(view: &MoveJson, consent: Consent) -> CliResult {
     consent.confirm("moving-ask").await
 }
 
+fn new_address(view: &MoveJson) -> String {
+    plain(&Address::from_fields(&view.pending).one_line(lang()))
+}
+
 fn company_names(tasks: &[&MoveTaskJson]) -> String {
     tasks.iter().map(|task| plain(&task.company)).join(", ")
 }
@@ -150,7 +164,7 @@ fn summary(view: &MoveJson) -> String {
 fn print_checklist(view: &MoveJson) -> CliResult {
     print_properties(&row! {
         "column-state" => summary(view),
-        "moving-new" => view.stage.is_pending().then(|| address_line(&view.pending)),
+        "moving-new" => view.stage.is_pending().then(|| new_address(view)),
     })?;
     print("")?;
     print_table(&view.items, |task| task_row(task, view.stage))?;

@@ -56,7 +56,12 @@ pub fn describe_identity(peer: &PeerJson) -> String {
         name = safe_text(&peer.peer);
     }
 
-    match describe_domain_check(peer.domain_to_show()) {
+    describe_stranger(&name, peer.domain_to_show())
+}
+
+/// Works like [`describe_identity`] for a company that may not be a peer.
+pub fn describe_stranger(name: &str, domain: Option<&DomainJson>) -> String {
+    match describe_domain_check(domain) {
         Some(checked) => format!("{} {checked}", translate(msg!("domain-name", name))),
         None => translate(msg!("unproven", name)),
     }

@@ -3,8 +3,9 @@
 
 use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;
+use allod_formats::address::{Address, Line};
 use allod_messages::Lang;
-use allod_protocol::model::{path::Kind, refusal::Code, schema::Schema};
+use allod_protocol::model::{path::Kind, postal::LINE_NAMES, refusal::Code, schema::Schema};
 use clap::Args;
 use itertools::Itertools;
 use serde_json::Value;
@@ -20,10 +21,6 @@ use crate::terminal::{
 
 /// The person's own card.
 const CARD: &str = "contact/me";
-/// The fields that companies ask for most, in the order in which people give them.
-const DETAILS: [&str; 7] = [
-    "name", "street", "postcode", "city", "country", "phone", "email",
-];
 
 #[derive(Args)]
 pub struct MeArgs {
@@ -38,9 +35,7 @@ pub async fn me(session: &Session, args: MeArgs) -> CliResult {
     end_if_json(&card)?;
     let mut card = response::parse_items(&card)?;
 
-    let is_incomplete = DETAILS
-        .iter()
-        .any(|field| find_value(&card, field).is_none());
+    let is_incomplete = !missing_details(&card).is_empty();
     if prompt::has_terminal() && (args.change || is_incomplete) {
         if ask_for_details(session, &card).await? {
             card = response::parse_items(&self::fetch_card(session).await?)?;
@@ -68,6 +63,24 @@ fn find_value(card: &[FieldJson], field: &str) -> Option<String> {
         .filter(|value| !value.trim().is_empty())
 }
 
+/// The fields that companies ask for most, in the order in which people give them.
+fn details() -> impl Iterator<Item = &'static str> {
+    let contact = ["phone", "email"];
+    ["name"].into_iter().chain(LINE_NAMES).chain(contact)
+}
+
+/// The details that have no value, without the lines that her address does not need.
+fn missing_details(card: &[FieldJson]) -> Vec<&'static str> {
+    let address = Address::from_fn(|name| find_value(card, name).unwrap_or_default());
+    let missing_lines = address.missing();
+    let is_missing = |field: &&str| match Line::parse(field) {
+        None | Some(Line::Country) => find_value(card, field).is_none(),
+        Some(Line::Postcode) if address.country().is_none() => find_value(card, field).is_none(),
+        Some(line) => missing_lines.contains(&line),
+    };
+    details().filter(is_missing).collect()
+}
+
 /// What a detail is called in the reader's language.
 fn field_label(name: &str) -> String {
     let schema =
@@ -87,7 +100,7 @@ fn field_label(name: &str) -> String {
 async fn ask_for_details(session: &Session, card: &[FieldJson]) -> CliResult<bool> {
     eprint_message("me-begins");
     let mut changes = Vec::new();
-    for field in DETAILS {
+    for field in details() {
         let current = find_value(card, field);
         let label = field_label(field);
         let question = match &current {
@@ -112,9 +125,8 @@ async fn ask_for_details(session: &Session, card: &[FieldJson]) -> CliResult<boo
 }
 
 fn print_details(card: &[FieldJson]) -> CliResult {
-    let (present, missing): (Vec<_>, Vec<_>) = DETAILS
-        .into_iter()
-        .partition(|field| find_value(card, field).is_some());
+    let present = Vec::from_iter(details().filter(|field| find_value(card, field).is_some()));
+    let missing = missing_details(card);
     if present.is_empty() {
         return print_message("me-nothing");
     }

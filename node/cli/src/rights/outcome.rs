@@ -4,11 +4,17 @@
 use std::collections::BTreeSet;
 
 use allod_api::{
-    AnswerRight, Items, KindKeptJson, Lend, OutcomeWord, PreviewRight, ReadFields, ReadRightValues,
-    RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson,
-    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
+    AnswerRight, FieldJson, Items, KindKeptJson, Lend, OutcomeWord, PreviewGrant, PreviewRight,
+    ReadFields, ReadRightValues, RequestJson, RequestRight, RightPreviewJson, RightTallyJson,
+    RightWord, SentRequestJson, ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, placeholder_id,
+    retain_lendable, value_text,
 };
-use allod_messages::{Facts, fields::split_path, plain, record_text::name_in};
+use allod_messages::{
+    Facts,
+    fields::{ME, own_address_selectors, split_path},
+    plain,
+    record_text::name_in,
+};
 use allod_protocol::{
     exchanges::rights::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, path_covers},
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
@@ -342,22 +348,50 @@ pub async fn confirm_answer(session: &Session, answer: &AnswerRight) -> CliResul
 }
 
 /// Shows the values that a rectification sends.
-pub async fn eprint_corrections(session: &Session, request: &RequestRight) -> CliResult {
-    if request.right == RightWord::Rectify && !request.paths.is_empty() {
-        for field in session.call(ReadFields::new(&request.paths)).await?.items {
-            eprint_line(&format!(
-                "  {} = {}",
-                safe_text(&field.path),
-                value_text(&field.value)
-            ));
-        }
+pub async fn eprint_corrections(
+    session: &Session,
+    request: &RequestRight,
+    peer: &str,
+) -> CliResult {
+    if request.right != RightWord::Rectify || request.paths.is_empty() {
+        return Ok(());
+    }
+
+    let mut fields = load_address_for(session, peer).await?;
+    fields.retain(|line| {
+        let mut paths = request.paths.iter();
+        paths.any(|path| path == ME || *path == line.path)
+    });
+    let home_lines = own_address_selectors();
+    let mut others = request.paths.clone();
+    others.retain(|path| !home_lines.contains(path));
+    if !others.is_empty() {
+        let mut stored = session.call(ReadFields::new(&others)).await?.items;
+        stored.retain(|field| !home_lines.contains(&field.path));
+        fields.extend(stored);
+    }
+
+    for field in fields {
+        eprint_line(&format!(
+            "  {} = {}",
+            safe_text(&field.path),
+            value_text(&field.value)
+        ));
     }
     Ok(())
 }
 
+/// Loads the lines of the address that `peer` gets, under their paths in `contact/me`.
+pub async fn load_address_for(session: &Session, peer: &str) -> CliResult<Vec<FieldJson>> {
+    let request = PreviewGrant::new(own_address_selectors())
+        .peer(peer)
+        .skip_missing(true);
+    Ok(session.call(request).await?.items)
+}
+
 /// Removes the values that `paths` don't select, and the sensitive ones whose field no path names.
 /// No paths select everything. Returns the selectors of the sensitive ones that were left out.
-fn retain_selected(values: &mut Vec<allod_api::FieldJson>, paths: &[String]) -> BTreeSet<String> {
+fn retain_selected(values: &mut Vec<FieldJson>, paths: &[String]) -> BTreeSet<String> {
     let mut left_out = BTreeSet::new();
     values.retain(|value| {
         let (kind, id, field) = split_path(&value.path);

@@ -188,7 +188,10 @@ async fn record_download(
         }
 
         let roster = roster::lock_complete(api).await?;
-        for view in views.iter().filter(|view| filter.matches(view)) {
+        for view in views
+            .iter()
+            .filter(|view| roster.still_matches(filter, view))
+        {
             add_row(customer_row(&roster, view, COLUMN_VALUES_MAX));
         }
     }

@@ -29,9 +29,11 @@ use allod_protocol::{
         refusal::Code,
         time::Timestamp,
     },
+    operations::customer_list::NUMBER_FIELD,
     peer::{
         case::{Case, CaseTable},
         chosen_labels::ChosenLabels,
+        petname::short_number_in,
         relationship::Relationship,
     },
     sharing::{
@@ -45,11 +47,12 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
-use allod_search::Index;
+use allod_search::{Index, terms};
 use indexmap::IndexMap;
 use memchr::memmem::Finder;
 use tokio::sync::{Mutex, OwnedMutexGuard};
-use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+
+use super::names::lent_name;
 
 /// People that are read in one step, which then takes a few milliseconds.
 const CUSTOMERS_PER_STEP: usize = 50;
@@ -60,6 +63,8 @@ const SCREEN_CUSTOMERS_MIN: usize = 1_000;
 /// much is lent, and these limits hold each entry below 4 KiB.
 const WORDS_MAX: usize = 256;
 const PURPOSES_MAX: usize = 16;
+/// The most searchable words of the names that one customer lends.
+const NAME_WORDS_MAX: usize = 16;
 /// The pause after following the feed, so that a customer's changes in quick succession are read
 /// once.
 const FOLLOW_PAUSE: Duration = Duration::from_millis(250);
@@ -101,6 +106,9 @@ pub struct Customer {
     purposes: Box<[(Option<usize>, Timestamp)]>,
     /// The hashes of each word with its purpose.
     word_hashes: Box<[u64]>,
+    /// For a customer without a name: the hashes of the words of each name that they lend, with the
+    /// time until which it may be read.
+    name_hashes: Box<[(u64, Timestamp)]>,
     pub standing: Standing,
 }
 
@@ -108,6 +116,8 @@ pub struct Customer {
 pub struct Standing {
     /// Whether the company has chosen a name for the customer.
     is_named: bool,
+    /// The short number of the relationship, unless it was erased.
+    short_number: Option<u16>,
     pub is_doubted: bool,
     /// The open rights requests, each with its deadline.
     pub requests: Vec<(Timestamp, RequestId)>,
@@ -147,7 +157,9 @@ fn load_standings(
 impl Standing {
     fn load(tx: &mut Tx<'_>, id: RelationshipId) -> Result<Self, StepError> {
         let labels = ChosenLabels::load_or_default(tx, id)?;
-        let open_peer = Relationship::find(tx, id)?.filter(|peer| peer.state != PeerState::Closed);
+        let peer = Relationship::find(tx, id)?;
+        let short_number = peer.as_ref().map(Relationship::short_number);
+        let open_peer = peer.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::load_open_with(tx, id)?
             .into_iter()
             .filter(|request| !request.is_ours)
@@ -159,6 +171,7 @@ impl Standing {
 
         let mut standing = Self {
             is_named: labels.name.is_some(),
+            short_number,
             is_doubted: false,
             requests,
             ask: None,
@@ -181,6 +194,11 @@ impl Standing {
 }
 
 impl Customer {
+    /// Whether the name is the customer's own choice.
+    fn is_self_named(&self) -> bool {
+        !self.standing.is_named && short_number_in(&self.name).is_none()
+    }
+
     /// Whether the customer lends anything at this time.
     pub fn is_lending(&self, now: Timestamp) -> bool {
         self.purposes.iter().any(|(_, ends)| now < *ends)
@@ -205,17 +223,19 @@ pub struct CustomerFilter {
     /// The normalised search words, all of which must match.
     pub words: Vec<String>,
     /// For each customer, one bit for each word that occurs in the company's own contact record
-    /// about them.
+    /// about them, or that [`Roster::match_lent_names`] found.
     pub contact_matches: HashMap<RelationshipId, u64>,
     /// If set, only those who lend for it match, and the words are also looked for in what they
     /// lend for it.
     pub purpose: Option<Purpose>,
+    /// Whether the rows are for a screen, whose values count once for each employee and day.
+    pub is_for_screen: bool,
 }
 
 impl CustomerFilter {
     /// Parses a search text. The caller fills [`Self::contact_matches`].
     pub fn new(search: &str, purpose: Option<Purpose>) -> Self {
-        let mut words = normalized_words(search);
+        let mut words = terms::words(search);
         // A search of only punctuation finds nobody, rather than everybody.
         if words.is_empty() && !search.trim().is_empty() {
             words.push(search.to_owned());
@@ -225,6 +245,7 @@ impl CustomerFilter {
         Self {
             words,
             contact_matches: HashMap::new(),
+            is_for_screen: false,
             purpose,
         }
     }
@@ -236,58 +257,53 @@ impl CustomerFilter {
             .is_some_and(|bits| (bits >> word_index) & 1 == 1)
     }
 
-    /// Whether a customer matches, judged by what the engine has just read.
-    pub fn matches(&self, view: &PersonView) -> bool {
+    /// The search as a short number, if it is nothing else.
+    fn short_number(&self) -> Option<u16> {
+        match &self.words[..] {
+            [word] => word.parse().ok(),
+            _ => None,
+        }
+    }
+
+    /// Whether a customer matches, judged by what the engine has just read. `short_number` is theirs.
+    fn matches(&self, view: &PersonView, short_number: Option<u16>) -> bool {
         if self.purpose.is_some() && view.grants.is_empty() {
             return false;
         }
 
+        if short_number.is_some() && short_number == self.short_number() {
+            return true;
+        }
+
         let name_and_number = search_text_of(&view.name, view.customer.as_deref());
-        let is_lent = |word: &String| {
-            view.grants
-                .iter()
-                .flat_map(lent_words)
-                .any(|lent| lent == *word)
-        };
-        self.words.iter().enumerate().all(|(index, word)| {
+        let lent = Vec::from_iter(view.grants.iter().flat_map(lent_terms));
+        let has_all_words = self.words.iter().enumerate().all(|(index, word)| {
             name_and_number.contains(word.as_str())
                 || self.is_in_contact(view.id, index)
-                || is_lent(word)
-        })
+                || lent.contains(word)
+        });
+        let whole_terms = terms::of_search(&self.words);
+        has_all_words || whole_terms.iter().any(|term| lent.contains(term))
     }
 }
 
-/// The words of a text, in lower case and without accents.
-fn normalized_words(text: &str) -> Vec<String> {
-    let plain: String = text
-        .nfkd()
-        .filter(|letter| !is_combining_mark(*letter))
-        .flat_map(char::to_lowercase)
-        .collect();
-    plain
-        .split(|letter: char| !letter.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .map(str::to_owned)
-        .collect()
-}
-
-/// The normalised words of a customer's name and number, as one text.
+/// The search terms of a customer's name and number, as one text.
 fn search_text_of(name: &str, number: Option<&str>) -> String {
     [
-        normalized_words(name),
-        normalized_words(number.unwrap_or_default()),
+        terms::of_value("name", name),
+        terms::of_value(NUMBER_FIELD, number.unwrap_or_default()),
     ]
     .concat()
     .join(" ")
 }
 
-/// The normalised words of all values of a grant.
-fn lent_words(grant: &HeldGrantView) -> impl Iterator<Item = String> {
+/// The search terms of all values of a grant.
+fn lent_terms(grant: &HeldGrantView) -> impl Iterator<Item = String> {
     grant
         .records
         .iter()
         .flat_map(|(_, fields)| fields)
-        .flat_map(|(_, value)| normalized_words(&value.to_string()))
+        .flat_map(|(name, value)| terms::of_value(name.as_str(), &value.to_string()))
 }
 
 impl Roster {
@@ -298,7 +314,7 @@ impl Roster {
         CustomerNameJson {
             person: id.to_full_string(),
             name: known.map_or_else(|| id.short(), |known| known.name.to_string()),
-            self_named: known.is_some_and(|known| !known.standing.is_named),
+            self_named: known.is_some_and(Customer::is_self_named),
             customer: known.and_then(|known| known.number.as_deref().map(str::to_owned)),
         }
     }
@@ -340,6 +356,25 @@ impl Roster {
         customers
     }
 
+    /// Whether a customer who was found matches, judged by what the engine has read since.
+    pub fn still_matches(&self, filter: &CustomerFilter, view: &PersonView) -> bool {
+        let known = self.people.get(&view.id);
+        filter.matches(view, known.and_then(|known| known.standing.short_number))
+    }
+
+    /// Lets the filter's words also match the names that customers without one lend at this time.
+    pub fn match_lent_names(&self, filter: &mut CustomerFilter, now: Timestamp) {
+        for (index, word) in filter.words.iter().enumerate() {
+            let wanted = self.word_hasher.hash_one(word);
+            let is_match = |(hash, until): &(u64, Timestamp)| *hash == wanted && now < *until;
+            for (id, customer) in &self.people {
+                if customer.name_hashes.iter().any(is_match) {
+                    *filter.contact_matches.entry(*id).or_default() |= 1 << index;
+                }
+            }
+        }
+    }
+
     /// Returns how many customers [`Self::find`] would return, and the first `count` of them.
     pub fn find_first(
         &self,
@@ -354,7 +389,12 @@ impl Roster {
             let hash = purpose.map(|purpose| self.hash_word(purpose, word));
             patterns.push((Finder::new(word), hash));
         }
+        let mut whole_hashes = Vec::new();
+        for term in terms::of_search(&filter.words) {
+            whole_hashes.extend(purpose.map(|purpose| self.hash_word(purpose, &term)));
+        }
 
+        let number = filter.short_number();
         let mut found = Vec::new();
         for (id, customer) in &self.people {
             if purpose_index.is_some_and(|index| !customer.is_lending_for(index, now)) {
@@ -366,7 +406,9 @@ impl Roster {
                     || filter.is_in_contact(*id, index)
                     || hash.is_some_and(|hash| customer.word_hashes.contains(&hash))
             });
-            if has_all_words {
+            let is_lent = |hash: &u64| customer.word_hashes.contains(hash);
+            let has_number = number.is_some() && customer.standing.short_number == number;
+            if has_all_words || has_number || whole_hashes.iter().any(is_lent) {
                 found.push((Reverse(customer.changed_at), id));
             }
         }
@@ -405,6 +447,7 @@ impl Roster {
         }
 
         let customer = Customer {
+            name_hashes: self.hash_lent_names(&view).into(),
             search_text: search_text_of(&view.name, view.customer.as_deref()).into(),
             changed_at: last.as_ref().map_or(view.since, |last| last.at),
             last_activity: last.map(|last| (last.kind, self.intern(last.selectors))),
@@ -424,8 +467,25 @@ impl Roster {
     fn hash_lent_words(&self, grants: &[HeldGrantView]) -> Vec<u64> {
         let mut hashes = Vec::new();
         for grant in grants {
-            let first_words = lent_words(grant).take(WORDS_MAX - hashes.len());
+            let first_words = lent_terms(grant).take(WORDS_MAX - hashes.len());
             hashes.extend(first_words.map(|word| self.hash_word(&grant.purpose, &word)));
+        }
+        hashes
+    }
+
+    /// Hashes the first [`NAME_WORDS_MAX`] words of the names that a customer without one lends.
+    fn hash_lent_names(&self, view: &PersonView) -> Vec<(u64, Timestamp)> {
+        let mut hashes = Vec::new();
+        if short_number_in(&view.name).is_none() {
+            return hashes;
+        }
+
+        for grant in &view.grants {
+            let until = grant.ends.into_iter().chain(grant.readable_until).min();
+            let until = until.unwrap_or(Timestamp::NEVER);
+            let words = terms::of_value("name", &lent_name([grant]));
+            let first_words = words.iter().take(NAME_WORDS_MAX - hashes.len());
+            hashes.extend(first_words.map(|word| (self.word_hasher.hash_one(word), until)));
         }
         hashes
     }
@@ -506,7 +566,9 @@ fn last_end_by_purpose(grants: &[HeldGrantView]) -> Vec<(Option<usize>, Timestam
     let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
     for grant in grants {
         let index = purpose_index_of(&grant.purpose);
-        let ends = grant.ends.unwrap_or(Timestamp::NEVER);
+        // A renewal lists the customer in the feed again, long before the loan would lapse.
+        let ends = grant.readable_until.or(grant.ends);
+        let ends = ends.unwrap_or(Timestamp::NEVER);
         match purposes.iter_mut().find(|(known, _)| *known == index) {
             Some((_, last_end)) => *last_end = ends.max(*last_end),
             None => purposes.push((index, ends)),
@@ -698,10 +760,12 @@ mod tests {
             is_truncated: false,
             is_paused: false,
             withheld: Vec::new(),
+            lapsed: Vec::new(),
         };
 
         let standing = Standing {
             is_named: false,
+            short_number: None,
             is_doubted: false,
             requests: Vec::new(),
             ask: None,

@@ -10,6 +10,7 @@ use allod_api::{
 };
 use allod_app::{
     index::with_index,
+    relationships::overview::shown_today,
     server::{Api, Reply, Routes, input::parse_offset, parse_page},
     shards::{MergedCursor, OtherShards},
 };
@@ -61,10 +62,11 @@ impl RosterWait {
     }
 }
 
-/// The routes of this module, and those of downloads.
+/// The routes of this module, and those of downloads and names.
 pub fn routes() -> Routes {
     routes!("customers", [customer_table, customer_order, customer_news])
         .merge(super::downloads::routes())
+        .merge(super::names::routes())
 }
 
 async fn customer_table(
@@ -72,7 +74,13 @@ async fn customer_table(
     others: OtherShards,
     request: ListCustomers,
 ) -> Reply<CustomerTableJson> {
-    let filter = build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    let mut filter =
+        build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    if request.shown {
+        let roster = lock_roster(&api, RosterWait::from_so_far(request.so_far)).await?;
+        roster.match_lent_names(&mut filter, api.now());
+    }
+    filter.is_for_screen = request.shown;
     let Page { limit, after } = parse_page(request.limit, request.after.clone())?;
 
     // `after` is either a position for each shard, or a plain offset.
@@ -106,7 +114,9 @@ async fn customer_table(
 
     // The count on a page beyond the last row would confirm a lent value, although its lender is
     // not notified of any use.
-    if searched_purpose.is_some() && table.items.is_empty() {
+    let has_searched_values =
+        searched_purpose.is_some() || (request.shown && !filter.words.is_empty());
+    if has_searched_values && table.items.is_empty() {
         table.found = 0;
     }
     Ok(table)
@@ -157,7 +167,10 @@ async fn local_table(
     let roster = roster::lock_including(api, people.clone()).await?;
     let now = api.now();
     let mut items = Vec::new();
-    for view in views.iter().filter(|view| filter.matches(view)) {
+    for view in views
+        .iter()
+        .filter(|view| roster.still_matches(filter, view))
+    {
         let contact = contacts
             .remove(&view.id)
             .map(|(record, fields)| OwnContactJson { record, fields });
@@ -190,6 +203,10 @@ async fn read_for_table(
     filter: &CustomerFilter,
 ) -> Reply<Vec<PersonView>> {
     let (purposes, usage) = match &filter.purpose {
+        Some(purpose) if filter.is_for_screen => (
+            Some(vec![purpose.clone()]),
+            shown_today(api, String::new(), None),
+        ),
         Some(purpose) => (
             Some(vec![purpose.clone()]),
             Usage::Counted {
@@ -243,6 +260,7 @@ async fn company_table(
     let count = skipped + limit;
     let order_request = |shard| {
         let order = ShowCustomerOrder::new().search(search).purpose(purpose);
+        let order = order.shown(request.shown);
         let start = offset_of(&cursor, shard);
         Some(order.after(start).first(count).so_far(request.so_far))
     };
@@ -265,6 +283,7 @@ async fn company_table(
         let list = ListCustomers::new()
             .search(search)
             .purpose(purpose)
+            .shown(request.shown)
             .so_far(request.so_far);
         (!rows.is_empty()).then(|| list.after(rows.start.to_string()).limit(rows.len()))
     };
@@ -349,7 +368,12 @@ fn union_of_purposes(orders: &[(u8, CustomerOrderJson)]) -> Vec<String> {
 }
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
-    let filter = build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    let mut filter =
+        build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
+    if request.shown {
+        let roster = lock_roster(&api, RosterWait::from_so_far(request.so_far)).await?;
+        roster.match_lent_names(&mut filter, api.now());
+    }
     let wait = RosterWait::from_so_far(request.so_far);
     let skipped = request.after.unwrap_or(0);
     let count = request.first.unwrap_or(0);

@@ -59,6 +59,11 @@ pub fn customer_row(roster: &Roster, view: &PersonView, column_max: usize) -> Li
             .iter()
             .map(|grant| ListedLoanJson::new(grant, column_max))
             .collect(),
+        lapsed: view
+            .lapsed
+            .iter()
+            .map(|grant| ListedLoanJson::new(grant, 0))
+            .collect(),
         last: roster.last_activity(view.id).as_ref().map(Into::into),
     }
 }
@@ -86,6 +91,7 @@ pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson 
         shard: None,
         paused: false,
         lent: Vec::new(),
+        lapsed: Vec::new(),
         last: None,
     }
 }

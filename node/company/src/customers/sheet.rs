@@ -4,7 +4,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{LentValueJson, ListedCustomerJson, ListedLoanJson};
-use allod_formats::export::escape_formulas;
+use allod_formats::{address::Address, export::escape_formulas};
 use allod_messages::{
     Lang,
     customers::{labels, purpose_name},
@@ -12,7 +12,11 @@ use allod_messages::{
     locale::{Locale, timestamp_of},
     plain,
 };
-use allod_protocol::model::value::Type;
+use allod_protocol::model::{
+    path::Selector,
+    postal::{self, Line},
+    value::Type,
+};
 use itertools::Itertools;
 
 /// The most columns of values. Customers choose what they lend, and the rarest fields share one
@@ -41,6 +45,8 @@ pub struct Sheet {
 struct CustomerLine {
     /// The cells under [`HEADINGS`].
     fixed_cells: [String; 7],
+    /// The lent address in its country's order. Its lines have columns too.
+    address: String,
     /// The text of the lent values, by their selectors.
     values: BTreeMap<String, String>,
 }
@@ -62,7 +68,10 @@ impl Sheet {
         let locale = &self.locale;
         let yes_or_no = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
         let since = timestamp_of(&customer.since).and_then(|since| locale.local_date(since));
-        let mut grants = customer.lent.iter().map(|grant| self.format_grant(grant));
+        let mut grants = customer.lent.iter().map(|grant| {
+            let is_incomplete = customer.has_incomplete_address(&grant.purpose);
+            self.format_grant(grant, is_incomplete)
+        });
 
         let fixed_cells = [
             customer.who.name.clone(),
@@ -76,16 +85,40 @@ impl Sheet {
         let values = self.format_values(customer);
         self.rows.push(CustomerLine {
             fixed_cells,
+            address: self.format_address(customer),
             values,
         });
     }
 
-    /// The fields of a grant, followed by its purpose and the date of its values.
-    fn format_grant(&self, grant: &ListedLoanJson) -> String {
+    /// The customer's address in one line. It is empty if only single lines are lent.
+    fn format_address(&self, customer: &ListedCustomerJson) -> String {
+        for grant in &customer.lent {
+            let own = Vec::from_iter(grant.selectors.iter().filter_map(|text| text.parse().ok()));
+            let street = Selector::Field(Line::Street.path_in(&postal::home()));
+            let values = grant
+                .values
+                .iter()
+                .filter(|lent| fields::is_own_detail(&lent.selector))
+                .map(|lent| (&lent.selector, self.format_value(lent)));
+
+            let address = Address::from_fields(values);
+            if postal::is_in_named_address(&street, &own) && !address.is_empty() {
+                return address.one_line(self.locale.lang());
+            }
+        }
+        String::new()
+    }
+
+    /// The fields of a grant, followed by its purpose and the date of its values. An address that
+    /// lacks a line is called incomplete.
+    fn format_grant(&self, grant: &ListedLoanJson, is_incomplete: bool) -> String {
         let locale = &self.locale;
         let mut purpose = purpose_name(locale, &grant.purpose);
         if let Some(day) = timestamp_of(&grant.as_of).and_then(|at| locale.local_date(at)) {
             purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
+        }
+        if is_incomplete && fields::is_incomplete_address(&grant.selectors) {
+            purpose = format!("{purpose}, {}", locale.text("address-incomplete"));
         }
         format!(
             "{} ({purpose})",
@@ -173,6 +206,7 @@ impl Sheet {
             )
         });
         ValueColumns {
+            has_address: self.rows.iter().any(|line| !line.address.is_empty()),
             selectors,
             has_overflow,
         }
@@ -181,6 +215,9 @@ impl Sheet {
     fn headings(&self, columns: &ValueColumns<'_>) -> Vec<String> {
         let locale = &self.locale;
         let mut headings = HEADINGS.iter().map(|id| locale.text(id)).collect_vec();
+        if columns.has_address {
+            headings.push(locale.text("customers-column-address"));
+        }
         for selector in &columns.selectors {
             headings.push(fields::selector_label(locale, selector));
         }
@@ -192,6 +229,9 @@ impl Sheet {
 
     fn cells(&self, line: &CustomerLine, columns: &ValueColumns<'_>) -> Vec<String> {
         let mut cells = line.fixed_cells.to_vec();
+        if columns.has_address {
+            cells.push(line.address.clone());
+        }
         for selector in &columns.selectors {
             cells.push(line.values.get(*selector).cloned().unwrap_or_default());
         }
@@ -212,6 +252,8 @@ impl Sheet {
 
 /// The columns of lent values, which follow those of [`HEADINGS`].
 struct ValueColumns<'a> {
+    /// Whether a first column holds the whole address.
+    has_address: bool,
     selectors: Vec<&'a str>,
     /// Whether a last column holds the values of all other selectors.
     has_overflow: bool,

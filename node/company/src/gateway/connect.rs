@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_app::{
     asks,
-    pairing::routes::{invite as invite_customer, pairing_json, parse_planned_ask},
+    pairing::routes::{confirm_words, invite as invite_customer, pairing_json, parse_planned_ask},
     server::{Api, Reply, bad_parameter, internal_failure},
 };
 use allod_core::limits::LONG_POLL;
@@ -45,7 +45,7 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
     };
     let invited = invite_customer(api, invitation).await?;
     let svg = svg
-        .then(|| inline_qr_svg(&invited.invitation))
+        .then(|| inline_qr_svg(invited.link.as_ref().unwrap_or(&invited.invitation)))
         .transpose()?;
     Ok(CustomerInvitedJson { invited, svg })
 }
@@ -125,7 +125,7 @@ pub async fn confirm(
         WordsComparison::Different
     };
     let id = load_customer_pairing(&api, &id).await?.id;
-    let view = api.output(command::Confirm { id, words }).await?;
+    let view = confirm_words(&api, id, words).await?;
     nameless_pairing_json(view)
 }
 

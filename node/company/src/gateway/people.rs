@@ -3,8 +3,8 @@
 
 use allod_api::{
     ChangedPersonJson, GatewayGiveRecord, GatewayPassed, GatewayReadPerson, GatewaySendInvoice,
-    GatewaySetCustomer, GatewayUsed, GivenJson, LentRecordJson, PassedJson, PausedLoanJson,
-    PersonJson, PersonState, Time, convert_all,
+    GatewaySetCustomer, GatewayUsed, GivenJson, LapsedLoanJson, LentRecordJson, PassedJson,
+    PausedLoanJson, PersonJson, PersonState, Time, convert_all,
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
@@ -28,7 +28,7 @@ use super::{
     caller::{Caller, deliveries_by_id, find_customer},
     idempotency::RepeatedCall,
 };
-use crate::give;
+use crate::{give, lent_address};
 
 /// Reads what one customer lends for these purposes.
 async fn read_one_customer(
@@ -54,6 +54,7 @@ fn lent_records_json(view: HeldGrantView) -> impl Iterator<Item = LentRecordJson
         as_of,
         ends,
         readable_until,
+        selectors,
         records,
         ..
     } = view;
@@ -68,6 +69,7 @@ fn lent_records_json(view: HeldGrantView) -> impl Iterator<Item = LentRecordJson
                 .iter()
                 .map(|(name, value)| (name.to_string(), json::to_json(value)))
                 .collect(),
+            address: lent_address::describe(&selectors, &record, &fields),
             as_of: as_of.and_then(Time::unless_never),
             ends: ends.and_then(Time::unless_never),
             readable_until: readable_until.and_then(Time::unless_never),
@@ -110,6 +112,13 @@ pub async fn read_person(
         paths: grant.selectors.iter().map(ToString::to_string).collect(),
     });
 
+    let lapsed = view.lapsed.into_iter().map(|grant| LapsedLoanJson {
+        grant: grant.grant,
+        purpose: grant.purpose.to_string(),
+        paths: grant.selectors.iter().map(ToString::to_string).collect(),
+        since: grant.readable_until.map(Time),
+    });
+
     Ok(PersonJson {
         person: view.id.to_full_string(),
         customer: view.customer,
@@ -120,6 +129,7 @@ pub async fn read_person(
             .flat_map(lent_records_json)
             .collect(),
         paused: paused.collect(),
+        lapsed: lapsed.collect(),
         cut: view.is_truncated,
         checked,
     })

@@ -3,13 +3,17 @@
 
 use std::time::{Duration, SystemTime};
 
+use allod_api::LentAddressJson;
 use allod_formats::json::to_json;
 use allod_protocol::{
     model::{id::RelationshipId, path::FieldName, time::Timestamp, value::Value},
     step::command::{HeldGrantView, PersonView},
 };
 use serde::Serializer as _;
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
+
+use super::schema::ADDRESS_MEMBER;
+use crate::lent_address;
 
 /// The last second of the year 9999, which stands for "no limit". Programs that read the mirror
 /// know no later time.
@@ -99,11 +103,14 @@ impl GrantRow {
 impl From<HeldGrantView> for GrantRow {
     fn from(view: HeldGrantView) -> Self {
         let as_of = view.as_of.map(to_system_time);
-        let records = view.records.into_iter().map(|(path, fields)| RecordRow {
-            kind: path.kind.into(),
-            id: replace_nul(path.id.to_string()),
-            fields: encode_fields(&fields),
-            as_of,
+        let records = view.records.into_iter().map(|(path, fields)| {
+            let address = lent_address::describe(&view.selectors, &path, &fields);
+            RecordRow {
+                kind: path.kind.into(),
+                id: replace_nul(path.id.to_string()),
+                fields: encode_fields(&fields, address),
+                as_of,
+            }
         });
 
         Self {
@@ -123,10 +130,19 @@ pub(super) fn to_rows(people: Vec<PersonView>) -> Vec<PersonRows> {
 
 /// Encodes fields as a JSON object. It writes the members one by one, since a map would hash and
 /// copy each name.
-fn encode_fields(fields: &[(FieldName, Value)]) -> String {
+fn encode_fields(fields: &[(FieldName, Value)], address: Option<LentAddressJson>) -> String {
+    let address = address.map(|address| {
+        let member = json!({
+            "label": address.label.join("\n"),
+            "country_code": address.country_code,
+            "incomplete": address.incomplete,
+        });
+        (ADDRESS_MEMBER, member)
+    });
     let members = fields
         .iter()
-        .map(|(name, value)| (name.as_str(), without_nul(to_json(value))));
+        .map(|(name, value)| (name.as_str(), without_nul(to_json(value))))
+        .chain(address);
     let mut writer = serde_json::Serializer::new(Vec::with_capacity(256));
     writer
         .collect_map(members)

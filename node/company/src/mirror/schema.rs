@@ -8,6 +8,10 @@ use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
 const VIEW_COMMENT: &str = "Lent, not owned: each row for its purpose only, until it ends or is \
     taken back. Read it, do not copy it.";
 
+/// The member of `lent.fields` that describes a record's address. It is in the same row as the
+/// lines, so both change together. No field can have this name.
+pub(super) const ADDRESS_MEMBER: &str = "@address";
+
 /// The tables and indexes, each with the statement that creates it.
 const TABLES: [(&str, &str); 5] = [
     (
@@ -62,6 +66,7 @@ pub(super) fn relations() -> Vec<(String, String)> {
     parts.extend([
         define_view("readable", "", READABLE_QUERY),
         define_view("paused", "", PAUSED_QUERY),
+        define_view("label", "", &label_query()),
     ]);
 
     for schema in Schema::all().iter() {
@@ -83,6 +88,20 @@ pub(super) fn relations() -> Vec<(String, String)> {
         ));
     }
     parts
+}
+
+/// The query of the view of addresses. A row that was written before there were labels has none,
+/// and counts as incomplete until it is written again.
+fn label_query() -> String {
+    let address = format!("fields->'{ADDRESS_MEMBER}'");
+    format!(
+        "SELECT customer, purpose, ends, {address}->>'label' AS label, \
+            {address}->>'country_code' AS country_code, \
+            {address}->>'incomplete' IS DISTINCT FROM 'false' AS incomplete, \
+            changed_at, person, grant_id, kind, record
+            FROM allod.readable
+            WHERE {address} IS NOT NULL OR fields ?& array['street', 'postcode', 'city']"
+    )
 }
 
 /// The query of the view for one kind of record, which has a column for each field.

@@ -247,7 +247,7 @@ impl Transport for ShardTransport {
 }
 
 /// A client for each other shard, which calls with the login of this request.
-fn other_shard_clients(api: &Api) -> Result<ShardClients, Failure> {
+pub(crate) fn other_shard_clients(api: &Api) -> Result<ShardClients, Failure> {
     let Some(shards) = api.shards() else {
         return Ok(Vec::new());
     };

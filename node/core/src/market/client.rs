@@ -1,19 +1,26 @@
 //! Calls one market. Every answer is capped, and none is trusted beyond what its messages prove.
 
 use std::{
+    collections::HashSet,
     sync::{Arc, Mutex},
     time::Duration,
 };
 
-use allod_protocol::model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy};
+use allod_protocol::{
+    model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
+    step::effect::Urgency,
+};
 use data_encoding::{BASE64, HEXLOWER};
 use http::{Method, Request};
+use itertools::Itertools;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use tokio::sync::Semaphore;
 
+use super::allowance_proof::{self, AllowanceProof};
 use super::json::{
-    Backup, BackupVersion, BoardPage, Item, MarketInfo, Opened, Posted, ProblemCode, ReadBox,
-    ReadRequest, ReadResponse, RefusalBody, StoredVersion, WAIT_MAX_S, is_cursor,
+    Backup, BackupVersion, BoardPage, Item, MarketInfo, OpenRequest, OpenResponse, Opened, Posted,
+    ProblemCode, PushSubscription, ReadBox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody,
+    StoredVersion, WAIT_MAX_S, from_hex, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -83,6 +90,17 @@ impl MarketError {
     }
 }
 
+/// The part of a read by which a market remembers its boxes, so that later reads need not name
+/// them.
+pub struct Reader {
+    /// Whoever has it reads these boxes, so it is never stored.
+    pub secret: BoxSecret,
+    /// The cursor in the last answer that arrived.
+    pub after: Option<String>,
+    /// The boxes that are no longer to be read.
+    pub forget: Vec<BoxName>,
+}
+
 /// A client for one market. Its clones share their connections.
 ///
 /// # Errors
@@ -101,6 +119,8 @@ struct ClientState {
     last_call: Mutex<Option<(Instant, bool)>>,
     /// When the market last refused a call for one of the limits in [`BLOCKING_LIMITS`].
     limited_at: Mutex<Option<Instant>>,
+    /// What each call shows of a company's key. A person has none.
+    proofs: Mutex<Vec<AllowanceProof>>,
     lease: Lease,
 }
 
@@ -127,6 +147,7 @@ impl MarketClient {
             post_permits: Semaphore::new(CONCURRENT_POSTS_MAX),
             last_call: Mutex::default(),
             limited_at: Mutex::default(),
+            proofs: Mutex::default(),
             lease,
         }))
     }
@@ -137,6 +158,12 @@ impl MarketClient {
         if let Some(connection) = &self.0.connection {
             connection.shut_down();
         }
+    }
+
+    /// Shows these proofs with every later call of this client and its clones, so that the
+    /// company's allowance applies if it has one.
+    pub fn set_allowance_proofs(&self, proofs: Vec<AllowanceProof>) {
+        *locked(&self.0.proofs) = proofs;
     }
 
     /// The market's address.
@@ -189,6 +216,20 @@ impl MarketClient {
             .await
     }
 
+    /// Opens or renews boxes, and returns the names of those that a limit kept closed. It fails if
+    /// that is all of them.
+    pub async fn open_boxes(&self, secrets: &[BoxSecret]) -> Result<HashSet<BoxName>, MarketError> {
+        let request = OpenRequest {
+            secrets: secrets.iter().map(encode_secret).collect(),
+        };
+        let body = serde_json::to_vec(&request).map_err(|_| MarketError::NotAllowed)?;
+        let OpenResponse { refused } = self
+            .call(Method::POST, "boxes".to_owned(), None, body, 0)
+            .await?;
+        let names = refused.iter().filter_map(|name| from_hex(name));
+        Ok(names.map(BoxName).collect())
+    }
+
     /// Closes a box, with its wish. One that is not there counts as closed.
     pub async fn close_box(&self, secret: &BoxSecret) -> Result<(), MarketError> {
         let path = box_path(secret.name());
@@ -200,6 +241,21 @@ impl MarketClient {
     /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
     /// frame.
     pub async fn post_to_box(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
+        self.post_with_urgency(to, post, Urgency::Routine).await
+    }
+
+    /// Like [`MarketClient::post_to_box`]. With news, the market wakes the box's owner if she has
+    /// asked for that. Its answer does not tell.
+    pub async fn post_with_urgency(
+        &self,
+        to: BoxName,
+        post: Vec<u8>,
+        urgency: Urgency,
+    ) -> Result<Posted, MarketError> {
+        let path = match urgency {
+            Urgency::Routine => box_path(to),
+            Urgency::News => box_path(to) + "?wake=1",
+        };
         let permit = self
             .0
             .environment
@@ -208,7 +264,26 @@ impl MarketClient {
         let _permit = permit
             .and_then(Result::ok)
             .ok_or(MarketError::Unreachable)?;
-        self.call(Method::POST, box_path(to), None, post, 0).await
+        self.call(Method::POST, path, None, post, 0).await
+    }
+
+    /// Sets where and when the market wakes us for an open box, or with `None` has it forget that.
+    pub async fn set_push(
+        &self,
+        secret: &BoxSecret,
+        subscription: Option<&PushSubscription>,
+    ) -> Result<(), MarketError> {
+        let path = box_path(secret.name()) + "/push";
+        let (method, body) = match subscription {
+            Some(subscription) => {
+                let body = serde_json::to_vec(subscription).map_err(|_| MarketError::NotAllowed)?;
+                (Method::PUT, body)
+            }
+            None => (Method::DELETE, Vec::new()),
+        };
+        self.call::<IgnoredAny>(method, path, Some(secret), body, 0)
+            .await?;
+        Ok(())
     }
 
     /// Posts to a board. A wish needs the secret of its open box at this market.
@@ -230,13 +305,30 @@ impl MarketClient {
         boxes: &[(BoxSecret, Option<String>)],
         wait: Duration,
     ) -> Result<ReadResponse, MarketError> {
+        self.read(None, boxes, wait).await
+    }
+
+    /// Like [`MarketClient::read_boxes`]. With a reader, it also reads the boxes that the market
+    /// remembers for it, and waits only if it names none.
+    pub async fn read(
+        &self,
+        reader: Option<Reader>,
+        boxes: &[(BoxSecret, Option<String>)],
+        wait: Duration,
+    ) -> Result<ReadResponse, MarketError> {
+        let reader = reader.map(|reader| ReaderRequest {
+            secret: encode_secret(&reader.secret),
+            forget: Vec::from_iter(reader.forget.iter().map(|name| HEXLOWER.encode(&name.0))),
+            after: reader.after,
+        });
         let to_request = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
-            secret: HEXLOWER.encode(secret.expose()),
+            secret: encode_secret(secret),
             after: after.clone(),
         };
         let read = ReadRequest {
             boxes: boxes.iter().map(to_request).collect(),
             wait_s: wait.as_secs().min(WAIT_MAX_S),
+            reader,
         };
         let body = serde_json::to_vec(&read).map_err(|_| MarketError::NotAllowed)?;
         self.call(Method::POST, "read".to_owned(), None, body, read.wait_s)
@@ -378,16 +470,17 @@ impl MarketClient {
             .method(&method)
             .uri(format!("{}/v1/{path}", self.url()));
         if let Some(secret) = secret {
-            request = request.header(
-                "authorization",
-                format!("Bearer {}", HEXLOWER.encode(secret.expose())),
-            );
+            request = request.header("authorization", format!("Bearer {}", encode_secret(secret)));
+        }
+        let proofs = locked(&self.0.proofs).iter().join(",");
+        if !proofs.is_empty() {
+            request = request.header(allowance_proof::HEADER, proofs);
         }
 
         if matches!(method, Method::GET | Method::DELETE) {
             return request.body(None);
         }
-        let content_type = if path == "read" {
+        let content_type = if matches!(path, "read" | "boxes") {
             "application/json"
         } else {
             "application/octet-stream"
@@ -456,6 +549,10 @@ impl Item {
     pub fn decode_body(&self) -> Option<Vec<u8>> {
         BASE64.decode(self.body.as_bytes()).ok()
     }
+}
+
+fn encode_secret(secret: &BoxSecret) -> String {
+    HEXLOWER.encode(secret.expose())
 }
 
 fn backup_path(secret: &BoxSecret) -> String {

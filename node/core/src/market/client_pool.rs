@@ -19,11 +19,23 @@ use crate::{
 /// Strangers name markets too. Beyond this many, the clients of those are dropped.
 const CACHED_MAX: usize = 64;
 
+/// Whether what waits in our boxes has been fetched, from best to worst.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Collection {
+    Done,
+    /// A market does not answer.
+    Failed,
+    /// A market has not answered yet, since the start or since the network changed.
+    #[default]
+    Pending,
+}
+
 /// One client for each market. Clones share them.
 #[derive(Clone)]
 pub struct ClientPool {
     cached: Arc<Mutex<HashMap<MarketAccess, MarketClient>>>,
     changed: watch::Sender<()>,
+    collection: Arc<Mutex<Collection>>,
     lease: Lease,
     environment: &'static dyn Environment,
 }
@@ -35,6 +47,7 @@ impl ClientPool {
         Self {
             cached: Arc::default(),
             changed: watch::Sender::default(),
+            collection: Arc::default(),
             lease,
             environment,
         }
@@ -62,6 +75,17 @@ impl ClientPool {
         cached
             .values()
             .any(|client| client.url() == market && client.answered_within(within) == Some(false))
+    }
+
+    /// Whether what waits in our boxes has been handed to the engine. It contacts nobody.
+    #[must_use]
+    pub fn collection(&self) -> Collection {
+        *locked(&self.collection)
+    }
+
+    /// Publishes how far the courier has come.
+    pub(super) fn set_collection(&self, collection: Collection) {
+        *locked(&self.collection) = collection;
     }
 
     /// Drops the clients for which `keep` is false, with their connections and proxy passwords, and

@@ -6,8 +6,8 @@
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 
-/// The most boxes in one read.
-pub const BOXES_PER_READ_MAX: usize = 1_000;
+/// The most boxes that one call names, opens or forgets.
+pub const BOXES_PER_CALL_MAX: usize = 1_000;
 /// The longest wait of a read, in seconds. Proxies commonly give up after 30.
 pub const WAIT_MAX_S: u64 = 25;
 /// The most items on one page of a board.
@@ -50,8 +50,28 @@ pub struct MarketInfo {
     pub round_s: u64,
     /// Each limit by the name that a refusal gives it.
     pub limits: std::collections::BTreeMap<String, u64>,
+    /// The number of customers for which the caller has proved an allowance. `limits` includes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allowance: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gossip: Option<Gossip>,
+    /// The key that signs its pushes (RFC 8292): an uncompressed P-256 point in unpadded Base64url.
+    /// A market that sends none lacks it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub push_key: Option<String>,
+}
+
+/// The body of `PUT /v1/boxes/NAME/push`.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PushSubscription {
+    /// The URL that the browser's push service gave for this market's key.
+    pub endpoint: String,
+    /// When to push once without any news, in seconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remind_at_s: Option<u64>,
+    /// Whether news causes no push, so that only the reminder does.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub muted: bool,
 }
 
 /// Where a market listens for other markets.
@@ -68,6 +88,19 @@ pub struct Gossip {
 pub struct Opened {
     /// The box was not there, so whatever belongs to it must be posted again.
     pub created: bool,
+}
+
+/// The body of `POST /v1/boxes`, which opens or renews several boxes.
+#[derive(Serialize, Deserialize)]
+pub struct OpenRequest {
+    pub secrets: Vec<String>,
+}
+
+/// The answer to `POST /v1/boxes`, if at least one of the boxes is open.
+#[derive(Serialize, Deserialize)]
+pub struct OpenResponse {
+    /// The names of those that a limit kept closed.
+    pub refused: Vec<String>,
 }
 
 /// The answer to `GET /v1/boxes/NAME/backup`.
@@ -114,9 +147,35 @@ pub struct Posted {
 /// `wait_s`.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ReadRequest {
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub boxes: Vec<ReadBox>,
     #[serde(default)]
     pub wait_s: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reader: Option<ReaderRequest>,
+}
+
+/// Asks the market to remember a read's boxes, and to read those that it remembers too.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ReaderRequest {
+    /// 32 bytes that the caller has drawn.
+    pub secret: String,
+    /// The reader's `next` in the last answer that arrived.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<String>,
+    /// The names of boxes that are no longer to be read.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub forget: Vec<String>,
+}
+
+/// What became of a read's reader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReaderState {
+    pub next: String,
+    /// Whether the market remembers all boxes that this read named.
+    pub remembered: bool,
+    /// The cursor was unknown, so the boxes of earlier reads have to be named again.
+    pub restarted: bool,
 }
 
 /// One box to read.
@@ -136,6 +195,9 @@ pub struct ReadResponse {
     pub boxes: Vec<BoxPage>,
     /// The names of the boxes that are not open here.
     pub missing: Vec<String>,
+    /// Absent if the read had no reader, or the market has no room for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reader: Option<ReaderState>,
 }
 
 /// The items of one box, oldest first.

@@ -11,6 +11,7 @@ use jiff::{Timestamp, tz::TimeZone};
 use serde_json::Value as Json;
 
 use super::field_texts;
+use crate::address::VCARD_PARTS;
 
 /// A longer line is folded.
 const LINE_MAX_BYTES: usize = 75;
@@ -18,19 +19,7 @@ const LINE_MAX_BYTES: usize = 75;
 /// Each vCard property, with the field name that carries its label and the fields that are its
 /// parts.
 const CARD_PROPERTIES: [(&str, &str, &[&str]); 19] = [
-    (
-        "ADR",
-        "address",
-        &[
-            "post_office_box",
-            "address_extra",
-            "street",
-            "city",
-            "region",
-            "postcode",
-            "country",
-        ],
-    ),
+    ("ADR", "address", &VCARD_PARTS),
     ("ORG", "organisation", &["organisation", "department"]),
     ("EMAIL", "email", &["email"]),
     ("TEL", "phone", &["phone"]),

@@ -49,6 +49,7 @@ use super::{
     names::{fit_name, normalise_name, numbered_name},
     text,
 };
+use crate::address::VCARD_PARTS;
 
 const NAME_PARTS: [&str; 5] = [
     "family_name",
@@ -56,15 +57,6 @@ const NAME_PARTS: [&str; 5] = [
     "additional_names",
     "name_prefix",
     "name_suffix",
-];
-const ADDRESS_PARTS: [&str; 7] = [
-    "post_office_box",
-    "address_extra",
-    "street",
-    "city",
-    "region",
-    "postcode",
-    "country",
 ];
 
 pub(super) fn recognises(text: &str) -> bool {
@@ -450,7 +442,7 @@ fn property_values(property: &str, base: &str, content: Content) -> Vec<(String,
         }
         Content::Parts(parts) => match property {
             "N" => named_parts(&NAME_PARTS, parts),
-            "ADR" => named_parts(&ADDRESS_PARTS, parts),
+            "ADR" => named_parts(&VCARD_PARTS, parts),
             "ORG" => {
                 let mut parts = parts.into_iter();
                 let first = parts.next().unwrap_or_default();

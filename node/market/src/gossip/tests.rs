@@ -151,7 +151,9 @@ fn register(world: &World, name: &str, address: &str) {
         url: url(name).to_string(),
         round_s: 1,
         limits: BTreeMap::new(),
+        allowance: None,
         gossip,
+        push_key: None,
     };
     locked(&world.markets).insert(url(name), about);
 }

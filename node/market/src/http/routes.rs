@@ -1,14 +1,13 @@
 //! The routes of a market (`docs/PROTOCOL.md` §25).
 
-use std::{
-    collections::HashSet,
-    sync::{Arc, atomic::Ordering},
-    time::Duration,
-};
+use std::sync::Arc;
 
-use allod_core::market::json::{
-    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Opened, Posted, ReadRequest,
-    ReadResponse, StoredVersion, WAIT_MAX_S, from_hex,
+use allod_core::market::{
+    allowance_proof::{self, AllowanceProof},
+    json::{
+        BACKUP_MAX_BYTES, BOXES_PER_CALL_MAX, Backup, BackupVersion, MarketInfo, OpenRequest,
+        OpenResponse, Opened, Posted, StoredVersion, from_hex,
+    },
 };
 use allod_protocol::{
     model::{
@@ -16,17 +15,17 @@ use allod_protocol::{
         market::{Board, BoxName, BoxSecret},
     },
     peer::domain::CheckResult,
+    step::effect::Urgency,
     wire::{frame::Frame, post::Post},
 };
 use axum::http::{HeaderMap, Method, Request};
 use data_encoding::{BASE64, HEXLOWER};
 use hyper::body::Incoming;
 use serde_json::json;
-use tokio::time::{Instant, timeout_at};
 
 use super::{MeteredBody, Server};
 use crate::{
-    limits::READ_MAX_BYTES,
+    limits::{LISTED, READ_MAX_BYTES},
     notice::{self, BoardEntry},
     quota::{ClientAddress, Share},
     refusal::{Refusal, RequestResult},
@@ -47,6 +46,7 @@ impl Server {
     ) -> RequestResult<MeteredBody> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
+        let from = self.identify(&head.headers, from).await?;
         let query = head.uri.query().unwrap_or_default();
         let store = &self.context.store;
         let owned_box = authorized_box(&head.headers);
@@ -60,7 +60,11 @@ impl Server {
 
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(MeteredBody::default()),
-            (&Method::GET, ("market", "")) => self.json_body(&self.about, from),
+            (&Method::GET, ("market", "")) => self.json_body(&self.describe_to(from), from),
+            (&Method::POST, ("boxes", "")) => {
+                let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
+                self.open_boxes(&body.bytes, from).await
+            }
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
                 self.route_backup(method, require_owner(name)?, query, body, from)
                     .await
@@ -74,6 +78,12 @@ impl Server {
                     .await?;
                 let version = version.to_string();
                 self.json_body(&StoredVersion { version }, from)
+            }
+            (&Method::PUT, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/push") => {
+                self.put_push(require_owner(name)?, body, from).await
+            }
+            (&Method::DELETE, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/push") => {
+                self.delete_push(require_owner(name)?, from).await
             }
             (&Method::PUT, ("boxes", name)) => {
                 let name = require_owner(name)?;
@@ -89,7 +99,12 @@ impl Server {
             }
             (&Method::POST, ("boxes", name)) => {
                 let body = self.receive_body(body, POST_MAX_BYTES, from).await?;
-                self.post_to_box(parse_box_name(name)?, body, from).await
+                let urgency = match query_parameter(query, "wake") {
+                    Some("1") => Urgency::News,
+                    _ => Urgency::Routine,
+                };
+                self.post_to_box(parse_box_name(name)?, body, urgency, from)
+                    .await
             }
             (&Method::POST, ("boards", board)) => {
                 let body = self.receive_body(body, OFFER_MAX_BYTES, from).await?;
@@ -103,12 +118,62 @@ impl Server {
             }
             (&Method::GET, ("boards", board)) => self.read_board(board, query, from).await,
             (&Method::POST, ("read", "")) => {
-                let (boxes, wait) =
-                    parse_read(&self.receive_body(body, READ_MAX_BYTES, from).await?.bytes)?;
-                self.read_boxes(boxes, wait, from, share).await
+                let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
+                self.read(body, from, share).await
             }
             _ => Err(NO_ROUTE),
         }
+    }
+
+    /// Returns the company with an allowance that a request proves to come from, or else `address`.
+    async fn identify(
+        &self,
+        headers: &HeaderMap,
+        address: ClientAddress,
+    ) -> RequestResult<ClientAddress> {
+        let header = headers.get(allowance_proof::HEADER);
+        let Some(value) = header.and_then(|value| value.to_str().ok()) else {
+            return Ok(address);
+        };
+
+        let proofs = AllowanceProof::parse_header(value);
+        self.read_fairly(address, move |ledger| ledger.identify(proofs, address))
+            .await
+    }
+
+    /// The market's description, with the limits that apply to this caller.
+    fn describe_to(&self, caller: ClientAddress) -> MarketInfo {
+        let mut about = self.about.clone();
+        if let Some(allowance) = caller.allowance() {
+            about.allowance = Some(allowance.customers);
+            for limit in LISTED {
+                let raised = allowance.raise(*limit);
+                about.limits.insert(raised.name.to_owned(), raised.max);
+            }
+        }
+        about
+    }
+
+    /// Opens the boxes whose secrets a body lists. That is as much work as a read, so it takes its
+    /// turn like one.
+    async fn open_boxes(&self, body: &[u8], from: ClientAddress) -> RequestResult<MeteredBody> {
+        let OpenRequest { secrets } = serde_json::from_slice(body)
+            .map_err(|_| Refusal::Malformed("The body is not a list of secrets."))?;
+        if secrets.len() > BOXES_PER_CALL_MAX {
+            return Err(Refusal::TooLarge);
+        }
+        let names = secrets.into_iter().map(|secret| parse_secret(&secret));
+        let names: Vec<BoxName> = names.collect::<Result<_, _>>()?;
+
+        let permit = self.read_slots.acquire(from).await?;
+        let opening = self.context.store.write(move |ledger| {
+            let _permit = permit;
+            ledger.open_boxes(&names, from)
+        });
+        let refused = opening.await?;
+
+        let refused = Vec::from_iter(refused.iter().map(|name| HEXLOWER.encode(&name.0)));
+        self.json_body(&OpenResponse { refused }, from)
     }
 
     /// Returns the page of a board that follows the query's cursor.
@@ -176,6 +241,7 @@ impl Server {
         &self,
         to: BoxName,
         body: MeteredBody,
+        urgency: Urgency,
         from: ClientAddress,
     ) -> RequestResult<MeteredBody> {
         let id = Post::id(&body.bytes);
@@ -199,7 +265,11 @@ impl Server {
                     *sealed = Vec::new();
                 }
                 self.write_with_proof(from, move |ledger| {
-                    ledger.post_message(to, from, &post, body.as_ref())
+                    ledger.post_message(to, from, &post, body.as_ref())?;
+                    if urgency == Urgency::News && matches!(post, Post::Kept { .. }) {
+                        ledger.mark_news(to)?;
+                    }
+                    Ok(())
                 })
                 .await?;
             }
@@ -267,69 +337,9 @@ impl Server {
         }
     }
 
-    /// Reads boxes after their cursors, and long-polls for up to `wait` if they are empty. A read
-    /// that waits releases its `request` share, so that it crowds out no other request. If there is
-    /// no capacity for waiting, it is answered at once.
-    async fn read_boxes(
-        &self,
-        boxes: Arc<[(BoxName, String)]>,
-        wait: Duration,
-        from: ClientAddress,
-        request: Share,
-    ) -> RequestResult<MeteredBody> {
-        let deadline = Instant::now() + wait;
-        let waiting_shares = if wait.is_zero() {
-            None
-        } else {
-            self.reserve_waiting(boxes.len(), from)
-        };
-        let mut watch = None;
-        if waiting_shares.is_some() {
-            drop(request);
-            // The watching begins before the first read, so that no post falls between them.
-            let names = boxes.iter().map(|(name, _)| *name).collect();
-            watch = Some(self.watchers.watch(names));
-        }
-
-        loop {
-            let cursors = Arc::clone(&boxes);
-            let bodies = self.bodies.clone();
-            let reading = self.read_fairly(from, move |ledger| {
-                let mail = ledger.read_boxes(&cursors, from)?;
-                Ok((
-                    mail == ReadResponse::default(),
-                    MeteredBody::json(&mail, &bodies, from)?,
-                ))
-            });
-            let (is_empty, answer) = reading.await?;
-
-            let Some(watch) = &watch else {
-                return Ok(answer);
-            };
-            if !is_empty || timeout_at(deadline, watch.woken.notified()).await.is_err() {
-                return Ok(answer);
-            }
-        }
-    }
-
-    /// Reserves capacity for one waiting read that watches this many `boxes`. Returns `None`, and
-    /// counts that in the metrics, if a limit is reached.
-    fn reserve_waiting(&self, boxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
-        let (Ok(read), Ok(watched)) = (
-            self.waiting_reads.try_acquire(Some(from), 1),
-            self.watched_boxes.try_acquire(Some(from), boxes),
-        ) else {
-            self.counters
-                .waits_cut_short
-                .fetch_add(1, Ordering::Relaxed);
-            return None;
-        };
-        Some([read, watched])
-    }
-
     /// Runs a read on the database's thread, with only a few at a time from each IPv4 address or
     /// IPv6 /48. The permit moves into the job, so that hanging up does not release it early.
-    async fn read_fairly<T: Send + 'static>(
+    pub(super) async fn read_fairly<T: Send + 'static>(
         &self,
         from: ClientAddress,
         work: impl FnOnce(&mut Ledger) -> RequestResult<T> + Send + 'static,
@@ -349,36 +359,6 @@ impl Server {
             "This market carries no board of this name.",
         ))
     }
-}
-
-/// The boxes of a read with their cursors, each once, and its wait.
-type ParsedRead = (Arc<[(BoxName, String)]>, Duration);
-
-/// Parses the body of `POST /v1/read` into the boxes that its secrets open, each with its cursor,
-/// and how long the read may wait.
-fn parse_read(body: &[u8]) -> RequestResult<ParsedRead> {
-    /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
-    const CURSOR_MAX_LETTERS: usize = 64;
-    let read: ReadRequest = serde_json::from_slice(body)
-        .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
-    if read.boxes.len() > BOXES_PER_READ_MAX {
-        return Err(Refusal::TooLarge);
-    }
-
-    let mut boxes = Vec::with_capacity(read.boxes.len());
-    let mut seen_names = HashSet::new();
-    for requested in read.boxes {
-        let name = box_name_from_secret(&requested.secret)
-            .ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
-        if seen_names.insert(name) {
-            let after = requested.after.unwrap_or_default();
-            let cursor = after.chars().take(CURSOR_MAX_LETTERS).collect();
-            boxes.push((name, cursor));
-        }
-    }
-
-    let wait = Duration::from_secs(read.wait_s.min(WAIT_MAX_S));
-    Ok((boxes.into(), wait))
 }
 
 fn query_parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
@@ -403,15 +383,16 @@ fn authorized_box(headers: &HeaderMap) -> Option<BoxName> {
     if !scheme.eq_ignore_ascii_case("bearer") {
         return None;
     }
-    box_name_from_secret(secret)
+    parse_secret(secret).ok()
 }
 
-/// Derives a box's name from its secret in hexadecimal. `None` if the text is not a secret.
-fn box_name_from_secret(secret: &str) -> Option<BoxName> {
-    Some(BoxSecret::from_bytes(from_hex(secret)?).name())
+/// Derives the name of a box or a reader from its secret in hexadecimal.
+pub(super) fn parse_secret(secret: &str) -> RequestResult<BoxName> {
+    let bytes = from_hex(secret).ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
+    Ok(BoxSecret::from_bytes(bytes).name())
 }
 
-fn parse_box_name(text: &str) -> RequestResult<BoxName> {
+pub(super) fn parse_box_name(text: &str) -> RequestResult<BoxName> {
     from_hex(text)
         .map(BoxName)
         .ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))

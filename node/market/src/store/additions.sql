@@ -37,3 +37,28 @@ CREATE TABLE IF NOT EXISTS own_file (id INTEGER PRIMARY KEY, inode INTEGER, crea
 
 -- The boxes that were in a restored copy, and that their owners have not opened since.
 CREATE TABLE IF NOT EXISTS restored_boxes (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- The key that signs this market's pushes, in its only row.
+CREATE TABLE IF NOT EXISTS push_key (id INTEGER PRIMARY KEY, pkcs8 BLOB NOT NULL);
+
+-- Where a box's owner wants to be woken. `due` follows from the other columns, which `store/pushes.rs` explains.
+CREATE TABLE IF NOT EXISTS pushes (
+    box BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    endpoint TEXT,
+    news_at INTEGER,
+    is_pushed INTEGER NOT NULL,
+    remind_at INTEGER,
+    retry_at INTEGER,
+    attempts INTEGER NOT NULL,
+    counted_until INTEGER NOT NULL,
+    count INTEGER NOT NULL,
+    due INTEGER,
+    is_muted INTEGER NOT NULL
+);
+CREATE INDEX IF NOT EXISTS pushes_by_due ON pushes (due) WHERE due IS NOT NULL;
+
+-- How often the database was found or declared to be a restored copy, in its only row.
+CREATE TABLE IF NOT EXISTS restores (id INTEGER PRIMARY KEY, count INTEGER NOT NULL);
+
+-- The keys of the companies to which the operator has given an allowance.
+CREATE TABLE IF NOT EXISTS allowances (key BLOB PRIMARY KEY, customers INTEGER NOT NULL) WITHOUT ROWID;

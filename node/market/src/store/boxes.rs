@@ -1,6 +1,6 @@
-//! Opens and closes boxes, posts to them and reads them.
+//! Opens and closes boxes, and posts to them.
 
-use allod_core::market::json::{ANSWER_BODIES_BYTES, BoxPage, Item, ReadResponse};
+use allod_core::market::json::Item;
 use allod_protocol::{
     model::{market::BoxName, time::Timestamp},
     wire::{
@@ -14,8 +14,8 @@ use rusqlite::params;
 use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
-        BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE,
-        QUOTES_A_BOX, QUOTES_A_WISH, SHORT_FRAME_BYTES, SLOTS_A_BOX, weight,
+        BOX_BYTES, CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX,
+        QUOTES_A_WISH, SHORT_FRAME_BYTES, SLOTS_A_BOX, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
@@ -54,17 +54,44 @@ impl Ledger {
     /// Opens a box or renews it. Returns `true` if its owner must assume that messages were lost:
     /// the box is new, or the database was restored since the owner last opened it.
     pub(crate) fn open_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<bool> {
-        if self.touch(name)? {
-            return self.acknowledge_restore(name);
+        let is_new = if self.touch(name, self.today())? {
+            self.acknowledge_restore(name)?
+        } else {
+            self.create_box(name, from)?;
+            true
+        };
+        if is_new {
+            self.watchers.wake(name);
         }
+        Ok(is_new)
+    }
 
+    /// Opens or renews each box, and returns those that a limit kept closed. If that is all of
+    /// them, it refuses.
+    pub(crate) fn open_boxes(
+        &mut self,
+        names: &[BoxName],
+        from: ClientAddress,
+    ) -> RequestResult<Vec<BoxName>> {
+        let mut refused = Vec::new();
+        for name in names {
+            match self.open_box(*name, from) {
+                Ok(_) => {}
+                Err(Refusal::Limit(_)) if refused.len() + 1 < names.len() => refused.push(*name),
+                Err(refusal) => return Err(refusal),
+            }
+        }
+        Ok(refused)
+    }
+
+    fn create_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<()> {
         self.require_free_space()?;
         self.daily.boxes.charge(from, 1, self.now())?;
         self.execute(
             "INSERT OR REPLACE INTO boxes VALUES (?, ?)",
             params![name.0, self.today()],
         )?;
-        Ok(true)
+        Ok(())
     }
 
     /// Removes a box with all that it holds, and closes its wish. The box of a listed wish answers
@@ -112,7 +139,11 @@ impl Ledger {
             self.daily.short_frames.charge_for(from, to, 1, now)?;
         }
         if is_pairing {
-            self.daily.pairing_frames.charge_for(from, to, 1, now)?;
+            // A large shop has many customers behind one address, such as that of its own Wi-Fi.
+            let allowance = self.watchers.allowance_at(to);
+            let quota = &mut self.daily.pairing_frames;
+            quota.check_with(allowance, from, to, 1, now)?;
+            quota.add_for(from, to, 1, now);
         }
 
         self.daily
@@ -262,129 +293,6 @@ impl Ledger {
         }
     }
 
-    /// Reads boxes after their cursors, drops the frames that the cursors acknowledge, and lists
-    /// the boxes that are closed or restored as missing. Strangers can use up an address's read
-    /// allowance by filling one of its boxes, so each box still gets a few small items beyond it.
-    pub(crate) fn read_boxes(
-        &mut self,
-        boxes: &[(BoxName, String)],
-        by: ClientAddress,
-    ) -> RequestResult<ReadResponse> {
-        let mut mail = ReadResponse::default();
-        let mut budget = AnswerBudget {
-            bytes: ANSWER_BODIES_BYTES,
-            items: ITEMS_AN_ANSWER,
-            is_over_allowance: self.reads.check(by, 0, self.now()).is_err(),
-        };
-
-        let mut open_boxes = Vec::new();
-        for (name, after) in boxes {
-            if !self.touch(*name)? || self.is_restored(*name)? {
-                mail.missing.push(HEXLOWER.encode(&name.0));
-                continue;
-            }
-
-            let [stored_seq, frame_seq] = self.parse_cursor(after)?.unwrap_or([0, 0]);
-            self.frames.acknowledge(*name, frame_seq);
-            self.slots.record_read(*name, stored_seq);
-            let unread_weight = self.unread_weight(*name, stored_seq)?;
-            open_boxes.push((unread_weight, *name, [stored_seq, frame_seq]));
-        }
-
-        // The emptiest boxes come first, or a flood at one would fill every answer.
-        open_boxes.sort_by_key(|(unread_weight, ..)| *unread_weight);
-        for (unread_weight, name, cursor) in open_boxes {
-            if unread_weight > 0 && budget.has_capacity() {
-                mail.boxes.extend(self.read_box(name, cursor, &mut budget)?);
-            }
-        }
-
-        self.count_read(by, mail.boxes.iter().flat_map(|page| &page.items), 0);
-        Ok(mail)
-    }
-
-    /// The unread bytes in a box: its frames, and its stored messages after the position
-    /// `stored_seq`.
-    fn unread_weight(&self, name: BoxName, stored_seq: i64) -> RequestResult<u64> {
-        let frames = self.frames.in_box(name, self.now());
-        let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
-
-        let sql =
-            "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
-        let stored_weight =
-            self.query_number(sql, params![name.0, stored_seq, to_sql_millis(self.now())])?;
-        Ok(stored_weight + frames_weight)
-    }
-
-    /// Reads a box's stored messages and frames in the order of their arrival, as far as the budget
-    /// allows. `cursor` holds the positions of the last stored message and the last frame that were
-    /// read. Returns `None` if there is nothing to send.
-    fn read_box(
-        &mut self,
-        name: BoxName,
-        cursor: [i64; 2],
-        budget: &mut AnswerBudget,
-    ) -> RequestResult<Option<BoxPage>> {
-        let [mut stored_seq, mut frame_seq] = cursor;
-        let now = self.now();
-        let sql =
-            "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
-        let sql = format!("{sql} LIMIT {ITEMS_AN_ANSWER}");
-        let stored: Vec<(i64, [u8; 16])> =
-            self.query_rows(&sql, params![name.0, stored_seq, to_sql_millis(now)])?;
-        let mut stored = stored.into_iter().peekable();
-        let mut frames = self.frames.in_box(name, now).peekable();
-
-        let mut items = Vec::new();
-        while budget.has_capacity() {
-            let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
-            if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
-                frame_seq = frame.seq;
-                // A frame's first read is free, since its sender was charged for it. If it had to
-                // wait, junk in a box could block pairing at a counter code.
-                let is_repeated = frame.was_read.replace(true);
-                let needs_spare = is_repeated && budget.is_over_allowance;
-                if needs_spare
-                    && self
-                        .spare_reads
-                        .charge(name, weight(&frame.body), now)
-                        .is_err()
-                {
-                    continue;
-                }
-
-                budget.spend(&frame.body);
-                items.push(encode_item(frame.id, &frame.body));
-            } else if let Some((seq, id)) = stored.next() {
-                let body: Vec<u8> = self
-                    .query_value("SELECT body FROM messages WHERE seq = ?", [seq])?
-                    .unwrap_or_default();
-                if budget.is_over_allowance
-                    && self.spare_reads.charge(name, weight(&body), now).is_err()
-                {
-                    // The stored messages wait for the next minute, and frames pass them.
-                    stored.by_ref().for_each(drop);
-                    continue;
-                }
-
-                stored_seq = seq;
-                budget.spend(&body);
-                items.push(encode_item(id, &body));
-            } else {
-                break;
-            }
-        }
-
-        if items.is_empty() {
-            return Ok(None);
-        }
-        Ok(Some(BoxPage {
-            name: HEXLOWER.encode(&name.0),
-            items,
-            next: self.format_cursor(&[stored_seq, frame_seq]),
-        }))
-    }
-
     /// Refuses unless a box of this name exists.
     pub(super) fn require_box(&self, name: BoxName) -> RequestResult<()> {
         self.query_value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?
@@ -436,13 +344,14 @@ impl Ledger {
         }
     }
 
-    /// Records that a box's owner has used it today, which keeps it from expiring. The next sweep
+    /// Records that a box's owner uses it through this day, which keeps it from expiring. A sweep
     /// writes that day. Returns whether the box exists and is not being closed.
-    fn touch(&mut self, name: BoxName) -> RequestResult<bool> {
+    pub(super) fn touch(&mut self, name: BoxName, through: i64) -> RequestResult<bool> {
         let day: Option<i64> =
             self.query_value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
-        if day.is_some_and(|day| day < self.today()) {
-            self.touched.insert(name);
+        if day.is_some_and(|day| day < through) {
+            let touched = self.touched.entry(name).or_default();
+            *touched = through.max(*touched);
         }
         Ok(day.is_some_and(|day| day != CLOSING))
     }
@@ -479,25 +388,6 @@ impl Ledger {
         QUOTES_A_WISH.check_total(same_seller.count() as u64 + 1)?;
         QUOTES_A_BOX.check_total(sellers.len() as u64 + 1)?;
         self.check_proven(&seller_claim(&quote.seller))
-    }
-}
-
-/// What an answer can still take.
-struct AnswerBudget {
-    bytes: usize,
-    items: usize,
-    /// The reader's allowance for this minute is used up.
-    is_over_allowance: bool,
-}
-
-impl AnswerBudget {
-    fn has_capacity(&self) -> bool {
-        self.bytes > 0 && self.items > 0
-    }
-
-    fn spend(&mut self, body: &[u8]) {
-        self.bytes = self.bytes.saturating_sub(body.len());
-        self.items -= 1;
     }
 }
 

@@ -1,7 +1,7 @@
 //! The open database, with what a market keeps in memory beside it.
 
 use std::{
-    collections::HashSet,
+    collections::BTreeMap,
     path::{Path, PathBuf},
     sync::Arc,
     time::Duration,
@@ -20,7 +20,9 @@ use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSq
 use tokio::sync::Notify;
 
 use super::{
+    allowances::VerifiedProofs,
     frames::{Frames, micros},
+    readers::Readers,
     slots::Slots,
     watchers::Watchers,
 };
@@ -63,8 +65,10 @@ pub(crate) struct Ledger {
     pub(super) frames: Frames,
     pub(super) slots: Slots,
     pub(crate) watchers: Watchers,
-    /// The boxes that were used today, until the next sweep writes their `read_day`.
-    pub(super) touched: HashSet<BoxName>,
+    pub(crate) readers: Readers,
+    pub(super) verified_proofs: VerifiedProofs,
+    /// The boxes that were used, each with its new `read_day`, until a sweep writes that.
+    pub(super) touched: BTreeMap<BoxName, i64>,
     pub(super) daily: DailyQuotas,
     /// What each address has read in this minute.
     pub(super) reads: AddressQuota,
@@ -93,8 +97,8 @@ pub(super) struct DailyQuotas {
 }
 
 impl DailyQuotas {
-    fn new(scale: u32) -> Self {
-        let quota = |limit: limits::Limit, period| AddressQuota::new(limit.scaled(scale), period);
+    fn new() -> Self {
+        let quota = AddressQuota::new;
         Self {
             wishes: quota(limits::WISHES_A_DAY, DAY),
             choices: quota(limits::CHOICES_A_DAY, DAY),
@@ -108,8 +112,8 @@ impl DailyQuotas {
             backup_growth: quota(limits::BACKUP_GROWTH_A_DAY, DAY),
             backup_bytes: quota(limits::BACKUP_BYTES_A_DAY, DAY),
             bytes: AddressQuota::with_network(
-                limits::BYTES_A_DAY.scaled(scale),
-                limits::NETWORK_BYTES_A_DAY.scaled(scale),
+                limits::BYTES_A_DAY,
+                limits::NETWORK_BYTES_A_DAY,
                 DAY,
             ),
         }
@@ -176,21 +180,14 @@ impl Ledger {
             frames: Frames::default(),
             slots: Slots::default(),
             watchers: Watchers::default(),
-            touched: HashSet::new(),
-            daily: DailyQuotas::new(1),
+            readers: Readers::default(),
+            verified_proofs: VerifiedProofs::default(),
+            touched: BTreeMap::new(),
+            daily: DailyQuotas::new(),
             reads: AddressQuota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
-    }
-
-    /// Applies the operator's scale. It forgets what was counted, so it is called at the start.
-    pub(crate) fn set_scale(&mut self, scale: u32) {
-        self.daily = DailyQuotas::new(scale);
-        self.reads = AddressQuota::new(
-            limits::READ_BYTES_A_MINUTE.scaled(scale),
-            Duration::from_secs(60),
-        );
     }
 
     /// Begins a transaction, and measures whether the market is full.
@@ -242,17 +239,27 @@ impl Ledger {
         Ok(())
     }
 
-    /// Removes expired frames, and up to `SWEEP_ROWS` expired rows of each table. It first writes
-    /// which boxes were used today. Returns whether more expired rows may be left.
+    /// Removes expired frames and readers, and up to `SWEEP_ROWS` expired rows of each table. It
+    /// first writes which boxes were used. Returns whether more work may be left.
     pub(crate) fn remove_expired(&mut self) -> RequestResult<bool> {
         let now = to_sql_millis(self.now());
         let today = self.today();
         self.frames.remove_expired(self.now());
-        for name in std::mem::take(&mut self.touched) {
+        self.readers.remove_expired(self.now());
+        self.drop_readers_if_restored()?;
+
+        for _ in 0..SWEEP_ROWS {
+            let Some((name, day)) = self.touched.pop_first() else {
+                break;
+            };
             self.execute(
                 "UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?",
-                params![today, name.0],
+                params![day, name.0],
             )?;
+        }
+        // No box may expire while its use is not written.
+        if !self.touched.is_empty() {
+            return Ok(true);
         }
 
         // A row has expired once its column is at or below the bound.

@@ -41,7 +41,15 @@ impl Ledger {
         let mark = "INSERT OR IGNORE INTO restored_boxes
             SELECT name FROM boxes WHERE name NOT IN (SELECT box FROM wishes)";
         self.execute(mark, [])?;
+        let count =
+            "INSERT INTO restores VALUES (0, 1) ON CONFLICT DO UPDATE SET count = count + 1";
+        self.execute(count, [])?;
         self.query_number("SELECT count(*) FROM restored_boxes", [])
+    }
+
+    /// How often boxes were flagged as restored.
+    pub(super) fn count_restores(&self) -> RequestResult<u64> {
+        self.query_number("SELECT count FROM restores", [])
     }
 
     /// Stores the inode and the creation time of the database's file, by which a later start

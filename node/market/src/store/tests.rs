@@ -6,7 +6,7 @@ use allod_protocol::{model::market::BoxName, peer::domain::CheckResult, wire::po
 use data_encoding::HEXLOWER;
 use tempfile::TempDir;
 
-use super::Ledger;
+use super::{Ledger, ReaderOrder};
 use crate::{
     limits::{
         BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES, SLOTS_A_DAY,
@@ -376,4 +376,45 @@ fn what_the_owner_has_read_gives_way_in_a_full_box() {
     ledger.read_boxes(&[(BOX, next)], ONE).unwrap();
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
+}
+
+/// Makes one read with the same reader, which names these boxes. Returns the answer's cursor.
+fn read_on(ledger: &mut Ledger, after: Option<String>, boxes: &[BoxName]) -> Option<String> {
+    let order = ReaderOrder {
+        name: BoxName([0xaa; 16]),
+        after,
+        forget: Vec::new(),
+    };
+    let boxes = Vec::from_iter(boxes.iter().map(|name| (*name, String::new())));
+    let (mail, _) = ledger.begin_read(&order, &boxes, ONE).unwrap();
+    mail.reader.map(|reader| reader.next)
+}
+
+#[test]
+fn a_read_looks_at_no_quiet_box() {
+    let (_, mut ledger, _home) = ledger();
+    let after = read_on(&mut ledger, None, &[BOX]);
+    ledger
+        .execute("ALTER TABLE boxes RENAME TO hidden", [])
+        .unwrap();
+    assert_eq!(read_on(&mut ledger, after.clone(), &[]), after);
+}
+
+#[test]
+fn a_quiet_box_lasts_while_its_reader_reads_and_ninety_days_more() {
+    let (world, mut ledger, _home) = ledger();
+    let mut after = read_on(&mut ledger, None, &[BOX]);
+    for _ in 0..200 {
+        world.pass(DAY);
+        after = read_on(&mut ledger, after, &[]);
+        ledger.remove_expired().unwrap();
+    }
+
+    world.pass(90 * DAY);
+    ledger.remove_expired().unwrap();
+    assert_eq!(ledger.require_box(BOX), Ok(()));
+    assert_eq!(ledger.readers.common_room.in_use(), 0);
+    world.pass(31 * DAY);
+    ledger.remove_expired().unwrap();
+    assert!(ledger.require_box(BOX).is_err());
 }

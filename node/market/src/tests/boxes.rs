@@ -162,23 +162,6 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
 }
 
 #[tokio::test]
-async fn a_scaled_market_gives_an_address_more_boxes_and_no_more_choices() {
-    use crate::limits::{BOXES_A_DAY, CHOICES_A_DAY};
-
-    let market = Arc::<World>::default()
-        .market_with("one", |config| config.scale = 2)
-        .await;
-    for number in 1..=1_000 {
-        market.open(&secret(number), HOME).await.unwrap();
-    }
-    assert_eq!(
-        market.open(&secret(1_001), HOME).await,
-        refused(BOXES_A_DAY.name)
-    );
-    assert_eq!(CHOICES_A_DAY.scaled(2), CHOICES_A_DAY);
-}
-
-#[tokio::test]
 async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
     let (world, market, mine) = with_a_box().await;
     for number in 1..=500 {
@@ -547,7 +530,8 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
         market.mail(&mine, "", 0).await,
         ReadResponse {
             boxes: Vec::new(),
-            missing: vec![name(&mine)]
+            missing: vec![name(&mine)],
+            reader: None,
         }
     );
 

@@ -1,4 +1,4 @@
-//! The vectors of `docs/PROTOCOL.md` §26. `ALLOD_WRITE_VECTORS=1` writes them again.
+//! The vectors of `docs/PROTOCOL.md` §25 and §26. `ALLOD_WRITE_VECTORS=1` writes them again.
 
 use allod_protocol::{
     model::{
@@ -8,7 +8,7 @@ use allod_protocol::{
     wire::post::Post,
 };
 
-use super::{posts::key, *};
+use super::{allowances::proof, posts::key, *};
 use crate::{
     catch_up::{NoticePage, Request},
     notice::{Content, Notice, Statement},
@@ -86,12 +86,13 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
     });
 
     let made = json!({
-        "about": "Notices, requests and a page between markets (section 26).",
+        "about": "Notices, requests and a page between markets (section 26), and a company's proof (25).",
         "seed": hex(&*key("one").to_bytes()),
         "notices": listed.collect::<Vec<_>>(),
         "read": hex(&read.encode()),
         "news": hex(&Request::News.encode()),
         "page": hex(&page.encode()),
+        "allowance_proof": proof("one", "two", START.day()).to_string(),
     });
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/gossip.json");
     let made = format!("{made:#}\n");

@@ -4,7 +4,6 @@ mod bill;
 mod bill_screen;
 mod correction;
 mod debt;
-mod look_alike;
 pub(crate) mod news;
 mod senders;
 mod table;

@@ -5,14 +5,15 @@ use allod_api::{
     RemoveCode, ReplaceCodes, ShowDomain, ShowStatus, Text, Url, Word,
 };
 use allod_messages::customers::{labels, purpose_name};
-use maud::{Markup, Render, html};
+use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
-    computer::{restore_review::load_codes_notice, tabs::for_a_company},
+    computer::{app_address, restore_review::load_codes_notice, tabs::for_a_company},
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Routes, Tab,
+        FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, AskDraft},
         bdi,
+        document::LOGO,
         help::Topic,
         not_found_screen,
         parts::*,
@@ -40,7 +41,7 @@ async fn load_code(context: &PageContext, id: &str) -> Result<Option<CodeJson>, 
         .find(|code| code.id == id))
 }
 
-fn code_path(code: &CodeJson) -> Url {
+pub fn code_path(code: &CodeJson) -> Url {
     Url::new("/code").segment(&code.id)
 }
 
@@ -79,6 +80,9 @@ fn render_code_card(code: &CodeJson) -> Markup {
     Card::new(html! { (title) " " (render_reach_tag(code)) })
         .padded(render_problems(code))
         .part(render_request(code))
+        .part(facts(html! {
+            @if let Some(app) = code.app_host() { (fact("page-code-opens", bdi(app))) }
+        }))
         .part(fold(
             "page-code-as-text",
             html! { p.code { (code.qr_text()) } },
@@ -91,11 +95,23 @@ fn render_picture(code: &CodeJson) -> Markup {
     html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.qr_text())) } }
 }
 
+/// The card on the counter, which says what the code asks for and whether it works.
+pub fn counter_card(code: &CodeJson) -> Card {
+    Card::new(html! { (say("counter-your-code")) " " (render_reach_tag(code)) })
+        .id("code")
+        .part(render_request(code))
+        .footer(html! {
+            (link_to(code_path(code), "page-code-print"))
+            (link_to("/code", "counter-all-codes"))
+        })
+}
+
 /// Renders from where the code works, as far as its addresses tell.
 fn render_reach_tag(code: &CodeJson) -> Markup {
     match code.reach.known() {
         _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
         Some(CodeReach::Internet) => tag(Tone::Doubt, "page-code-untested"),
+        Some(CodeReach::Market) if code.link.is_none() => tag(Tone::Doubt, "page-code-no-camera"),
         Some(CodeReach::Market) => tag(Tone::Good, "page-code-reach-market"),
         Some(CodeReach::Network) => tag(Tone::Plain, "page-code-local"),
         Some(CodeReach::Computer) => tag(Tone::Bad, "page-code-local"),
@@ -121,7 +137,12 @@ fn render_problems(code: &CodeJson) -> Markup {
             Some(CodeRisk::Market) => (line("page-code-risk-market", false)),
             None => {},
         }
-        @if let Some(id) = code.phones_message_id() { (line(id, code.dead_for_phones)) }
+        @if let Some(id) = code.phones_message_id() {
+            (line(id, code.dead_for_phones || code.too_much_for_phones))
+        }
+        @if code.link.is_none() {
+            p.hint.late { (say("app-page-none")) " " (link_to(app_address::IN_SETTINGS, "app-page-set")) }
+        }
     }
 }
 
@@ -161,11 +182,7 @@ async fn show_form(context: &PageContext, sent: &FormData, mistake: Option<Marku
         (tabs)
         @if let Some(mistake) = mistake { div role="alert" { (Notice::warning(mistake)) } }
         form.stack method="post" action=(context.form_action("/code/new")) data-still {
-            (ask_form::questions(sent))
-            (fold_open_if("page-code-link", sent.has("app"), html! {
-                (Field::text("app", "page-code-app", sent.value("app")))
-                (footnote("page-code-app-hint"))
-            }))
+            (ask_form::questions_for_phones(sent))
             (submit("page-code-make"))
         }
     })
@@ -193,10 +210,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         ..PlannedAskJson::default()
     };
 
-    match context
-        .try_call(AddCode::new().ask(ask).app(sent.non_empty("app")))
-        .await
-    {
+    match context.try_call(AddCode::new().ask(ask)).await {
         Ok(_) => Ok(context.redirect_with_success("/code", "page-code-added")),
         Err(error) => {
             let reason = bdi(&context.refusal_text(&error)?);
@@ -212,25 +226,44 @@ async fn show_sign(context: PageContext, id: String) -> PageResult {
     };
 
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let app = code
-        .app()
-        .map(|app| app.trim_start_matches("https://").trim_end_matches('/'));
+    let purpose = code.ask.as_ref().map(|ask| ask.purpose.as_text());
 
     context.sheet("page-place-code").show(html! {
         (back_link("/code", "page-place-code"))
-        div.stack.unprinted { (render_problems(&code)) }
-        article.letter.sign {
-            h1 { (msg!("page-code-sheet-title", name = &status.name)) }
-            (paragraph("page-code-sheet-what"))
-            (render_picture(&code))
-            @match app {
-                Some(app) => (paragraph(msg!("page-code-sheet-get", app))),
-                None => (paragraph("page-code-sheet-ask")),
+        div.stack.unprinted data-still {
+            (render_problems(&code))
+            div.actions data-print=(say_text("page-code-print")) {}
+        }
+        div.cover.tall {
+            header { span.brand { (PreEscaped(LOGO)) span { "Allod" } } }
+            div {
+                h1 { (say(sign_sentence_id(&code))) }
+                p.soft {
+                    (bdi(&status.name))
+                    @if let Some(purpose) = purpose { " · " (bdi(&purpose_name(&locale(), purpose))) }
+                }
             }
-            p.code { (code.code) }
+            (render_picture(&code))
+            p.hint {
+                @match code.app_host() {
+                    Some(app) => (msg!("page-code-sheet-opens", app)),
+                    None => (say("page-code-sheet-in-allod")),
+                }
+            }
         }
         p.hint.unprinted { (say("page-code-print-how")) }
     })
+}
+
+/// The id of the sign's one sentence, which says what the code asks for.
+fn sign_sentence_id(code: &CodeJson) -> &'static str {
+    match &code.ask {
+        Some(ask) if ask.selectors.iter().any(|path| path.ends_with("/street")) => {
+            "page-code-sheet-address"
+        }
+        Some(_) => "page-code-sheet-details",
+        None => "page-code-sheet-connect",
+    }
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {

@@ -1,7 +1,7 @@
 //! A company's screen of one customer: who this is, what they lend, and what was asked and given.
 //!
-//! It shows no lent value, so opening it does not count as a use. Values are shown only after a
-//! form names a purpose. The screens on which the company acts are in the folder beside it.
+//! Of the lent values it shows only their [`label`]. The others are shown after a form names a
+//! purpose. The screens on which the company acts are in the folder beside it.
 
 mod activity_cards;
 mod age;
@@ -9,6 +9,7 @@ mod ask_screens;
 mod breach_report;
 mod domain;
 mod invoice;
+pub mod label;
 mod labels;
 mod loans;
 mod recipients;
@@ -20,7 +21,7 @@ use allod_api::{
     ShowPeer, Url,
 };
 use allod_messages::{
-    customers::purpose_name,
+    customers::{purpose_name, short_number},
     fields::{self, FieldGroup},
 };
 use allod_protocol::step::command::{Mode, NodeKind, PeerState, Via};
@@ -28,12 +29,18 @@ use axum::response::Response;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
+use self::label::Label;
+pub use self::labels::render_words;
 use crate::{
     computer::{selling, tabs::for_a_company},
     domain::identity,
     framework::{
         FormData, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path,
-        concerns, customer_path, open_grants::is_grant_open, parts::*,
+        concerns,
+        customer_names::{CustomerNames, petname_text},
+        customer_path,
+        open_grants::is_grant_open,
+        parts::*,
     },
     markets,
     peers::{doubt_notice, lost_relationship},
@@ -47,6 +54,7 @@ pub fn routes() -> Routes {
         breach_report::routes,
         domain::routes,
         invoice::routes,
+        label::routes,
         labels::routes,
         loans::routes,
         recipients::routes,
@@ -114,16 +122,16 @@ fn subpath(peer: &PeerJson, screen: &str) -> String {
 }
 
 fn back_to_customer(peer: &PeerJson) -> Markup {
-    back_link(customer_path(&peer.id), bdi(&peer.peer))
+    back_link(customer_path(&peer.id), bdi(&petname_text(&peer.peer)))
 }
 
-/// Renders who this is: their number, their account, and whether they chose their own name. Every
-/// screen with a decision about a customer shows it.
+/// Renders who this is: their number and their account, and until the company has linked a number,
+/// whether they chose their own name. Every screen with a decision about a customer shows it.
 fn render_identity(peer: &PeerJson) -> Markup {
     html! {
         @if let Some(number) = &peer.customer { (msg!("customers-number", number)) " " }
         @if let Some(account) = &peer.account { (msg!("page-serve-account", account)) " " }
-        @if peer.self_named { (identity(peer)) }
+        @if peer.self_named && peer.customer.is_none() { (identity(peer)) }
     }
 }
 
@@ -166,10 +174,14 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
         .flat_map(|loan| &loan.selectors)
         .collect_vec();
 
+    let names = CustomerNames::load(&context, vec![(&peer.id, &peer.peer)]).await?;
+    let label = Label::load(&context, &context.client, &peer)
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+
     let main = html! {
         (activity_cards::render_their_asks(&dealings.asks))
-        (loans::render_running(&context, &peer, &running))
-        (recipients::render_card(&context, &peer, &running))
+        (loans::render_running(&context, &peer, &running, &label))
         (activity_cards::render_requests(&dealings))
         (selling::chosen_by_customer(&dealings.chosen))
         (activity_cards::render_our_asks(&context, &peer, &dealings.asks))
@@ -182,23 +194,25 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
         (render_connection(&context, &peer, age_check, dealings.sharing_number))
     };
 
-    context.screen(Tab::Customers, &peer.peer).show(html! {
-        (back_link("/customers", "page-place-customers"))
-        (render_header(&context, &peer))
-        (render_notice(&context, &peer))
-        (sides(main, aside))
-    })
+    context
+        .screen(Tab::Customers, petname_text(&peer.peer))
+        .show(html! {
+            (back_link("/customers", "page-place-customers"))
+            (render_header(&context, &peer, &names))
+            (render_notice(&context, &peer))
+            div data-refresh=(customer_path(&peer.id)) { (sides(main, aside)) }
+        })
 }
 
-fn render_header(context: &PageContext, peer: &PeerJson) -> Markup {
-    let mut header = PageHeader::new(bdi(&peer.peer))
-        .badge(letter_badge(&peer.peer))
+fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) -> Markup {
+    let mut header = PageHeader::new(names.render(&peer.id, &peer.peer))
+        .badge(names.badge(&peer.id, &peer.peer))
         .line(render_identity(peer))
         .action(secondary_button_to(
             threads::path(&peer.id),
             "threads-place",
         ));
-    let mut menu = Menu::new(bdi(&peer.peer));
+    let mut menu = Menu::new(bdi(&petname_text(&peer.peer)));
 
     if peer.state == PeerState::Paired {
         header = header.action(secondary_button_to(
@@ -257,6 +271,7 @@ fn render_connection(
 ) -> Markup {
     let last_heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
     let known = html! {
+        (fact("counter-number", short_number(&locale(), peer.number)))
         (fact("customers-column-since", locale().day(&peer.since)))
         (fact("page-serve-last-heard", last_heard))
         (fact("checked-title", age_check))

@@ -8,6 +8,7 @@ use allod_api::{
     DownloadRequest, ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson,
     ListedLoanJson, OptionalWord, ShowCustomerNews, Url,
 };
+use allod_formats::address::Address;
 use allod_messages::{
     customers::{describe_deed, name, purpose_name, recorded_name},
     fields,
@@ -15,7 +16,6 @@ use allod_messages::{
     record_text::text_in,
 };
 use allod_protocol::step::command::PeerState;
-use axum::{http::StatusCode, response::IntoResponse};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
@@ -23,8 +23,9 @@ use self::news::{deeds, still_reading, why_to_delete};
 use crate::{
     computer::tabs::for_a_company,
     framework::{
-        FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab, address_on_shard,
-        bdi, customer_path, history::render_marks, marked, parts::*, redirect, timestamp_of,
+        FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab,
+        address::incomplete_tag, address_on_shard, bdi, customer_names::CustomerNames,
+        customer_path, history::render_marks, lapse, marked, parts::*, timestamp_of,
     },
 };
 
@@ -44,19 +45,24 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/companies")?;
     let search = asked.non_empty("q");
     let purpose = asked.non_empty("purpose");
-    if purpose.is_some() && context.is_refresh() {
-        return refresh_values(&context, &asked).await;
-    }
 
     let request = ListCustomers::new()
         .search(search)
         .purpose(purpose)
+        .shown(true)
         .limit(LINES_PER_PAGE)
         .after(context.page_offset().to_string());
     let table = context
         .call_or_redirect(request.so_far(true), "/customers")
         .await?;
     let tabs = context.companies_tabs("/customers").await?;
+    let listed = table
+        .items
+        .iter()
+        .map(|row| (&row.who.person, &row.who.name));
+    let names = CustomerNames::load(&context, listed.collect()).await?;
+    // A download finds nobody by a lent name, unless it is for their purpose.
+    let may_differ_from_download = search.is_some() && purpose.is_none() && names.has_lent();
 
     let header = PageHeader::new("page-place-customers")
         .line(render_count(&context, &table, search, purpose))
@@ -64,7 +70,6 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
     let is_filtered = search.is_some() || purpose.is_some();
     let is_complete = context.have_all_shards_answered() && !table.partial;
     let has_no_customers = table.found == 0 && !is_filtered && is_complete;
-    let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
 
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         (header)
@@ -73,9 +78,11 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
         @if has_no_customers {
             (card(empty_state(Icon::Person, "customers-none-how", button_to("/code", "customers-way-code"))))
         } @else {
-            div data-refresh=[refresh.as_ref().map(Url::as_str)] { (list_card(&context, &table, search, purpose)) }
+            div data-refresh=(context.current_uri.to_string()) {
+                (list_card(&context, &table, &names, search, purpose))
+            }
         }
-        @if table.found > table.unconnected && !table.partial {
+        @if table.found > table.unconnected && !table.partial && !may_differ_from_download {
             (card(render_download_form(&context, &table, search, purpose)))
         }
     })
@@ -105,12 +112,13 @@ fn render_count(
 fn list_card(
     context: &PageContext,
     table: &CustomerTableJson,
+    names: &CustomerNames,
     search: Option<&str>,
     purpose: Option<&str>,
 ) -> Card {
     let mut card = Card::untitled()
         .part(render_purpose_form(&table.purposes, search, purpose))
-        .part(render_table(&table.items));
+        .part(render_table(&table.items, names));
     if table.found == 0 && search.is_some() && !table.partial {
         let advice = if purpose.is_some() {
             "customers-whole-words"
@@ -126,40 +134,6 @@ fn list_card(
             @if context.is_owner() { (link_to(Url::new("/data").with_param("q", words), "customers-search-records")) }
         }
     })
-}
-
-/// The address at which the script asks whether the values in these rows are out of date.
-fn refresh_url(purpose: &str, rows: &[ListedCustomerJson]) -> Url {
-    let url = Url::new("/customers").with_param("purpose", purpose);
-    rows.iter().fold(url, |url, row| {
-        url.with_param(&row.who.person, &last_activity(row))
-    })
-}
-
-/// Leaves a table of values for the one without them, once a customer in it has changed or taken
-/// back something. Reading the values again would count as a use of everybody's.
-async fn refresh_values(context: &PageContext, shown: &FormData) -> PageResult {
-    // Those who did something last are listed first.
-    let latest = context
-        .call(ListCustomers::new().limit(LINES_PER_PAGE).so_far(true))
-        .await?;
-    let is_outdated = |row: &ListedCustomerJson| {
-        shown
-            .non_empty(&row.who.person)
-            .is_some_and(|at| at != last_activity(row))
-    };
-    if latest.items.iter().any(is_outdated) {
-        return Ok(redirect("/customers"));
-    }
-    Ok(StatusCode::NO_CONTENT.into_response())
-}
-
-/// When a customer last did something, in milliseconds.
-fn last_activity(row: &ListedCustomerJson) -> String {
-    row.last
-        .as_ref()
-        .map_or(0, |deed| deed.at.0.as_millis())
-        .to_string()
 }
 
 /// Renders the form that shows what is lent for a purpose. It keeps the words of the search.
@@ -185,10 +159,10 @@ fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option
 }
 
 /// Renders the table. It has a column for the company's own records only if it has any.
-fn render_table(customers: &[ListedCustomerJson]) -> Markup {
+fn render_table(customers: &[ListedCustomerJson], names: &CustomerNames) -> Markup {
     let has_records = customers.iter().any(|customer| customer.contact.is_some());
     let lines = customers.iter().map(|customer| {
-        let mut line = named_line(customer);
+        let mut line = named_line(customer, names);
         if has_records {
             line = line.cell(html! {
                 @if let Some(contact) = &customer.contact { (render_own_values(&contact.fields)) }
@@ -211,7 +185,7 @@ fn render_table(customers: &[ListedCustomerJson]) -> Markup {
 
 /// Begins a customer's line with a link to their screen. The name in the company's own record comes
 /// before what they call themselves.
-fn named_line(customer: &ListedCustomerJson) -> TableLine {
+fn named_line(customer: &ListedCustomerJson, names: &CustomerNames) -> TableLine {
     let who = &customer.who;
     let line = match (&customer.contact, recorded_name(customer)) {
         (Some(contact), _) if customer.state.is_none() => {
@@ -222,7 +196,8 @@ fn named_line(customer: &ListedCustomerJson) -> TableLine {
         (_, Some(recorded)) => TableLine::new(name_link(customer_path(&who.person), &recorded))
             .badge(letter_badge(&recorded))
             .line(html! { @if recorded != who.name { (msg!("customers-in-allod", name = name(&locale(), who))) } }),
-        _ => TableLine::new(link(who)).badge(letter_badge(&who.name)),
+        _ => TableLine::new(link_to(customer_path(&who.person), names.render_who(who)))
+            .badge(names.badge(&who.person, &who.name)),
     };
 
     line.line(html! {
@@ -245,11 +220,15 @@ fn render_lent(customer: &ListedCustomerJson) -> Markup {
             (tag(Tone::Ask, "customers-on-pause"))
         } @else if !customer.connected {
             (tag(Tone::Plain, "customers-disconnected"))
+        } @else if let Some(loan) = customer.lapsed.first() {
+            (lapse::state_tag(timestamp_of(&loan.lapses)))
+            span.hint { (locale().day(&loan.lapses)) }
         } @else if customer.lent.is_empty() {
             (muted_text("page-has-nothing"))
         }
         @for loan in customer.lent.iter().take(LOANS_SHOWN) { (render_loan(loan)) }
         @if customer.lent.len() > LOANS_SHOWN { p { "…" } }
+        @if customer.lent.iter().any(|loan| customer.has_incomplete_address(&loan.purpose)) { (incomplete_tag()) }
     }
 }
 
@@ -264,19 +243,8 @@ fn render_last_deed(customer: &ListedCustomerJson) -> Markup {
 
 /// How to reach a customer, by the company's own record.
 fn render_own_values(fields: &serde_json::Value) -> Markup {
-    let line = |names: &[&str]| {
-        names
-            .iter()
-            .map(|name| text_in(fields, name))
-            .filter(|one| !one.is_empty())
-            .join(" ")
-    };
-    let lines = [
-        line(&["street"]),
-        line(&["postcode", "city"]),
-        line(&["email"]),
-        line(&["phone"]),
-    ];
+    let mut lines = Address::from_fn(|name| text_in(fields, name)).lines(lang());
+    lines.extend(["email", "phone"].map(|name| text_in(fields, name)));
     html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&fields::shortened(line))) } } }
 }
 
@@ -325,6 +293,7 @@ fn render_loan(loan: &ListedLoanJson) -> Markup {
             (bdi(&purpose_name(&locale(), &loan.purpose)))
             @if let Some(ends) = timestamp_of(&loan.ends) { ", " (locale().until(Some(ends))) }
         }
+        (lapse::line(timestamp_of(&loan.lapses)))
     }
 }
 
@@ -421,11 +390,15 @@ async fn forget_download(context: PageContext, id: String) -> PageResult {
 
 async fn show_activity(context: PageContext) -> PageResult {
     let news = context.call(ShowCustomerNews::new().so_far(true)).await?;
+    let shown = context.current_page(&news.deeds);
+    let customers = shown.iter().map(|deed| (&deed.who.person, &deed.who.name));
+    let names = CustomerNames::load(&context, customers.collect()).await?;
+
     context.screen(Tab::Today, "customers-deeds").show(html! {
         (back_link("/", "page-place-today"))
         (heading("customers-deeds", "customers-deeds-kept"))
         (Card::untitled()
-            .part(deeds(context.current_page(&news.deeds)))
+            .part(deeds(shown, &names))
             .footer(context.pager(news.deeds.len())))
     })
 }

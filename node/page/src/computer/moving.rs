@@ -2,29 +2,27 @@
 //! checklist.
 
 use allod_api::{
-    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ChoiceState, ContractJson, FURTHER_LINES,
-    ListContracts, ListWishes, MAIN_LINES, MoveJson, MoveRole, MoveStage, MoveTaskJson,
-    MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove, ShowMove, SwitchStage, Text,
-    TickMove, address_line, addressee_id,
+    ADDRESS_PATH, AddCompany, CancelMove, ChoiceState, ContractJson, ListContracts, ListWishes,
+    MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany,
+    PeerJson, PlanMove, ShowMove, SwitchStage, Text, TickMove, addressee_id,
 };
 use allod_client::ClientError;
-use allod_formats::payee::key;
+use allod_formats::{address::Address, payee::key};
 use allod_messages::{
-    fields::{ME, field_label},
+    fields::ME,
     letters::moving,
     rights::{correct_path, path},
 };
-use itertools::{Itertools, chain};
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
         Field, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError, PageResult,
-        Rank, Routes, Tab, bdi, company_page_link, company_path, help::Topic, parse_choice,
-        parts::*, redirect, revoke_path, timestamp_of, warning_span,
+        Rank, Routes, Tab, address::AddressForm, bdi, company_page_link, company_path, help::Topic,
+        parse_choice, parts::*, redirect, revoke_path, timestamp_of, warning_span,
     },
     rights::new_request::request_path,
-    screens::today::address_fields,
 };
 
 const PATH: &str = "/move";
@@ -98,7 +96,18 @@ async fn show(context: PageContext) -> PageResult {
 }
 
 async fn submit_form(mut context: PageContext, sent: FormData) -> PageResult {
-    match apply_form(&context, &sent).await {
+    let mut address = Address::default();
+    if has_address(&sent) {
+        match AddressForm::from_form(&sent).read() {
+            Ok(typed) => address = typed,
+            Err(mistake) => {
+                context.flash = Some(mistake);
+                return show_move(&context, &sent).await;
+            }
+        }
+    }
+
+    match apply_form(&context, &sent, &address).await {
         Ok(view) if view.stage == MoveStage::Cancelled && view.items.is_empty() => {
             Ok(context.redirect_with_success("/", moving::title(&view, lang())))
         }
@@ -113,7 +122,11 @@ async fn submit_form(mut context: PageContext, sent: FormData) -> PageResult {
     }
 }
 
-async fn apply_form(context: &PageContext, sent: &FormData) -> Result<MoveJson, ClientError> {
+async fn apply_form(
+    context: &PageContext,
+    sent: &FormData,
+    address: &Address,
+) -> Result<MoveJson, ClientError> {
     if let Some(who) = sent.non_empty("who") {
         let tick: Option<MoveTick> = sent.non_empty("tick").map(parse_choice).transpose()?;
         return context.try_call(TickMove::new(who).tick(tick)).await;
@@ -133,10 +146,8 @@ async fn apply_form(context: &PageContext, sent: &FormData) -> Result<MoveJson, 
             context.try_call(TickMove::new(id)).await
         }
         _ => {
-            let lines = chain(MAIN_LINES, FURTHER_LINES)
-                .map(|name| (name.to_owned(), sent.value(name).to_owned()));
             let plan = PlanMove::new()
-                .address(AddressLines::from_iter(lines))
+                .address(address.to_map())
                 .on(sent.value("on"));
             context.try_call(plan.lang(lang().as_str())).await
         }
@@ -191,52 +202,38 @@ async fn show_move(context: &PageContext, sent: &FormData) -> PageResult {
 }
 
 fn render_addresses(view: &MoveJson) -> Markup {
-    let current = address_line(&view.current);
+    let current = Address::from_fields(&view.current);
+    let pending = Address::from_fields(&view.pending);
     facts(html! {
-        @if !current.is_empty() { (fact("moving-current", bdi(&current))) }
-        @if view.stage.is_pending() { (fact("moving-new", bdi(&address_line(&view.pending)))) }
+        @if !current.is_empty() { (fact("moving-current", bdi(&current.one_line(lang())))) }
+        @if view.stage.is_pending() { (fact("moving-new", bdi(&pending.one_line(lang())))) }
     })
 }
 
-/// Whether the form with the address was refused, and is shown again.
-fn was_refused(sent: &FormData) -> bool {
-    chain(MAIN_LINES, ["on"]).any(|name| sent.has(name))
+/// Whether this is the form with the address and the day.
+fn has_address(sent: &FormData) -> bool {
+    !sent.values("street").is_empty()
 }
 
-/// The fields for the new address and the day. A further line is asked for if either address has
-/// it.
+/// The fields for the new address and the day. `sent` is a form that was refused.
 fn render_fields(view: &MoveJson, sent: &FormData) -> Markup {
-    let mut planned = view.pending.clone();
-    if view.stage.is_pending()
-        && let Some(day) = view.day
-    {
-        planned.insert("on".to_owned(), day.into());
-    }
-
-    if let Some(country) = view.current.get("country") {
-        planned
-            .entry("country".to_owned())
-            .or_insert_with(|| country.clone());
-    }
-
-    let value = |name: &str| {
-        if was_refused(sent) {
-            sent.value(name)
-        } else {
-            planned.get(name).map_or("", String::as_str)
-        }
+    let (form, day) = if has_address(sent) {
+        let form = AddressForm::from_form(sent).with_mistake();
+        (form, sent.value("on").to_owned())
+    } else if view.stage.is_pending() {
+        let form = AddressForm::new(&Address::from_fields(&view.pending));
+        (form, view.day.map(String::from).unwrap_or_default())
+    } else {
+        let form = AddressForm::near(&Address::from_fields(&view.current));
+        (form, String::new())
     };
-    let lacks_day = was_refused(sent) && !sent.has("on");
+
+    let lacks_day = has_address(sent) && day.is_empty() && form.read().is_ok();
     html! {
         fieldset.part {
             (legend("moving-new"))
-            (address_fields(MAIN_LINES.map(value)))
-            @for name in FURTHER_LINES {
-                @if view.current.contains_key(name) || planned.contains_key(name) {
-                    (Field::text(name, field_label(&locale(), "contact", name).render(), value(name)))
-                }
-            }
-            (Field::date("on", "letter-move-day", value("on")).render_invalid_if(lacks_day))
+            (form)
+            (Field::date("on", "letter-move-day", &day).render_invalid_if(lacks_day))
         }
     }
 }
@@ -253,7 +250,7 @@ fn render_change_folds(context: &PageContext, view: &MoveJson, sent: &FormData) 
     };
 
     html! {
-        details.fold open[was_refused(sent)] {
+        details.fold open[has_address(sent)] {
             summary { (say(if is_pending { "moving-change" } else { "moving-again" })) }
             (context.part_form(PATH, html! {
                 (render_fields(view, sent))

@@ -1,4 +1,4 @@
-//! The three ways in which customers reach a company, as the last step of its setup and under
+//! The three ways in which customers reach a company, as a step of its setup and under
 //! Settings.
 
 use allod_api::{
@@ -9,6 +9,7 @@ use allod_protocol::model::market::MarketUrl;
 use axum::http::StatusCode;
 use maud::{Markup, Render, html};
 
+use super::app_address;
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, Tab, document::bare_screen, parts::*,
     redirect, warning_span,
@@ -242,7 +243,13 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
 
     match outcome {
         Ok(said) => {
-            Ok(context.redirect_with_message(if here == IN_SETUP { "/" } else { here }, said))
+            let next = match here {
+                // Phones reach a company only through a market.
+                IN_SETUP if sent.value("way") == "market" => app_address::IN_SETUP,
+                IN_SETUP => "/",
+                _ => here,
+            };
+            Ok(context.redirect_with_message(next, said))
         }
         Err(error) => {
             context.flash = Some(warning_span(context.refusal_text(&error)?));

@@ -14,7 +14,8 @@ use crate::{
 };
 
 /// The screens of a company's settings: each one's path, and the id of its name.
-const COMPANY_SETTINGS: [(&str, &str); 7] = [
+const COMPANY_SETTINGS: [(&str, &str); 8] = [
+    (super::app_address::IN_SETTINGS, "app-page-title"),
     ("/staff", "staff-title"),
     ("/audit", "audit-title"),
     ("/systems", "systems-title"),

@@ -5,6 +5,7 @@
 //! only until then. The node then starts in the same process, with the chosen passphrase.
 
 mod statement_preview;
+mod word_check;
 
 use std::{
     mem,
@@ -13,10 +14,11 @@ use std::{
 
 use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
-use allod_core::failure::Failure;
-use allod_home::{InitOptions, RestoreOptions, config::normalize_own_name, init};
+use allod_core::{failure::Failure, own_name::derive_node_name, system::locked};
+use allod_formats::address::Address;
+use allod_home::{InitOptions, RestoreOptions, init};
 use allod_messages::Lang;
-use allod_protocol::{peer::petname::is_valid_node_name, step::command::NodeKind};
+use allod_protocol::step::command::NodeKind;
 use allod_store::EngineName;
 use axum::{
     extract::{DefaultBodyLimit, Multipart},
@@ -30,12 +32,12 @@ use zeroize::Zeroizing;
 
 use crate::{
     computer::{daily_backups, importing, restart},
+    framework::address::AddressForm,
     framework::{
         Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare_screen, get,
         parts::*, redirect,
     },
-    recovery::{self, three_of_24, why_failed},
-    screens::today::address_fields,
+    recovery::{self, SheetForm, why_failed},
     server::first_visit::Stage,
 };
 
@@ -180,15 +182,19 @@ async fn ask_name(context: PageContext) -> Response {
     screen("page-first-name", &content)
 }
 
+/// The name as it was typed, for the form of her details. The node has only a short form of it.
+#[derive(Default)]
+struct TypedName(std::sync::Mutex<String>);
+
 async fn save_name(context: PageContext, sent: FormData) -> Response {
-    let typed = normalize_own_name(sent.value("name")).filter(|name| is_valid_node_name(name));
-    match (&mut *context.page.first_visit().stage(), typed) {
-        (Stage::NoHome { name, .. }, Some(typed)) => *name = typed,
-        (Stage::NoHome { .. }, None) => {
+    let typed = sent.value("name");
+    if let Stage::NoHome { name, .. } = &mut *context.page.first_visit().stage() {
+        if derive_node_name(typed).is_err() {
             return context
                 .redirect_with_message("/first/name", failure_text("page-first-name-none"));
         }
-        _ => {}
+        typed.clone_into(name);
+        typed.clone_into(&mut locked(&context.page.screen_state::<TypedName>().0));
     }
 
     redirect(if sent.has("try") {
@@ -253,7 +259,7 @@ fn create_home(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Res
 
     if let Stage::NoHome { on_created, .. } = mem::take(&mut *stage) {
         *stage = Stage::ConfirmingWords {
-            word_numbers: three_of_24(),
+            word_numbers: word_check::three_of_24(),
             keyring,
             home,
             initialised,
@@ -273,7 +279,7 @@ async fn show_words(context: PageContext) -> Response {
     let content = html! {
         (step_header(&context, 3, "page-first-words"))
         (paragraph("page-first-words-why"))
-        (recovery::words_list(&words))
+        (word_check::words_list(&words))
         form.actions action="/first/check" { (main_button("page-first-words-done")) }
     };
     screen("page-first-words", &content)
@@ -289,7 +295,7 @@ async fn ask_words(context: PageContext) -> Response {
     let content = html! {
         (step_header(&context, 3, msg!("page-first-check", one, two, three)))
         (context.form("/first/check", html! {
-            (recovery::word_fields(&context, asked))
+            (word_check::word_fields(&context, asked))
             (submit_or("page-check", "/first/words", "page-first-words-again"))
         }))
     };
@@ -308,7 +314,7 @@ async fn check_words(context: PageContext, sent: FormData) -> Response {
         else {
             return redirect("/");
         };
-        recovery::are_right(&initialised.phrase, *word_numbers, &sent)
+        word_check::are_right(&initialised.phrase, *word_numbers, &sent)
             .then(|| mem::take(&mut *stage))
     };
     let Some(Stage::ConfirmingWords {
@@ -386,7 +392,10 @@ fn path_after_backup(context: &PageContext) -> &'static str {
 }
 
 async fn ask_details(context: PageContext) -> PageResult {
-    let own_name = context.call(ShowStatus::new()).await?.name;
+    let mut own_name = locked(&context.page.screen_state::<TypedName>().0).clone();
+    if own_name.is_empty() {
+        own_name = context.call(ShowStatus::new()).await?.name;
+    }
     let field = |name, label: &'static str, input_type, autocomplete, value| Field {
         input_type,
         autocomplete,
@@ -397,12 +406,11 @@ async fn ask_details(context: PageContext) -> PageResult {
         (context.form("/me", html! {
             div.fields {
                 (field("name", "label-name", "text", "name", &own_name))
-                (address_fields([""; 3]))
-                (Field::country("page-field-country"))
                 (field("phone", "label-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
                 (Field::birthday("birthday"))
             }
+            (AddressForm::new(&Address::default()))
             (decision("page-first-details-why", secondary_button_to("/", "page-later"), main_button("page-save")))
         }))
     };
@@ -413,34 +421,41 @@ async fn ask_to_restore(context: PageContext) -> Response {
     if !context.page.first_visit().is_in_progress() {
         return redirect("/");
     }
-    recovery::restore_screen(
-        &context,
-        Field::new_passphrase("page-restore-passphrase", false),
-    )
+    restore_screen(&context, &SheetForm::default())
+}
+
+fn restore_screen(context: &PageContext, form: &SheetForm) -> Response {
+    let passphrase = Field::new_passphrase_from(&form.fields, "page-restore-passphrase", false);
+    recovery::restore_screen(context, form, passphrase)
+}
+
+/// Shows the restore's form again, with all that was typed and with what is wrong.
+fn refuse_restore(mut context: PageContext, form: &SheetForm, why: Markup) -> Response {
+    context.flash = Some(why);
+    restore_screen(&context, form)
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
-    let (sent, files) = FormData::from_multipart(form).await.unwrap_or_default();
-    let typed = match sent.new_passphrase() {
+    let form = SheetForm::read(form).await;
+    let typed = match form.fields.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.redirect_with_message("/first/restore", failure_text(wrong)),
+        Err(wrong) => return refuse_restore(context, &form, failure_text(wrong)),
     };
-    let (backup, path) = match recovery::sent_backup(&context, &sent, files).await {
+    let found = match form.find_backup(&context).await {
         Ok(found) => found,
-        Err(why) => return context.redirect_with_message("/first/restore", why),
+        Err(why) => return refuse_restore(context, &form, why),
     };
     let home = context.page.home().to_owned();
     let passphrase = Some(typed.clone());
 
     let work = move || {
-        let phrase = Zeroizing::new(sent.untrimmed("words").to_owned());
         allod_home::restore(
-            backup,
+            found.backup,
             RestoreOptions {
                 home,
                 engine: EngineName::default(),
-                path,
-                phrase,
+                path: found.origin,
+                phrase: found.sheet.words,
                 passphrase,
             },
         )
@@ -454,7 +469,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             }
             context.redirect_with_message("/", recovery::restored(about.created_at))
         }
-        Ok(Err(failure)) => context.redirect_with_message("/first/restore", why_failed(failure)),
+        Ok(Err(failure)) => refuse_restore(context, &form, why_failed(failure)),
         Err(_) => redirect("/first/restore"),
     }
 }

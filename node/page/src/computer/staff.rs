@@ -24,8 +24,8 @@ use crate::{
     computer::tabs::for_a_company,
     framework::{
         Choice, Field, FormData, LINES_PER_PAGE, Page, PageContext, PageError, PageResult, Routes,
-        Tab, bdi, customer_path, list_peer_details, load_own_details, own_detail, parts::*,
-        set_own_detail_request,
+        Tab, bdi, customer_names::petname_text, customer_path, list_peer_details, load_own_details,
+        own_detail, parts::*, set_own_detail_request,
     },
     pairing::drawn,
 };
@@ -326,7 +326,7 @@ fn audit_line(entry: &AuditJson) -> TableLine {
     TableLine::new(link_to(Url::new(AUDIT).with_param("by", &entry.by), actor))
         .line(deed)
         .cell(render_subjects(entry))
-        .cell(html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } })
+        .cell(html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), &petname_text(name))) } })
         .cell(html! {
             (locale().moment(entry.from.0))
             @if entry.count > 1 {
@@ -344,6 +344,7 @@ fn render_subjects(entry: &AuditJson) -> Markup {
                 None => (list_peer_details(&entry.paths)),
             }
         }
+        @if let Some(recipients) = allod_messages::audit::recipients(lang(), entry) { " " (bold(bdi(&recipients))) }
         @if let Some(purpose) = &entry.purpose { " " span.hint { (bdi(&purpose_name(&locale(), purpose))) } }
     }
 }

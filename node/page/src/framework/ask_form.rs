@@ -13,6 +13,7 @@ use allod_protocol::model::{
     limits::TEXT_MAX_BYTES,
     market::ComputedAnswer,
     path::{ID_FIELD, ONLY_FOR},
+    postal::LINE_NAMES,
     time::Timestamp,
 };
 use maud::{Markup, html};
@@ -28,7 +29,7 @@ use super::{
 /// person's own contact record.
 const STANDARD_DETAILS: [(&str, &[&str]); 6] = [
     ("name", &["name"]),
-    ("address", &["street", "postcode", "city"]),
+    ("address", &LINE_NAMES),
     ("email", &["email"]),
     ("phone", &["phone"]),
     ("birthday", &["birthday"]),
@@ -181,31 +182,43 @@ impl AskDraft {
 /// Renders the form's questions, filled in from `form`. If that is empty, nothing is asked for.
 #[must_use]
 pub fn questions(form: &FormData) -> Markup {
+    render_questions(form, render_computed_answers(form))
+}
+
+/// Like [`questions`], without the computed answers, which a phone has no records for.
+#[must_use]
+pub fn questions_for_phones(form: &FormData) -> Markup {
+    render_questions(form, Markup::default())
+}
+
+fn render_questions(form: &FormData, computed: Markup) -> Markup {
     let duration = Select::new("days", "page-asking-days")
         .options(DURATIONS)
         .selected(form.value_or("days", DEFAULT_DAYS));
 
     html! {
-        (render_details(form))
+        (render_details(form, computed))
         (render_purpose(form))
         (duration)
     }
 }
 
-/// Renders the choice of standard details, computed answers and custom details.
-fn render_details(form: &FormData) -> Markup {
-    let askable = askable_details();
-    let (standard, computed) = askable.split_at(STANDARD_DETAILS.len());
+fn render_computed_answers(form: &FormData) -> Markup {
+    let computed = &askable_details()[STANDARD_DETAILS.len()..];
     let asks_for_computed = computed
         .iter()
         .any(|(name, _)| matches!(form.value(name), "needed" | "optional"));
-    let computed = html! {
+    html! {
         details.fold open[asks_for_computed] {
             summary { (say("page-asking-answers")) }
             div.part { (footnote("page-asking-answers-how")) (render_detail_rows(form, computed)) }
         }
-    };
+    }
+}
 
+/// Renders the choice of standard and custom details, with `computed` between them.
+fn render_details(form: &FormData, computed: Markup) -> Markup {
+    let standard = &askable_details()[..STANDARD_DETAILS.len()];
     html! {
         (Card::new("page-ask-details")
             .hint("page-asking-what-how")

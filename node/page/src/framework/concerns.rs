@@ -9,11 +9,14 @@ use super::parts::*;
 
 /// Renders a company's problems that do not stop the relationship.
 pub fn describe_concerns(peer: &PeerJson) -> Option<Markup> {
-    if peer.concerns.is_empty() {
+    // Keys change when both sides are online, so a customer's are old after any long absence.
+    let mut concerns = peer.concerns.iter().collect_vec();
+    concerns.retain(|concern| !locale().for_company || concern.id != "concern-old-keys");
+    if concerns.is_empty() {
         return None;
     }
 
-    let mut sentences = peer.concerns.iter().filter_map(|concern| {
+    let mut sentences = concerns.iter().filter_map(|concern| {
         locale().terminal_line(msg!(concern.id, count = concern.count, peer = &peer.peer))
     });
     Some(sentences.join(" ").render())

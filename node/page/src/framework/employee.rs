@@ -17,6 +17,8 @@ pub struct Employee {
     pub login: String,
     pub name: String,
     pub role: Role,
+    /// Whether the session is that of the counter's tablet, which does not end for being idle.
+    pub is_at_counter: bool,
     /// The token that each form must carry.
     pub token: String,
     /// The status message for the next screen.

@@ -83,8 +83,10 @@ pub enum Section<'c> {
     Uncomputed(&'c [&'c str]),
     /// Before the person agrees to the markets of a code that names these hosts.
     MarketConsent(&'c [String]),
-    /// Above the button that lends to this peer.
-    BeforeLending(&'c PeerJson),
+    /// Above the button that lends to the company with these addresses, markets and site.
+    BeforeLending(&'c [String]),
+    /// On the receipt of a visit to this company, above its buttons.
+    OnReceipt(&'c PeerJson),
     /// On the request with this id, if it was refused or is late.
     FollowUps(&'c str),
     /// The navigation within My data.

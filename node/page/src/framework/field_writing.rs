@@ -3,6 +3,7 @@
 use allod_api::{SetFields, SetItemJson, Url, WrittenJson};
 use allod_client::ClientError;
 use allod_messages::{
+    delivery::{GROUPED, Progress},
     fields::{self, field_label, split_path},
     letter_format::long_date,
     typed,
@@ -14,10 +15,37 @@ use maud::{Markup, Render, html};
 use super::{
     context::PageContext,
     form::Field,
-    frame::{PageError, is_refusal},
+    frame::{PageError, is_refusal, say_about_peers},
     navigation::record_path,
     parts::*,
 };
+
+/// How many companies get a sentence of their own about why a change is withheld.
+const WITHHELD_SHOWN: usize = 10;
+
+/// Renders a confirmation such as "Saved. Clairval has the new one."
+#[must_use]
+pub fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
+    let sentence = |id, shown| {
+        let told = answer
+            .told
+            .iter()
+            .filter(|told| Progress::from_reply(told).change_id() == id);
+        let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
+        html! { @if !peers.is_empty() { " " (say_about_peers(shown, &peers)) } }
+    };
+
+    let withheld = answer
+        .told
+        .iter()
+        .filter(|told| !GROUPED.contains(&Progress::from_reply(told).change_id()));
+    html! {
+        (success_text("page-saved"))
+        @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
+        @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::from_reply(told).change_message(&told.peer)) }
+        (ambiguous_date_notes(fields))
+    }
+}
 
 /// Writes fields, each given as its path and the text that was typed.
 ///

@@ -2,7 +2,7 @@
 
 use maud::{Markup, Render, html};
 
-use super::{context::PageContext, parts::*};
+use super::{context::PageContext, form_data::FormData, parts::*};
 
 /// A field to type into.
 pub struct Field<'f> {
@@ -96,8 +96,14 @@ impl<'f> Field<'f> {
     /// Renders the fields `p1` and `p2`, which
     /// [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
     pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Markup {
+        Self::new_passphrase_from(&FormData::default(), label, is_wrong)
+    }
+
+    /// Works like [`Self::new_passphrase`], and fills in what this form has sent.
+    pub fn new_passphrase_from(sent: &FormData, label: impl Phrase, is_wrong: bool) -> Markup {
         let field = |name, label| Field {
             autocomplete: "new-password",
+            value: sent.untrimmed(name),
             ..Field::passphrase(name, label)
         };
         let suggestion = allod_core::passphrase::generate_suggestion();

@@ -26,6 +26,7 @@ use super::{
 /// The places of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
+    /// On a company's page, this is the counter.
     Today,
     Bills,
     Contracts,
@@ -146,8 +147,12 @@ impl Screen<'_> {
         };
 
         // This makes the browser leave the screen when the session times out, even with scripts
-        // off.
-        let refresh = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.unlock_path());
+        // off. The counter's tablet goes back to the counter.
+        let idle_path = match &context.employee {
+            Some(employee) if employee.is_at_counter => "/".to_owned(),
+            _ => context.unlock_path(),
+        };
+        let refresh = format!("{}; url={idle_path}", IDLE_MAX.as_secs() + 5);
         let class = if self.tab.is_some() { "frame" } else { "sheet" };
         let page = html_document(self.status, self.title, class, &body);
         ([(REFRESH, refresh)], page).into_response()
@@ -158,7 +163,10 @@ impl Screen<'_> {
         let context = self.context;
         let current_tab = self.current_tab(tab);
         let tab_item = |tab: Tab| {
-            let (path, name, icon) = tab.link();
+            let (path, name, mut icon) = tab.link();
+            if tab == Tab::Today && context.is_company() {
+                icon = Icon::Scan;
+            }
             html! { li { (nav_link(path, tab == current_tab, html! { (icon) span { (say(name)) } })) } }
         };
         let lock_item = |action: &str, text: Markup| {

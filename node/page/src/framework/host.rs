@@ -2,7 +2,7 @@
 
 use std::{any::Any, io::Cursor};
 
-use allod_core::{failure::Failure, restore::UnlockedBackup};
+use allod_core::{failure::Failure, market::client_pool::Collection, restore::UnlockedBackup};
 use allod_messages::Lang;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
@@ -76,8 +76,21 @@ pub trait PhoneHost: Sync {
     /// The time of the last backup that was saved as a file or restored.
     fn last_backup_at(&self) -> Option<Timestamp>;
 
+    /// Whether the messages that wait at markets have been fetched.
+    fn collection(&self) -> Collection;
+
     /// What the browser reports about the app.
     fn browser(&self) -> BrowserInfo;
+
+    /// Whether the person is notified while the app is closed.
+    fn notifications(&self) -> Notifications;
+
+    /// The hosts of the markets that will not notify her although she has asked for it.
+    fn silent_markets(&self) -> Vec<String>;
+
+    /// Stores her choice about notifications, and tells the markets. A yes counts only if she also
+    /// gives it to her browser.
+    fn set_notifications(&self, is_wanted: bool) -> BoxFuture<'_, Result<(), Failure>>;
 
     /// Makes a home without a passphrase, and starts its node.
     fn create_home(&self, name: String) -> BoxFuture<'_, Result<(), Failure>>;
@@ -88,11 +101,18 @@ pub trait PhoneHost: Sync {
         backup: UnlockedBackup<Cursor<Bytes>>,
     ) -> BoxFuture<'_, Result<(), Failure>>;
 
-    /// The 24 words, until the person has shown that she has written them down.
-    fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>>;
+    /// Removes the home from the browser, and starts the app again at the screen `then`. Backups at
+    /// markets stay, and no company is told.
+    fn erase_home(&self, then: &str) -> BoxFuture<'_, Result<(), Failure>>;
 
-    /// Records that the person has written the 24 words down.
-    fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>>;
+    /// The home's 24 words, separated by spaces.
+    fn words(&self) -> BoxFuture<'_, Result<Zeroizing<String>, Failure>>;
+
+    /// Whether the person has said that she has her recovery sheet, or has restored with it.
+    fn has_sheet(&self) -> bool;
+
+    /// Records that the person has her recovery sheet.
+    fn confirm_sheet(&self) -> BoxFuture<'_, Result<(), Failure>>;
 }
 
 /// What a phone's browser says about the app.
@@ -102,9 +122,43 @@ pub struct BrowserInfo {
     pub host: String,
     /// Whether it has promised not to clear the app's storage by itself.
     pub is_lasting: bool,
+    /// Whether a code has led to this tab. Its maker then chose the host.
+    pub is_opened_by_code: bool,
     /// Whether this is a tab on an iPhone, whose storage is cleared after seven days without a
     /// visit.
     pub is_iphone_tab: bool,
+    /// Whether this is the app on an iPhone's Home Screen, which shares no storage with its tabs.
+    pub is_iphone_app: bool,
+    /// Whether the app was opened from its icon, or has just been installed.
+    pub is_installed: bool,
+    /// Whether the browser lets the page offer to install it.
+    pub can_install: bool,
+    /// Whether the browser lets the app notify.
+    pub permission: Permission,
+}
+
+/// A browser's permission to notify.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Permission {
+    /// The browser has no Web Push, as in an iPhone's tab.
+    #[default]
+    Unsupported,
+    /// The person has not been asked, or has not answered.
+    Default,
+    Granted,
+    Denied,
+}
+
+/// Whether a phone notifies its person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Notifications {
+    /// Its browser can't.
+    Unsupported,
+    /// She has told her browser not to.
+    Blocked,
+    Off,
+    On,
 }
 
 /// What one request learns from its session.

@@ -12,12 +12,11 @@ const COMPANIES_TABS: [(&str, &str); 2] = [
     ("/requests", "label-requests"),
 ];
 
-/// The further tabs within Companies, which are of no use before one is connected.
-const CONNECTED_TABS: [(&str, &str); 3] = [
-    ("/messages", "threads-place"),
-    ("/terms", "terms-page"),
-    ("/rules", "page-rules"),
-];
+/// The further tab within Companies, which is of no use before one is connected.
+const MESSAGES_TAB: (&str, &str) = ("/messages", "threads-place");
+
+/// The tabs that follow it on a computer.
+const COMPUTER_TABS: [(&str, &str); 2] = [("/terms", "terms-page"), ("/rules", "page-rules")];
 
 /// The tabs within Customers, on a company's page.
 const CUSTOMERS_TABS: [(&str, &str); 6] = [
@@ -41,9 +40,12 @@ impl PageContext {
         }
 
         let mut links = COMPANIES_TABS.to_vec();
-        let is_on_further_tab = CONNECTED_TABS.iter().any(|(path, _)| *path == current_path);
+        let is_on_further_tab = links.iter().all(|(path, _)| *path != current_path);
         if is_on_further_tab || self.has_connected_company().await? {
-            links.extend(CONNECTED_TABS);
+            links.push(MESSAGES_TAB);
+            if !self.is_phone() {
+                links.extend(COMPUTER_TABS);
+            }
         }
         Ok(tabs("page-place-companies", current_path, links))
     }
@@ -71,7 +73,7 @@ pub fn company_redirect_target(path: &str) -> Option<&'static str> {
             | "rules" | "happened" | "search",
             ..,
         ]
-        | ["documents" | "contracts" | "devices", ..]
+        | ["documents" | "contracts" | "devices" | "resume", ..]
         | ["settings", "backup", ..]
         | ["first", "details"] => "/",
         _ => return None,
@@ -93,6 +95,11 @@ pub fn revoke_path(peer: &str, selectors: &[String]) -> String {
         url = url.with_param("what", selector);
     }
     url.as_str().to_owned()
+}
+
+/// The path of the screen that asks before a record or a value is removed.
+pub fn removal_path(path: &str) -> Url {
+    Url::new("/remove").with_param("path", path)
 }
 
 /// The path of a record's screen.

@@ -462,6 +462,11 @@ impl NewsContext {
         }
     }
 
+    /// The program that serves the page.
+    pub fn host(&self) -> &dyn super::Host {
+        self.page.host()
+    }
+
     /// Creates a context without a session. Forms that are rendered with it can't be submitted.
     pub fn for_notifications(page: &Page) -> Self {
         Self {

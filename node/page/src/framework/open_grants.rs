@@ -4,11 +4,11 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::GrantJson;
 use allod_messages::{
-    fields::{is_only_for, split_path},
+    fields::{is_of_address, is_only_for, is_own_detail, split_path},
     locale::timestamp_of,
 };
 use allod_protocol::{
-    model::time::Timestamp,
+    model::{postal::LINE_NAMES, time::Timestamp},
     step::command::{GrantState, Mode},
 };
 use itertools::Itertools;
@@ -17,6 +17,7 @@ use maud::Markup;
 use super::{
     context::PageContext,
     frame::PageError,
+    lapse,
     overview::Overview,
     parts::{locale, say},
 };
@@ -37,6 +38,8 @@ pub struct Holding {
     first_end: Option<Timestamp>,
     /// The latest end of its grants, or `None` if one has no end.
     last_end: Option<Timestamp>,
+    /// When the first of its grants lapses or lapsed, if one does before its end.
+    pub lapses: Option<Timestamp>,
 }
 
 impl OpenGrants {
@@ -169,13 +172,46 @@ impl OpenGrants {
             .collect()
     }
 
+    /// The peers that hold a line of the address in this record.
+    #[must_use]
+    pub fn address_holders(&self, record: &str) -> Vec<&str> {
+        let lines = LINE_NAMES.map(|line| format!("{record}/{line}"));
+        self.grants
+            .iter()
+            .filter(|grant| {
+                lines
+                    .iter()
+                    .any(|line| selector_delivering(grant, line).is_some())
+            })
+            .map(|grant| grant.peer.as_str())
+            .dedup()
+            .collect()
+    }
+
+    /// The selectors under which a peer holds lines of the address in this record.
+    #[must_use]
+    pub fn address_selectors(&self, peer: &str, record: &str) -> Vec<String> {
+        let lines = LINE_NAMES.map(|line| format!("{record}/{line}"));
+        self.grants
+            .iter()
+            .filter(|grant| grant.peer == peer)
+            .flat_map(|grant| {
+                lines
+                    .iter()
+                    .filter_map(|line| selector_delivering(grant, line))
+            })
+            .unique()
+            .cloned()
+            .collect()
+    }
+
     /// The peers that hold this field, each with the latest end of its grants.
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
         let by_peer = self
             .grants
             .iter()
-            .filter(|grant| lends(grant, path))
+            .filter(|grant| selector_delivering(grant, path).is_some())
             .filter(|grant| self.may_cover(&grant.peer, path))
             .chunk_by(|grant| grant.peer.as_str());
 
@@ -201,12 +237,18 @@ impl Holding {
             selectors,
             first_end,
             last_end: last_end(grants),
+            lapses: lapse::first(grants.iter().map(Arc::as_ref)),
         }
     }
 
     /// Says until when the company has these details. It gives one end only if all of them share it.
+    /// After a lapse it says that instead.
     #[must_use]
     pub fn render_end(&self) -> Markup {
+        if lapse::is_past(self.lapses) {
+            return lapse::line(self.lapses);
+        }
+
         let until = locale().until(self.first_end);
         if until.0 == locale().until(self.last_end).0 {
             until
@@ -222,6 +264,21 @@ fn lends(grant: &GrantJson, path: &str) -> bool {
         .selectors
         .iter()
         .any(|selector| selector_covers(selector, path))
+}
+
+/// The selector under which a grant delivers the value at this path. If the grant lends another
+/// address in place of the person's home, that address fills the selectors of her home.
+fn selector_delivering<'g>(grant: &'g GrantJson, path: &str) -> Option<&'g String> {
+    let (kind, id, field) = split_path(path);
+    grant
+        .selectors
+        .iter()
+        .find(|selector| match &grant.address {
+            Some(record) if is_own_detail(selector) && is_of_address(selector) => {
+                split_path(record) == (kind, id, "") && split_path(selector).2 == field
+            }
+            _ => selector_covers(selector, path),
+        })
 }
 
 /// The latest end of these grants, or `None` if one has no end.

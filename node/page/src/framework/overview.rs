@@ -7,7 +7,8 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent,
+    AskJson, AskWay, DoubtJson, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson,
+    ReadRecent,
 };
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
@@ -26,6 +27,10 @@ pub struct CompanySummary {
     pub is_device: bool,
     /// A restore has raised a doubt that belongs on the first screen.
     pub is_doubted: bool,
+    /// Our own restore has paused the loans to it.
+    pub is_restored: bool,
+    /// It acts on nothing of ours until it has confirmed our restore.
+    pub has_paused_us: bool,
     /// It has named a market that the person has not accepted.
     pub has_other_markets: bool,
     /// It names a site. The result of the check is not cached, since it changes without a revision.
@@ -44,6 +49,11 @@ impl CompanySummary {
             is_closed: peer.state == PeerState::Closed,
             is_device: peer.device,
             is_doubted: !peer.device && has_notable_doubts(peer),
+            is_restored: peer.state == PeerState::Restored,
+            has_paused_us: peer
+                .doubts
+                .iter()
+                .any(|doubt| doubt.id == DoubtJson::WE_ARE_PAUSED),
             has_other_markets: !peer.other_markets.is_empty(),
             claims_site: peer.domain.is_some(),
             may_hold_unlisted: peer.needs_sweep(),
@@ -245,7 +255,7 @@ pub fn has_notable_doubts(peer: &PeerJson) -> bool {
     let has_doubts = peer
         .doubts
         .iter()
-        .any(|doubt| doubt.id != "doubt-we-are-paused");
+        .any(|doubt| doubt.id != DoubtJson::WE_ARE_PAUSED);
     let is_unrecognised = peer.unrecognised.is_some() && peer.state != PeerState::Closed;
     has_doubts || is_unrecognised
 }

@@ -1,6 +1,6 @@
 //! Fetches the user's own records for several screens.
 
-use allod_api::{FieldJson, SetFields, SetItemJson, Text};
+use allod_api::{FieldJson, ReadHistory, SetFields, SetItemJson, Text};
 use allod_client::JsonRequest;
 use allod_messages::fields::{self, ME};
 use maud::html;
@@ -12,6 +12,8 @@ use super::{
     parts::*,
 };
 
+/// How many versions of a value are read.
+const VERSIONS_MAX: usize = 50;
 /// How long a page waits for the search index.
 const INDEX_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(2);
 
@@ -61,4 +63,18 @@ pub fn own_detail<'c>(details: &'c [FieldJson], name: &str) -> &'c str {
 /// Builds the request that sets one field of the person's own contact record.
 pub fn set_own_detail_request(name: &str, value: &str) -> SetFields {
     SetFields::new(vec![SetItemJson::new(format!("{ME}/{name}"), value)])
+}
+
+/// Loads a field's values, or only the current one if its history can't be read.
+pub async fn load_versions(
+    context: &PageContext,
+    field: &FieldJson,
+) -> Result<Vec<FieldJson>, PageError> {
+    if field.version < 2 {
+        return Ok(vec![field.clone()]);
+    }
+
+    let request = ReadHistory::new(&field.path).limit(VERSIONS_MAX);
+    let versions = context.call_optional(request).await?;
+    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }

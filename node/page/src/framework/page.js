@@ -62,9 +62,10 @@ function enhance(browser) {
 
   // Rows must not move under an open menu, so a newer page waits until it closes. Lent values never wait, since they
   // may have been taken back.
+  const lentValues = (root) => [...root.querySelectorAll("[data-refresh] mark")].map((one) => one.textContent).join();
   let waiting = null;
   function show(page) {
-    if (openMenu() && !main.querySelector("[data-refresh]")) {
+    if (openMenu() && lentValues(main) === lentValues(page)) {
       waiting = page;
       return;
     }
@@ -175,6 +176,48 @@ function enhance(browser) {
       button.textContent = field.dataset.copied;
     });
   }
+
+  // A screen to print. Without a script, the browser's own menu does it.
+  for (const place of document.querySelectorAll("[data-print]")) {
+    const button = Object.assign(document.createElement("button"), {
+      type: "button", className: "second", textContent: place.dataset.print
+    });
+    place.append(button);
+    button.addEventListener("click", () => print());
+  }
+
+  if (main.querySelector("[data-print-now]")) print();
+
+  // A button that copies in one tap. Its form answers with a screen that has the text. Safari only lets the tap itself
+  // begin a write, so the clipboard gets a promise. If that fails, the form leads to that screen as usual.
+  on(main, "submit", async (event) => {
+    const [form, button] = [event.target, event.submitter];
+    if (!button?.dataset.copies || !window.ClipboardItem) return;
+    event.preventDefault();
+    if (button.ariaDisabled) return;
+    button.ariaDisabled = "true";
+
+    const text = browser.fetch(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) })
+      .then(async (answer) => browser.parse(await answer.text()).querySelector("[data-copy] textarea").value)
+      .then((value) => new Blob([value], { type: "text/plain" }));
+    try {
+      await Promise.all([text, navigator.clipboard.write([new ClipboardItem({ "text/plain": text })])]);
+    } catch {
+      return form.submit();
+    }
+
+    // The handover refreshes the screen, which must not take the confirmation away at once.
+    const label = button.querySelector("span");
+    const before = [...label.childNodes];
+    touched.add(form);
+    label.replaceChildren(button.dataset.copies);
+    setTimeout(() => {
+      label.replaceChildren(...before);
+      button.ariaDisabled = null;
+      touched.delete(form);
+    }, 2000);
+    look();
+  });
 
   // A file dropped anywhere on the page that takes files.
   const files = document.querySelector("input[type=file][multiple]");

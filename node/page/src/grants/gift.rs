@@ -55,16 +55,16 @@ impl Holding {
 }
 
 /// The card of a company's page that lists its gifts and its running loans.
-pub fn held(grants: &[GrantJson]) -> Markup {
+pub fn held(context: &PageContext, grants: &[GrantJson]) -> Markup {
     let shown = grants
         .iter()
         .filter(|grant| grant.is_gift() || is_active(grant));
     Card::new("page-gifts-title")
-        .part(rows(shown.map(grant_row)))
+        .part(rows(shown.map(|grant| grant_row(context, grant))))
         .render()
 }
 
-fn grant_row(grant: &GrantJson) -> Row {
+fn grant_row(context: &PageContext, grant: &GrantJson) -> Row {
     let holding = Holding::of(grant);
     let kinds: BTreeSet<&str> = grant
         .selectors
@@ -79,13 +79,17 @@ fn grant_row(grant: &GrantJson) -> Row {
 
     let mut menu = Menu::new(name.clone());
     if grant.is_gift() {
+        let has_several_kinds = kinds.len() > 1;
         for kind in kinds {
-            menu = menu
-                .link(Url::new("/data").segment(kind), "page-gift-see")
-                .link(
-                    Url::new("/gifts").segment(&grant.peer).segment(kind),
-                    "page-gift-counts",
-                );
+            let label = |id: &'static str| {
+                html! { (say(id)) @if has_several_kinds { " (" (kind_label(&locale(), kind)) ")" } }
+            };
+            menu = menu.link(Url::new("/data").segment(kind), label("page-gift-see"));
+            // A phone has no figures that anything but a bill could count towards.
+            if kind == INVOICE_KIND || !context.is_phone() {
+                let question = Url::new("/gifts").segment(&grant.peer).segment(kind);
+                menu = menu.link(question, label("page-gift-counts"));
+            }
         }
     }
 

@@ -18,8 +18,8 @@ use crate::{
     },
 };
 
-/// Takes the place of "Connect with …?". A code must not get round that question by staying silent
-/// at first.
+/// Takes the place of the request's sheet. A code must not get round the person's yes by staying
+/// silent at first.
 pub fn question(
     context: &PageContext,
     typed: &str,
@@ -38,7 +38,8 @@ pub fn question(
 
     context.sheet("page-retry-title").show(html! {
         (heading("page-retry-title", why))
-        (card(rows(consequences)))
+        // A refresh would call the company again.
+        div data-still { (card(rows(consequences))) }
         (context.form("/connect/retries", html! {
             (hidden_field("text", typed))
             @for market in markets { (hidden_field("market", market)) }

@@ -3,23 +3,27 @@
 
 use allod_api::{GrantJson, MarketBackupState, PeerJson, ShowMarketBackup};
 use allod_core::http_client::host_of;
-use allod_formats::{text::registered_domain, time_text};
+use allod_formats::text::registered_domain;
 use allod_messages::delivery::Progress;
 use allod_protocol::step::command::{Delivery, GrantState};
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{PageContext, PageError, bdi, parts::*, timestamp_of},
+    framework::{PageContext, PageError, bdi, parts::*},
     market_backup,
 };
 
 /// Says who can change the app.
 pub fn trust(context: &PageContext) -> Markup {
-    let host = Row::new(bdi(&context.phone().browser().host))
+    card(rows([host_row(context)]))
+}
+
+/// The row that names the app's host.
+pub fn host_row(context: &PageContext) -> Row {
+    Row::new(bdi(&context.phone().browser().host))
         .badge(icon_badge(Tone::Plain, Icon::Phone))
-        .line("phone-trust");
-    card(rows([host]))
+        .line("phone-trust")
 }
 
 /// Warns if the app comes from the domain of one of these URLs, addresses or names.
@@ -52,34 +56,39 @@ fn is_same_domain(host: &str, other: &str) -> bool {
     other.is_some_and(|other| domain(&other) == domain(host))
 }
 
-/// Warns of a shared domain, and says if the means to take back could be lost.
-pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
-    let domain = peer.domain.iter().map(|domain| &domain.name);
-    let hosts = Vec::from_iter(
-        peer.addresses
-            .iter()
-            .chain(&peer.markets)
-            .chain(domain)
-            .cloned(),
-    );
-    let is_safe = context.phone().browser().is_lasting
-        || context.call(ShowMarketBackup::new()).await?.is_healthy();
-    Ok(html! { (shared_domain(context, &hosts)) @if !is_safe { (footnote("phone-not-lasting")) } })
+/// Warns if the app shares its domain with one of the company's `hosts`.
+pub async fn before_lending(context: &PageContext, hosts: &[String]) -> Result<Markup, PageError> {
+    Ok(shared_domain(context, hosts))
 }
 
-/// Says which loans are not sent yet and by when the app must be opened again, and offers a backup
-/// once there is something to lose.
+/// Offers a backup while a loan to this company is in none.
+pub async fn on_receipt(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
+    let mut loans = context.load_given_grants(Some(&peer.id)).await?;
+    loans.retain(|loan| loan.state == GrantState::Active);
+    backup_notice(context, &loans).await
+}
+
+/// Offers a backup if one of these loans is in none.
+async fn backup_notice(context: &PageContext, loans: &[GrantJson]) -> Result<Markup, PageError> {
+    let has_no_market_backup =
+        context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
+    let has_loan_to_lose = loans
+        .iter()
+        .any(|loan| Some(loan.from.0) > context.phone().last_backup_at());
+
+    Ok(html! {
+        @if has_no_market_backup && has_loan_to_lose {
+            (Notice::new(Icon::Upload, "phone-no-backup")
+                .title("phone-no-backup-title")
+                .link(market_backup::HERE, "label-back-up"))
+        }
+    })
+}
+
+/// Says which loans are not sent yet, and offers a backup once there is something to lose.
 pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     let mut loans = context.load_given_grants(None).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
-    let lapses = loans.iter().filter_map(|loan| {
-        let is_cut_short = |at: &_| {
-            *at > time_text::now() && timestamp_of(&loan.until).is_none_or(|end| *at < end)
-        };
-        timestamp_of(&loan.lease_until).filter(is_cut_short)
-    });
-    let has_no_market_backup =
-        context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
     let is_unsent = |loan: &&GrantJson| {
         Progress::from_grants([*loan]).is_some_and(|it| it.delivery == Delivery::Queued)
     };
@@ -95,21 +104,15 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
         overview
             .companies
             .get(*name)
-            .is_some_and(|company| !company.is_doubted)
+            .is_some_and(|company| !company.is_doubted && !company.has_paused_us)
     });
 
-    let has_loan_to_lose = loans
-        .iter()
-        .any(|loan| Some(loan.from.0) > context.phone().last_backup_at());
     Ok(html! {
         @if !unsent.is_empty() {
             div #undelivered { (Notice::new(Icon::Clock, locale().say_about_peers("told-offline", &unsent))) }
-        } @else if has_no_market_backup && has_loan_to_lose {
-            (Notice::new(Icon::Upload, "phone-no-backup")
-                .title("phone-no-backup-title")
-                .link(market_backup::HERE, "label-back-up"))
+        } @else {
+            (backup_notice(context, &loans).await?)
         }
-        @if let Some(day) = lapses.min() { p.hint #open-by { (msg!("phone-open-by", day)) } }
     })
 }
 

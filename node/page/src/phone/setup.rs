@@ -1,35 +1,37 @@
 //! The screens on which a phone's app opens: its first visit, and a code that came as a link.
 //!
-//! The first visit is one screen, since its reader may be standing at a counter. The 24 words come
-//! later. Anybody can make a link, so opening one contacts nobody and changes nothing.
+//! The first visit is one screen and asks for nothing, since its reader may be standing at a
+//! counter. Anybody can make a link, so opening one contacts no market that she has not accepted,
+//! and connects her with nobody.
 
 use allod_api::{Url, invitation_markets};
-use allod_core::{failure::NodeRefusal, own_name::validate_node_name, restore::UnlockedBackup};
+use allod_core::failure::NodeRefusal;
 use allod_messages::{Lang, fields::as_strs};
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
-use axum::{extract::Multipart, http::StatusCode, response::Response};
-use maud::{Markup, html};
+use axum::{http::StatusCode, response::Response};
+use maud::{Markup, PreEscaped, Render, html};
 
 use super::browser_warnings;
 use crate::{
     framework::{
-        Field, FormData, Locale, PageContext, PageResult, Routes, document::bare_screen, get,
-        parts::*, redirect, set_own_detail_request,
+        FormData, Locale, PageContext, PageResult, Routes,
+        document::{LOGO, bare_screen},
+        marked,
+        parts::*,
+        redirect,
     },
-    pairing::{self, Aim},
-    recovery::{self, why_failed},
+    pairing::{
+        self, Aim,
+        scan::{self, Source},
+    },
+    recovery::{RESTORE, why_failed},
 };
-
-/// The largest backup that a phone restores. It keeps all its rows in memory.
-const BACKUP_MAX_BYTES: usize = 64 * 1024 * 1024;
 
 pub fn routes() -> Routes {
     Routes::new()
         .get("/scanned", scanned)
         .get_post("/first", welcome, create)
         .post("/first/language", language)
-        .route("/first/restore", get(ask_to_restore).post(restore))
-        .body_limit(BACKUP_MAX_BYTES)
 }
 
 /// The markets that a code names, or the sentence that says why a phone can't use it.
@@ -52,53 +54,71 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
     // A locked app asks for the passphrase now, and then comes back here with the code.
     context.load_overview().await?;
     match markets_of(code) {
-        Ok(markets) => {
-            pairing::markets_question(&context, code, Aim::Company, &as_strs(&markets)).await
-        }
+        Ok(_) => scan::open(&context, code, Source::Link, &[]).await,
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
     }
 }
 
 async fn welcome(context: PageContext, given: FormData) -> PageResult {
+    let code = given.non_empty("text");
     if !context.page.host().is_first_visit() {
-        return Ok(redirect("/"));
+        return Ok(match code {
+            Some(code) => redirect(Url::new("/scanned").with_param("text", code)),
+            None => redirect("/"),
+        });
     }
 
-    let code = given.non_empty("text");
-    let other = lang().pick(Lang::French, Lang::English);
-    let markets = code.map(markets_of);
-    let name = Field {
-        autocomplete: "name",
-        ..Field::text("name", "phone-name", given.value("name"))
+    let fields = match code.map(|code| (code, markets_of(code))) {
+        Some((code, Ok(markets))) => {
+            let host = browser_warnings::host_row(&context).render();
+            let cancel = secondary_button_to("/first", "page-not-now");
+            html! {
+                (pairing::named_markets(&context, code, &as_strs(&markets), host).await?)
+                (decision("phone-scan-there", cancel, main_button("page-go-on")))
+            }
+        }
+        unusable => html! {
+            @if let Some((_, Err(why))) = unusable { (Notice::warning(html! { (why) })) }
+            (browser_warnings::trust(&context))
+            (submit("page-go-on"))
+        },
     };
 
+    // Whoever made a link may also have made this app, and must not be given her 24 words.
+    let may_restore = code.is_none() && context.may_ask_for_words();
     let content = html! {
-        (heading("phone-welcome", "phone-welcome-line"))
+        (render_cover(&context, code))
         (context.said_first())
-        @if context.phone().browser().is_iphone_tab {
-            (Notice::new(Icon::Phone, "phone-home-screen-how").title("phone-home-screen"))
-        }
-        (context.form("/first", html! {
-            (name.render_invalid_if(context.flash.is_some()))
-            (browser_warnings::trust(&context))
-            @match (code, &markets) {
-                (Some(code), Some(Ok(markets))) => {
-                    (pairing::named_markets(&context, code, &as_strs(markets)).await?)
-                    (submit("page-markets-accept-do"))
-                },
-                (_, Some(Err(why))) => { (Notice::warning(html! { (why) })) (submit("page-go-on")) },
-                _ => (submit("page-go-on")),
-            }
-        }))
-        (link_line("/first/restore", "phone-restore"))
-        form method="post" action=(context.form_action("/first/language")) {
-            (hidden_field("text", code.unwrap_or_default()))
-            button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {
-                (Locale::new(other).say("page-first-language"))
-            }
-        }
+        @if may_restore { (super::install::moving_in(&context)) }
+        (context.form("/first", fields))
+        @if may_restore { p.centred { (link_to(RESTORE, "phone-restore")) } }
     };
     Ok(bare_screen(StatusCode::OK, "phone-welcome", &content))
+}
+
+/// Renders the logo, the other language, and what Allod is for.
+fn render_cover(context: &PageContext, code: Option<&str>) -> Markup {
+    let other = lang().pick(Lang::French, Lang::English);
+    let language = html! {
+        (hidden_field("text", code.unwrap_or_default()))
+        button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {
+            (Locale::new(other).say("phone-language"))
+        }
+    };
+    let details = marked(say("phone-welcome-details"));
+
+    html! {
+        div.cover.tall {
+            header {
+                span.brand { (PreEscaped(LOGO)) span { "Allod" } }
+                (context.post_form("/first/language", language))
+            }
+            div {
+                h1 { (msg!("phone-welcome-lend", details)) " " br; (say("phone-welcome-take-back")) }
+                p.soft { (say("phone-welcome-line")) }
+            }
+        }
+    }
 }
 
 async fn language(context: PageContext, sent: FormData) -> Response {
@@ -107,52 +127,14 @@ async fn language(context: PageContext, sent: FormData) -> Response {
 }
 
 async fn create(mut context: PageContext, sent: FormData) -> PageResult {
-    let made = match validate_node_name(sent.value("name")) {
-        Ok(name) => context.phone().create_home(name).await.map_err(why_failed),
-        Err(_) => Err(failure_text("page-first-name-none")),
-    };
-    if let Err(why) = made {
-        context.flash = Some(why);
+    // Only her linked devices see this name. A company gets hers as a loan.
+    if let Err(failure) = context.phone().create_home(say_text("label-phone")).await {
+        context.flash = Some(why_failed(failure));
         return welcome(context, sent).await;
     }
 
-    context
-        .call(set_own_detail_request("name", sent.value("name")))
-        .await?;
     match sent.non_empty("text") {
-        Some(code) => pairing::accept(&context, code, Aim::Company, &sent.values("market")).await,
+        Some(code) => scan::open(&context, code, Source::Link, &sent.values("market")).await,
         None => Ok(redirect("/")),
-    }
-}
-
-async fn ask_to_restore(context: PageContext) -> Response {
-    if context.page.host().is_first_visit() {
-        recovery::restore_screen(&context, Markup::default())
-    } else {
-        redirect("/")
-    }
-}
-
-async fn restore(context: PageContext, form: Multipart) -> Response {
-    let (sent, files) = FormData::from_multipart(form).await.unwrap_or_default();
-    let restoring = async {
-        let (backup, path) = recovery::sent_backup(&context, &sent, files).await?;
-        let opened =
-            UnlockedBackup::new(backup, path, sent.untrimmed("words")).map_err(why_failed)?;
-        let at = opened.about.created_at;
-        context
-            .phone()
-            .restore_home(opened)
-            .await
-            .map(|()| at)
-            .map_err(why_failed)
-    };
-
-    match restoring.await {
-        Ok(at) => context.redirect_with_message(
-            "/companies",
-            html! { (recovery::restored(at)) " " (say("phone-restored-open")) },
-        ),
-        Err::<_, Markup>(why) => context.redirect_with_message("/first/restore", why),
     }
 }

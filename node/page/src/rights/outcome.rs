@@ -405,8 +405,15 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let who = sent.value("who");
     let record = sent.value_or("record", ME);
     let peer = context.load_peer(who).await?;
-    let mut fields =
-        fields::in_schema_order(&context.list_first_page(ReadFields::new([record])).await?);
+    let mut stored = context.list_first_page(ReadFields::new([record])).await?;
+    if record == ME {
+        // The company may get another address than the person's home.
+        let lines = fields::own_address_selectors();
+        let lines = fields::as_strs(&lines);
+        stored.retain(|field| !fields::is_of_address(&field.path));
+        stored.extend(context.preview_grant(&peer.id, &lines).await?);
+    }
+    let mut fields = fields::in_schema_order(&stored);
     fields::use_company_labels(&fields);
     fields.retain(|field| {
         !["/their_id", THEIR_LABELS, CONCLUDED]

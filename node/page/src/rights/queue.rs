@@ -22,8 +22,9 @@ use super::{
 };
 use crate::framework::{
     Choice, Field, FormData, NEAR_DEADLINE, NewsContext, NewsItem, PageContext, PageError,
-    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index, customer_path,
-    list_peer_details, parse_choice, parts::*, redirect,
+    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index,
+    customer_names::petname_text, customer_path, list_peer_details, parse_choice, parts::*,
+    redirect,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -85,7 +86,7 @@ fn answer_news(request: &RequestJson) -> NewsItem {
     let label = StateLabel::of(request);
     NewsItem::new(
         Rank::Waits,
-        bdi(&request.who),
+        bdi(&petname_text(&request.who)),
         path(&request.request),
         topic(request),
     )
@@ -153,13 +154,17 @@ fn table_line(context: &PageContext, request: &RequestJson) -> TableLine {
         None => deadline_text(request),
     };
 
-    let line = TableLine::new(name_link(&screen, &request.who))
+    let line = TableLine::new(name_link(&screen, &petname_text(&request.who)))
         .badge(letter_badge(&request.who))
         .cell(say(topic(request)))
         .cell(day)
         .cell(StateLabel::of(request));
     if request.next.is_some() && context.is_owner() {
-        line.action(row_link(&screen, "label-reply", bdi(&request.who)))
+        line.action(row_link(
+            &screen,
+            "label-reply",
+            bdi(&petname_text(&request.who)),
+        ))
     } else {
         line
     }
@@ -209,7 +214,7 @@ pub async fn show_request(
 
     context.screen(Tab::Requests, topic(request)).show(html! {
         (back_link(QUEUE, "label-requests"))
-        (heading(topic(request), html! { (bdi(&request.who)) " " (StateLabel::of(request)) }))
+        (heading(topic(request), html! { (bdi(&petname_text(&request.who))) " " (StateLabel::of(request)) }))
         @if is_open && request.in_doubt { (Notice::warning(say_about("rights-in-doubt", &request.who))) }
         (content)
     })
@@ -217,8 +222,8 @@ pub async fn show_request(
 
 fn facts_card(request: &RequestJson, preview: &RightPreviewJson) -> Card {
     let customer = html! {
-        @if let Some(id) = &request.person { (name_link(customer_path(id), &request.who)) }
-        @else { (bdi(&request.who)) }
+        @if let Some(id) = &request.person { (name_link(customer_path(id), &petname_text(&request.who))) }
+        @else { (bdi(&petname_text(&request.who))) }
         @if preview.unidentified { " " span.hint { (say("page-queue-unidentified")) } }
     };
     let list = facts(html! {

@@ -3,14 +3,18 @@
 
 use allod_api::{
     CompanyJson, DOCUMENT_KIND, FieldJson, KindJson, ListKinds, ListOfKind, ReadFields,
-    ReadHistory, SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
+    SortedRecordJson, Url, WAITING_DOCUMENT_KIND, YEARLY_KWH,
 };
+use allod_formats::address::{Address, Line};
 use allod_messages::{
     fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
     insights::figures::day_title,
     record_text::text_in,
 };
-use allod_protocol::{model::value::Type, record::labels::THEIR_LABELS};
+use allod_protocol::{
+    model::{postal::has_addresses, value::Type},
+    record::labels::THEIR_LABELS,
+};
 use futures::future::try_join_all;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
@@ -18,18 +22,20 @@ use maud::{Markup, Render, html};
 use crate::{
     framework::{
         Field, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, ReplaceableScreen,
-        Routes, Section, Tab, bdi, call_with_index, labelled_control, load_own_details, marked,
-        parts::*, record_path, record_summary, redirect, revoke_path, selector_covers,
+        Routes, Section, Tab, address::address_block, bdi, call_with_index, labelled_control,
+        load_own_details, load_versions, marked, parts::*, record_path, record_summary, redirect,
+        removal_path, revoke_path, selector_covers,
     },
-    screens::holders::{Holders, holders_among},
+    screens::{
+        addresses,
+        holders::{Holders, holders_among},
+    },
 };
 
 /// How many companies a value's row can take it back from.
 const HOLDERS_SHOWN: usize = 5;
 /// How many of the user's own details the list of kinds shows.
 const OWN_DETAILS_SHOWN: usize = 4;
-/// How many versions of a value are read.
-const VERSIONS_MAX: usize = 50;
 /// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
 const OWN_SCREENS: [(&str, &str, &str); 4] = [
     ("company", "/companies", "page-place-companies"),
@@ -81,8 +87,9 @@ async fn show_kinds(context: PageContext) -> PageResult {
             .chain(others),
     );
 
+    let add = html! { @if !context.is_phone() { (secondary_button_to("/add", "page-add")) } };
     context.screen(Tab::Data, "page-place-data").show(html! {
-        (PageHeader::new("page-place-data").action(secondary_button_to("/add", "page-add")))
+        (PageHeader::new("page-place-data").action(add))
         (context.section(Section::DataNavigation).await?)
         (context.shard_navigation("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
@@ -230,7 +237,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
         "description",
         "document_type",
     ];
-    const LESSER: [&str; 2] = ["organisation", "item"];
+    const LESSER: [&str; 3] = ["organisation", "item", "street"];
 
     /// These name a record only where its id can't.
     const LAST: [&str; 8] = [
@@ -338,7 +345,18 @@ async fn render_values(
     } else {
         Vec::new()
     };
-    let page = context.current_page(fields);
+    // An address is one row, which stands where its first line would.
+    let address = fields::address_in(fields);
+    let mut listed = fields.to_vec();
+    if is_address(record, &address) {
+        let mut lines = 0;
+        listed.retain(|field| {
+            lines += usize::from(fields::is_of_address(&field.path));
+            !fields::is_of_address(&field.path) || lines == 1
+        });
+    }
+
+    let page = context.current_page(&listed);
     let holders = try_join_all(
         page.iter()
             .map(|field| load_holders(context, &register, field)),
@@ -348,7 +366,11 @@ async fn render_values(
     let mut ordinary = Vec::new();
     let mut technical = Vec::new();
     for (field, holders) in page.iter().zip(holders) {
-        let row = render_value(context, field, grants, holders);
+        let row = if is_address(record, &address) && fields::is_of_address(&field.path) {
+            render_address(context, record, &address, grants, holders)
+        } else {
+            render_value(context, field, grants, holders)
+        };
         if is_technical(&field.path) && grants.holders(&field.path).is_empty() {
             technical.push(row);
         } else {
@@ -360,7 +382,60 @@ async fn render_values(
     if !technical.is_empty() {
         card = card.part(fold("page-technical", rows(technical)));
     }
-    Ok(card.footer(context.pager(fields.len())))
+    if record == ME && !is_address(record, &address) {
+        card = card.padded(link_line(addresses::path(ME), "address-add"));
+    } else if record == ME && context.is_phone() {
+        card = card.padded(link_line("/move", "address-moving"));
+    }
+    Ok(card.footer(context.pager(listed.len())))
+}
+
+/// Whether a record's lines make an address. A city or a country alone is an ordinary value.
+pub fn is_address(record: &str, address: &Address) -> bool {
+    let has_place = !address.get(Line::Street).is_empty() || !address.get(Line::PostBox).is_empty();
+    has_place && has_addresses(split_path(record).0)
+}
+
+fn render_address(
+    context: &PageContext,
+    record: &str,
+    address: &Address,
+    grants: &OpenGrants,
+    unconnected: Holders,
+) -> Row {
+    let label = say_text("page-thing-address");
+    let peers = grants.address_holders(record);
+    let value = if peers.len() + unconnected.sure > 0 {
+        marked(address_block(address))
+    } else {
+        address_block(address)
+    };
+    let action = if is_editable(context, &format!("{record}/street")) {
+        row_link(addresses::path(record), "page-change", &label)
+    } else {
+        row_link(
+            removal_path(&format!("{record}/street")),
+            "page-remove",
+            &label,
+        )
+    };
+    let row = Row::labelled(label.render(), value).action(action);
+    if context.is_company() {
+        return row;
+    }
+
+    let street = format!("{record}/street");
+    let recipients = grants.recipients(|selector| selector_covers(selector, &street));
+    let holders = html! {
+        (render_holders_link(&street, peers.len(), unconnected))
+        @for peer in peers.iter().take(HOLDERS_SHOWN) {
+            @let lines = grants.address_selectors(peer, record);
+            " · " (link_to(revoke_path(peer, &lines), say_about("page-take-back-from", peer)))
+        }
+    };
+    row.line(holders).line(html! {
+        @if !recipients.is_empty() { (msg!("recipients-may-have", names = join_all_names(recipients))) }
+    })
 }
 
 /// Counts the companies of the register that have this value, or an earlier one.
@@ -379,20 +454,6 @@ async fn load_holders(
         ..field.clone()
     };
     Ok(holders_among(register, &field))
-}
-
-/// Loads a field's values, or only the current one if its history can't be read.
-pub async fn load_versions(
-    context: &PageContext,
-    field: &FieldJson,
-) -> Result<Vec<FieldJson>, PageError> {
-    if field.version < 2 {
-        return Ok(vec![field.clone()]);
-    }
-
-    let request = ReadHistory::new(&field.path).limit(VERSIONS_MAX);
-    let versions = context.call_optional(request).await?;
-    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
 
 fn render_value(
@@ -417,11 +478,12 @@ fn render_value(
     } else {
         "page-change"
     };
-    let row = Row::labelled(label.render(), value).action(row_link(
-        Url::new("/set").with_param("path", path),
-        action,
-        &label,
-    ));
+    let action = if is_editable(context, path) {
+        row_link(Url::new("/set").with_param("path", path), action, &label)
+    } else {
+        row_link(removal_path(path), "page-remove", &label)
+    };
+    let row = Row::labelled(label.render(), value).action(action);
     if context.is_company() {
         return row;
     }
@@ -452,11 +514,6 @@ fn render_holders_link(path: &str, peer_count: usize, unconnected: Holders) -> M
     }
 }
 
-/// The path of the screen that asks before a record or a value is removed.
-pub fn removal_path(path: &str) -> Url {
-    Url::new("/remove").with_param("path", path)
-}
-
 /// Adds the forms for a further value to a record's card.
 fn with_forms_to_add(
     mut card: Card,
@@ -464,6 +521,10 @@ fn with_forms_to_add(
     record: &str,
     fields: &[FieldJson],
 ) -> Card {
+    if context.is_phone() && record != ME {
+        return card;
+    }
+
     let has_birthday = fields
         .iter()
         .any(|field| split_path(&field.path).2 == "birthday");
@@ -540,6 +601,14 @@ pub fn stored_text(field: &FieldJson) -> String {
         .value
         .as_str()
         .map_or_else(|| field.value.to_string(), str::to_owned)
+}
+
+/// Whether a field can be changed. On a phone, all but the person's own details can only be
+/// removed.
+fn is_editable(context: &PageContext, path: &str) -> bool {
+    let is_hers =
+        fields::is_own_detail(path) || fields::is_only_for(path) || split_path(path).0 == "address";
+    is_hers || !context.is_phone()
 }
 
 #[cfg(test)]

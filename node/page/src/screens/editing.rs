@@ -1,23 +1,24 @@
 //! Screens that add, change and remove the user's own values.
 
-use allod_api::{FieldJson, ReadFields, RemovePath, Text, WrittenJson};
-use allod_messages::delivery::{GROUPED, Progress};
+use allod_api::{FieldJson, ReadFields, RemovePath, SetAddress, Text};
 use allod_messages::fields::{self, ME, field_label, split_path};
 use allod_messages::letter_format::long_date;
-use allod_protocol::model::value::Type;
+use allod_protocol::model::{postal::ADDRESS_KIND, value::Type};
 use maud::{Markup, Render, html};
 
-use super::data::{kind_path, load_versions, removal_path, stored_text, title_of};
+use super::{
+    addresses,
+    data::{is_address, kind_path, stored_text, title_of},
+};
 use crate::framework::{
     Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, TextArea,
+    address::AddressForm,
     bdi,
-    field_writing::{ambiguous_date_notes, write_fields, write_labelled_fields},
+    field_writing::{ambiguous_date_notes, render_saved, write_fields, write_labelled_fields},
+    load_versions,
     parts::*,
-    record_path, redirect, say_about_peers, selector_covers, timestamp_of,
+    record_path, redirect, removal_path, say_about_peers, selector_covers, timestamp_of,
 };
-
-/// How many companies get a sentence of their own about why a change is withheld.
-const WITHHELD_SHOWN: usize = 10;
 
 /// A longer value is edited in a field of several lines.
 const ONE_LINE_MAX: usize = 80;
@@ -27,7 +28,8 @@ struct AddableKind {
     kind: &'static str,
     title: &'static str,
     icon: Icon,
-    /// The fields of its form. Others can be added to the record later.
+    /// The fields of its form. Others can be added to the record later. An address has a form of
+    /// its own.
     fields: &'static [&'static str],
     is_for_company: bool,
 }
@@ -37,16 +39,14 @@ const ADDABLE_KINDS: [AddableKind; 5] = [
         kind: "address",
         title: "page-add-address",
         icon: Icon::Home,
-        fields: &["label", "street", "postcode", "city", "country"],
+        fields: &[],
         is_for_company: true,
     },
     AddableKind {
         kind: "contact",
         title: "page-add-contact",
         icon: Icon::Phone,
-        fields: &[
-            "name", "phone", "email", "street", "postcode", "city", "birthday",
-        ],
+        fields: &["name", "phone", "email", "birthday"],
         is_for_company: true,
     },
     AddableKind {
@@ -88,30 +88,6 @@ pub fn routes() -> Routes {
         .post("/me", set_own_details)
 }
 
-/// Renders a confirmation such as "Saved. Clairval has the new one."
-#[must_use]
-fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
-    let sentence = |id, shown| {
-        let told = answer
-            .told
-            .iter()
-            .filter(|told| Progress::from_reply(told).change_id() == id);
-        let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
-        html! { @if !peers.is_empty() { " " (say_about_peers(shown, &peers)) } }
-    };
-
-    let withheld = answer
-        .told
-        .iter()
-        .filter(|told| !GROUPED.contains(&Progress::from_reply(told).change_id()));
-    html! {
-        (success_text("page-saved"))
-        @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
-        @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::from_reply(told).change_message(&told.peer)) }
-        (ambiguous_date_notes(fields))
-    }
-}
-
 /// Writes the fields, if there are any, and redirects to a screen that says who got them.
 async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> PageResult {
     if fields.is_empty() {
@@ -133,7 +109,11 @@ async fn show_value(context: PageContext) -> PageResult {
         return Ok(redirect(record_path(path)));
     };
 
-    let (kind, _, name) = split_path(path);
+    let (kind, id, name) = split_path(path);
+    if is_address_line(&context, path).await? {
+        return Ok(redirect(addresses::path(&format!("{kind}/{id}"))));
+    }
+
     let label = field_label(&locale(), kind, name);
     let versions = load_versions(&context, field).await?;
     let history = rows(versions.iter().map(|version| {
@@ -153,6 +133,18 @@ async fn show_value(context: PageContext) -> PageResult {
         }
         (Card::new("label-history").id("history").part(history).footer(remove_link))
     })
+}
+
+/// Whether the field at `path` is a line of an address.
+async fn is_address_line(context: &PageContext, path: &str) -> Result<bool, PageError> {
+    if !fields::is_of_address(path) {
+        return Ok(false);
+    }
+
+    let (kind, id, _) = split_path(path);
+    let record = format!("{kind}/{id}");
+    let address = fields::address_in(&context.load_fields_or_empty(&record).await?);
+    Ok(is_address(&record, &address))
 }
 
 /// Renders the form that changes a value, and says who gets the change.
@@ -267,6 +259,9 @@ fn field_named(kind: &str, words: &str) -> String {
 
 async fn ask_new_record(context: PageContext) -> PageResult {
     let kind = context.query.value("kind");
+    if kind == ADDRESS_KIND {
+        return Ok(redirect(addresses::path("")));
+    }
     let Some(addable) = ADDABLE_KINDS.iter().find(|addable| addable.kind == kind) else {
         return ask_kind(&context);
     };
@@ -359,7 +354,10 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
 
     let lent = OpenGrants::load_all(&context).await?;
     let (kind, id, name) = split_path(path);
-    let what = if name.is_empty() {
+    let is_address = is_address_line(&context, path).await?;
+    let what = if is_address {
+        say_text("page-thing-address")
+    } else if name.is_empty() {
         title_of(
             path,
             &context.list_first_page(ReadFields::new([path])).await?,
@@ -372,7 +370,10 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
         selector_covers(selector, path) || (name.is_empty() && selector.starts_with(&record))
     });
     let holders = holders.iter().map(|holding| holding.peer.as_str());
-    let holders = Vec::from_iter(holders.filter(|peer| lent.may_cover(peer, path)));
+    let mut holders = Vec::from_iter(holders.filter(|peer| lent.may_cover(peer, path)));
+    if is_address || (name.is_empty() && kind == ADDRESS_KIND) {
+        holders = lent.address_holders(&format!("{kind}/{id}"));
+    }
 
     let effects = html! {
         @if !holders.is_empty() { (paragraph(say_about_peers("page-remove-told", &holders))) }
@@ -386,7 +387,7 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
     context.sheet(&what).show(html! {
         (headline(msg!("page-remove-title", thing = &what)))
         (Card::untitled().padded(effects))
-        (crate::devices::also_lent(&context, &[path]).await?)
+        (crate::other_devices::also_lent(&context, &[path]).await?)
         (context.form("/remove", html! {
             (hidden_field("path", path))
             (decision("page-remove-gone", leave, main_button("page-remove")))
@@ -396,7 +397,9 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let path = sent.value("path");
-    context.call(RemovePath::new(path)).await?;
+    let mut removal = RemovePath::new(path);
+    removal.whole_address = is_address_line(&context, path).await?;
+    context.call(removal).await?;
     context.set_flash(success_text("page-removed"));
     let (kind, id, name) = split_path(path);
     let is_gone = context
@@ -410,20 +413,43 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     }))
 }
 
-/// Saves the person's own details from any form that asks for them.
-async fn set_own_details(context: PageContext, sent: FormData) -> PageResult {
-    let fields = sent.filled_fields(&format!("{ME}/"));
+/// Saves the person's own details from any form that asks for them. An address that was begun is
+/// saved whole, or else comes back on a sheet of its own.
+async fn set_own_details(mut context: PageContext, sent: FormData) -> PageResult {
+    let has_address_form = !sent.values("street").is_empty();
+    let has_address = has_address_form
+        && ["street", "postcode", "city"]
+            .iter()
+            .any(|line| sent.has(line));
+    let mut fields = sent.filled_fields(&format!("{ME}/"));
+    fields.retain(|(path, _)| !has_address || !fields::is_of_address(path));
     let then = context.query.return_path();
-    if fields.is_empty() {
-        return Ok(redirect(&then));
+
+    let form = AddressForm::from_form(&sent);
+    let mut answer = None;
+    let mut mistake = None;
+    match form.read() {
+        Ok(address) if has_address => {
+            answer = Some(context.call(SetAddress::new(ME, address.to_map())).await?);
+        }
+        Err(sentence) if has_address => mistake = Some(sentence),
+        _ => {}
+    }
+    if !fields.is_empty() {
+        answer = Some(write_fields(&context, &fields, &then).await?);
+    }
+    if mistake.is_some() {
+        context.flash = mistake;
+        return addresses::show_form(&context, ME, &FormData::default(), &form.with_mistake())
+            .await;
     }
 
-    let answer = write_fields(&context, &fields, &then).await?;
-    Ok(match answer.told[..] {
-        [] => context.redirect_with_message(
+    Ok(match answer {
+        None => redirect(&then),
+        Some(answer) if answer.told.is_empty() => context.redirect_with_message(
             &then,
             html! { (success_text("page-details-kept")) (ambiguous_date_notes(&fields)) },
         ),
-        _ => context.redirect_with_message(&then, render_saved(&answer, &fields)),
+        Some(answer) => context.redirect_with_message(&then, render_saved(&answer, &fields)),
     })
 }

@@ -6,7 +6,10 @@
 use allod_api::{Lend, PeerJson, ShowLoanTerms, TermsState, Url};
 use allod_messages::{
     delivery::Progress,
-    fields::{FieldGroup, ME, groups_of_fields, selectors_of, shortened},
+    fields::{
+        FieldGroup, ME, as_strs, groups_of_fields, in_schema_order, is_of_address,
+        own_address_selectors, selectors_of, shortened,
+    },
     purpose_id,
 };
 use allod_protocol::step::command::{GrantState, Mode};
@@ -77,16 +80,23 @@ async fn load_lendable_and_lent(
         loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
     });
 
+    // The company may get another address than the person's home.
     let details = load_own_details(context).await?;
-    let (lent, lendable): (Vec<_>, Vec<_>) = details.iter().partition(|field| {
-        loans
-            .iter()
-            .any(|loan| loan.selectors.contains(&field.path))
-    });
-    Ok((
-        groups_of_fields(&locale(), lendable),
-        groups_of_fields(&locale(), lent),
-    ))
+    let mut paths = own_address_selectors();
+    let others = details.iter().filter(|field| !is_of_address(&field.path));
+    paths.extend(others.map(|field| field.path.clone()));
+    let details = in_schema_order(&context.preview_grant(&peer.id, &as_strs(&paths)).await?);
+
+    let is_lent = |path: &String| loans.iter().any(|loan| loan.selectors.contains(path));
+    let mut groups = groups_of_fields(&locale(), &details);
+    for group in &mut groups {
+        if group.selectors.len() > 1 && is_of_address(&group.selectors[0]) {
+            group.selectors = own_address_selectors();
+        }
+    }
+    Ok(groups
+        .into_iter()
+        .partition(|group| !group.selectors.iter().all(is_lent)))
 }
 
 /// `ticked` comes only from the person's own form, so that no link can tick anything.
@@ -121,7 +131,7 @@ async fn show_form(
                         (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
                     }
                 }
-                (context.section(Section::BeforeLending(peer)).await?)
+                (context.section(Section::BeforeLending(&peer.hosts())).await?)
                 (decision("page-lend-line", no, yes))
             }))
         }

@@ -30,7 +30,7 @@ use crate::{
         parse_choice, parts::*, redirect, timestamp_of, warning_span,
     },
     market_backup,
-    recovery::words_field,
+    recovery::{SHEET, words_field},
 };
 
 /// The exports that every device offers: each one's query, and the id of its name.
@@ -175,7 +175,7 @@ async fn render_unlocking(context: &PageContext) -> Result<Card, PageError> {
         card = card.part(render_passphrase_form(context));
     }
 
-    card = card.part(render_words_form(context).await);
+    card = card.part(render_words_form(context));
     if host.has_passphrase() {
         card = card.part(context.section(Section::Unlocking).await?);
     }
@@ -210,21 +210,20 @@ fn render_passphrase_removal(context: &PageContext) -> Markup {
     )
 }
 
-/// Renders the form that checks the 24 words, or leads to them if they were never written down.
-async fn render_words_form(context: &PageContext) -> Markup {
-    let screen = ReplaceableScreen::NeedsRecoveryPhrase("/settings");
-    if context.allow_replacement(screen).await.is_ok() {
-        return context.folded_form(
-            "page-words-check",
-            "/settings/words",
-            "page-check",
-            words_field("", false),
-        );
+/// Renders the form that checks a computer's 24 words, or the way to a phone's recovery sheet.
+fn render_words_form(context: &PageContext) -> Markup {
+    if context.is_phone() {
+        let path = Url::new(SHEET).with_param("then", "/settings");
+        let action = row_link(path, "page-open", say("restore-sheet"));
+        return rows([Row::new("restore-sheet").action(action)]);
     }
 
-    let path = Url::new("/words").with_param("then", "/settings");
-    let action = row_link(path, "phone-words-show", say("page-words-word"));
-    rows([Row::new("page-words-word").action(action)])
+    context.folded_form(
+        "page-words-check",
+        "/settings/words",
+        "page-check",
+        words_field("", false),
+    )
 }
 
 async fn render_this_device(context: &PageContext, status: &StatusJson) -> Result<Card, PageError> {
@@ -462,7 +461,7 @@ async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) 
             @if has_passphrase { (labelled_control("pass", &say("page-passphrase"), passphrase)) }
             (submit("page-open"))
         }
-        @if has_passphrase {
+        @if has_passphrase && context.may_ask_for_words() {
             details.fold open[by_words] {
                 summary { (say("page-forgotten")) }
                 form.part method="post" action=(action) {

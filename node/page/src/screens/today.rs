@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use allod_core::market::client_pool::Collection;
+use allod_formats::address::Address;
 use allod_messages::fields::ME;
 use axum::routing;
 use futures::future::join_all;
@@ -11,9 +13,9 @@ use crate::{
     asks::{all_asks, ask_items},
     domain::load_unverified,
     framework::{
-        Field, Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
-        ReplaceableScreen, Routes, Section, Tab, agenda::Agenda, bdi, company_page_link, frame,
-        history, load_own_details, parts::*, revoke_path,
+        Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
+        ReplaceableScreen, Routes, Section, Tab, address::AddressForm, agenda::Agenda, bdi,
+        company_page_link, frame, history, lapse, load_own_details, parts::*, revoke_path,
     },
 };
 
@@ -33,20 +35,26 @@ pub fn routes() -> Routes {
 
 async fn today_screen(context: PageContext) -> PageResult {
     context.allow_replacement(ReplaceableScreen::Today).await?;
+    let collection_before = collection_of(&context);
     let street_path = format!("{ME}/street");
     let own_details = load_own_details(&context).await?;
     let has_address = own_details.iter().any(|field| field.path == street_path);
     let asks = context.load_open_asks().await?;
-    let holdings = OpenGrants::load_all(&context).await?.by_company();
+    let lent = OpenGrants::load_all(&context).await?;
+    let holdings = lent.by_company();
     let events = history::load_recent_events(&context, None, EVENTS_SHOWN).await?;
 
     let (mut items, is_complete) = load_news(&context).await;
     items.extend(crate::peers::load_doubt_items(&context).await?);
+    items.extend(crate::resume::load_items(&context).await?);
     items.extend(ask_items(&asks));
+    items.extend(super::addresses::items_to_complete(&lent));
     items.extend(crate::markets::offers(&context).await?);
     mark_unverified_senders(&context, &mut items).await?;
     let agenda = Agenda::build(&NewsContext::for_screen(&context), items).await;
 
+    // A message that is fetched while the news is read may be missing from it.
+    let collection = collection_before.max(collection_of(&context));
     let has_no_company = holdings.is_empty() && events.is_empty();
     let is_new = has_no_company && agenda.is_empty() && is_complete;
     let first_steps = if has_no_company {
@@ -57,8 +65,12 @@ async fn today_screen(context: PageContext) -> PageResult {
     let holders = render_holders(&context, &holdings).await?;
 
     let main = if !is_new {
-        let footer = html! { (all_asks(&asks)) @if !is_complete { (render_incomplete()) } };
-        agenda.card(&context, is_complete).footer(footer).render()
+        let footer = html! {
+            (all_asks(&asks))
+            @if is_complete { (render_collection(collection)) } @else { (render_incomplete()) }
+        };
+        let knows_all = is_complete && collection == Collection::Done;
+        agenda.card(&context, knows_all).footer(footer).render()
     } else if has_address {
         Markup::default()
     } else {
@@ -73,7 +85,7 @@ async fn today_screen(context: PageContext) -> PageResult {
         (context.section(Section::BelowNews).await?)
         (holders)
         (activity)
-        @if has_address && !is_moving && !context.is_phone() { (footnote("page-moving")) }
+        @if has_address && !is_moving { (footnote("page-moving")) }
     };
 
     context.screen(Tab::Today, "page-place-today").show(html! {
@@ -122,6 +134,24 @@ fn render_header(context: &PageContext) -> Markup {
     header.render()
 }
 
+/// Whether a phone has fetched the messages that came while it was closed. A computer fetches them
+/// as they come.
+fn collection_of(context: &PageContext) -> Collection {
+    let phone = context.page.host().phone();
+    phone.map_or(Collection::Done, |phone| phone.collection())
+}
+
+/// Says that messages may be waiting, if they have not been fetched.
+fn render_collection(collection: Collection) -> Markup {
+    match collection {
+        Collection::Done => Markup::default(),
+        Collection::Pending => html! { p.hint #checking data-wait { (say("phone-checking")) } },
+        Collection::Failed => {
+            html! { (footnote("phone-not-checked")) (link_to("/", "page-look-again")) }
+        }
+    }
+}
+
 /// Says that a source of news has not answered.
 fn render_incomplete() -> Markup {
     html! { (footnote("page-today-incomplete")) (link_to("/", "page-look-again")) }
@@ -158,7 +188,8 @@ fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> 
     let name = html! { (company_page_link(peer)) @if is_unverified { " " (unverified_tag()) } };
     let row = Row::new(name)
         .below(history::render_marks(&holding.selectors))
-        .below(html! { span.hint.sentence { (holding.render_end()) } });
+        .below(html! { span.hint.sentence { (holding.render_end()) } })
+        .below(html! { @if !lapse::is_past(holding.lapses) { (lapse::line_for_lender(context, holding.lapses)) } });
 
     if context.is_phone() {
         let take_back = row_link(revoke_path(peer, &[]), "page-take-back", bdi(peer));
@@ -171,35 +202,13 @@ fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> 
 /// Renders the form with which a new user begins. Companies ask most often for an address.
 fn render_address_card(context: &PageContext) -> Markup {
     let fields = html! {
-        (address_fields(["", "", ""]))
+        (AddressForm::new(&Address::default()))
         (footnote("page-begin-lead"))
         @if context.is_phone() { (secondary_submit("page-save")) } @else { (submit("page-save")) }
     };
     Card::new("page-begin-title")
         .part(context.part_form("/me", fields))
         .render()
-}
-
-/// Renders the fields for street, postcode and city.
-#[must_use]
-pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
-    // Values are only given when a form comes back with something left out.
-    let is_resubmitted = [street, postcode, city] != [""; 3];
-    let field = |name, label: &'static str, autocomplete, value| {
-        Field {
-            autocomplete,
-            ..Field::text(name, label, value)
-        }
-        .render_invalid_if(is_resubmitted && value.is_empty())
-    };
-
-    html! {
-        (field("street", "page-field-street", "address-line1", street))
-        div.pair {
-            (field("postcode", "page-field-postcode", "postal-code", postcode))
-            (field("city", "page-field-city", "address-level2", city))
-        }
-    }
 }
 
 async fn render_first_steps(context: &PageContext) -> Result<Markup, PageError> {

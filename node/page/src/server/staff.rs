@@ -24,7 +24,7 @@ use allod_client::{
     ClientError,
     staff::{CallerAddress, Progress, Stage},
 };
-use allod_protocol::model::refusal::Code;
+use allod_protocol::{model::refusal::Code, sharing::staff::Role};
 use axum::{
     Router,
     body::{Body, HttpBody, to_bytes},
@@ -48,7 +48,7 @@ use super::auth::{
     with_security_headers,
 };
 use crate::framework::{
-    Field, FormData, Page,
+    Choice, Field, FormData, Page,
     context::{AUTO_REFRESH_HEADER, IDLE_MAX},
     document::bare_screen,
     employee::{Employee, SIGN_OUT_PATH},
@@ -90,20 +90,27 @@ struct Session {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SignInMethod {
     Password,
+    /// With a password, on the counter's tablet.
+    PasswordAtCounter,
     /// The session is valid only while the proxy names its login.
     Proxy,
 }
 
 impl Session {
     fn has_expired(&self) -> bool {
-        self.last_click.elapsed() >= IDLE_MAX || self.started_at.elapsed() >= SESSION_LIFETIME
+        self.ends_after(self.last_click.elapsed(), self.started_at.elapsed())
+    }
+
+    /// Whether it is over once it has been `idle` for that long, and is that `old`.
+    fn ends_after(&self, idle: Duration, old: Duration) -> bool {
+        old >= SESSION_LIFETIME || (idle >= IDLE_MAX && !self.employee.is_at_counter)
     }
 
     /// Whether a request may use this session, given the login that the proxy names in it.
     fn is_valid_with(&self, proxy_login: Option<&LoginJson>) -> bool {
         match proxy_login {
             Some(login) => login.login == self.employee.login,
-            None => self.method == SignInMethod::Password,
+            None => self.method != SignInMethod::Proxy,
         }
     }
 }
@@ -118,6 +125,8 @@ impl Sessions {
             login: login.login,
             name: login.name,
             role,
+            // An owner's session can change everything, so it is never left open.
+            is_at_counter: method == SignInMethod::PasswordAtCounter && role != Role::Owner,
             token: random_token(),
             flash: Mutex::default(),
         };
@@ -399,7 +408,12 @@ impl Authenticator {
 
         let sessions = self.page.screen_state::<Sessions>();
         sessions.end(&headers);
-        match sessions.start(login, SignInMethod::Password) {
+        let method = if form.has("counter") {
+            SignInMethod::PasswordAtCounter
+        } else {
+            SignInMethod::Password
+        };
+        match sessions.start(login, method) {
             Some(cookie) => ([(SET_COOKIE, cookie)], redirect(return_path)).into_response(),
             None => sign_in_screen(StatusCode::FORBIDDEN, return_path, Some("staff-wrong")),
         }
@@ -530,6 +544,7 @@ fn sign_in_screen(
                 (name_field.render_invalid_if(error_id.is_some()))
                 (Field::passphrase("password", "staff-password"))
             }
+            (Choice::checkbox("counter", "counter", "yes").label_with_title("staff-at-counter", "staff-at-counter-how"))
             (submit("staff-sign-in"))
         }
     };
@@ -577,5 +592,39 @@ impl IntoResponse for Denial {
 
         let content = html! { (heading(title, lead)) (action_row_to("/", "page-back-today")) };
         bare_screen(status, title, &content)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn has_expired(role: Role, method: SignInMethod, idle: Duration) -> bool {
+        let login = LoginJson {
+            login: String::new(),
+            name: String::new(),
+            role: role.into(),
+            since: allod_api::Time(allod_formats::time_text::now()),
+            off: false,
+        };
+        let sessions = Sessions::default();
+        sessions.start(login, method).unwrap();
+
+        let session = locked(&sessions.0).remove(0);
+        session.ends_after(idle, idle)
+    }
+
+    #[test]
+    fn only_the_counters_tablet_stays_signed_in_while_idle_and_never_for_an_owner() {
+        use SignInMethod::{Password, PasswordAtCounter};
+
+        assert!(!has_expired(Role::Serve, PasswordAtCounter, IDLE_MAX));
+        assert!(has_expired(
+            Role::Serve,
+            PasswordAtCounter,
+            SESSION_LIFETIME
+        ));
+        assert!(has_expired(Role::Serve, Password, IDLE_MAX));
+        assert!(has_expired(Role::Owner, PasswordAtCounter, IDLE_MAX));
     }
 }

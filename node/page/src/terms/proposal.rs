@@ -181,7 +181,7 @@ fn describe_ask(ask: &AskJson) -> Markup {
 }
 
 /// Renders the company's clause, with the person's below it if it takes that one's place.
-fn change_row(change: &TermsChangeJson) -> Row {
+pub(super) fn change_row(change: &TermsChangeJson) -> Row {
     let sentence = |clause: &Option<ClauseJson>| clause.as_ref().map(signed_sentence);
     match (sentence(&change.person), sentence(&change.company)) {
         (Some(yours), Some(theirs)) => Row::plain(theirs)

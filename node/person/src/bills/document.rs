@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub use allod_api::PAID_BY_HAND;
 use allod_api::{
     ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
     is_shared_sender,
@@ -23,8 +24,6 @@ pub const BILL: &str = "bill";
 pub const CREDIT_NOTE: &str = "credit_note";
 /// The category of any other document.
 pub const OTHER: &str = "other";
-/// The value of `paid_by` if the person marked a bill as paid and named no payment.
-pub const PAID_BY_HAND: &str = "me";
 /// The most bank accounts that are read from one document.
 const ACCOUNTS_MAX: usize = 16;
 /// A company's name is looked for in this many words.

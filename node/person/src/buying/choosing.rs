@@ -15,6 +15,7 @@ use allod_app::{
 };
 use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
+use allod_messages::fields::is_in_filled_address;
 use allod_protocol::{
     exchanges::wishes::{self, DealState, Origin, Plan, Route, ShowWish, WishState, WishView},
     model::{
@@ -29,7 +30,8 @@ use allod_protocol::{
         markets::ManageMarkets,
     },
     step::command::{
-        self, ChooseOffer, ChosenOffer, DeliveryObstacle, OnMissingField, WithAnswers,
+        self, ChooseOffer, ChosenOffer, DeliveryObstacle, NodeKind, OnMissingField, PeerState,
+        WithAnswers,
     },
     wire::post::SignedOffer,
 };
@@ -227,15 +229,37 @@ fn parse_paths_to_lend(allowed: &[String], found: &FoundOffer) -> Reply<Vec<Fiel
     Ok(paths)
 }
 
-/// Loads the values that would be lent, including computed answers. Missing fields are skipped.
-async fn preview_values(api: &Api, paths: &[FieldPath]) -> Reply<Vec<FieldJson>> {
+/// The name or id of the connected company that makes an offer, if there is one.
+async fn find_seller(api: &Api, origin: &Origin) -> Reply<Option<String>> {
+    let seller = match origin {
+        Origin::Typed { .. } => return Ok(None),
+        Origin::Peer { peer, .. } => return Ok(Some(peer.clone())),
+        Origin::Market { seller, .. } => seller,
+    };
+
+    let peers = api.output(command::Peers {}).await?;
+    let connected = peers.iter().find(|peer| {
+        let has_domain = peer
+            .domain
+            .as_ref()
+            .is_some_and(|proof| proof.domain == seller.domain && proof.key == seller.key);
+        has_domain
+            && peer.kind == Some(NodeKind::Company)
+            && matches!(peer.state, PeerState::Paired | PeerState::Restored)
+    });
+    Ok(connected.map(|peer| peer.id.to_full_string()))
+}
+
+/// Loads the values that would be lent, including computed answers. Missing fields are skipped. The
+/// address is the one that this seller gets.
+async fn preview_values(api: &Api, origin: &Origin, paths: &[FieldPath]) -> Reply<Vec<FieldJson>> {
     if paths.is_empty() {
         return Ok(Vec::new());
     }
 
     let selectors = paths.iter().cloned().map(Selector::Field).collect_vec();
     let preview = view::Preview {
-        peer: None,
+        peer: find_seller(api, origin).await?,
         selectors: selectors.clone(),
         missing: OnMissingField::Skip,
     };
@@ -347,12 +371,11 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     // The user is warned of avoided markets that the route has to use anyway.
     avoided_markets.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
 
-    let values = preview_values(api, &lent_paths).await?;
-    let missing = lent_paths
-        .iter()
-        .filter(|path| values.iter().all(|field| field.path != path.text()))
-        .map(FieldPath::text)
-        .collect();
+    let values = preview_values(api, origin, &lent_paths).await?;
+    let mut missing = Vec::from_iter(lent_paths.iter().map(FieldPath::text));
+    let lent_texts = missing.clone();
+    let has_value = |path: &str| values.iter().any(|field| field.path == path);
+    missing.retain(|path| !has_value(path) && !is_in_filled_address(path, &lent_texts, has_value));
     let sensitive = lent_paths
         .iter()
         .filter(|&path| Selector::Field(path.clone()).is_sensitive())

@@ -26,10 +26,11 @@ use allod_core::{
     system::locked,
 };
 use allod_formats::{
+    address::{Address, Line},
     import::mail::{first_label, name_key},
     text::registered_domain,
 };
-use allod_messages::{letter_format::is_email, plain_lines};
+use allod_messages::{Lang, letter_format::is_email, plain_lines};
 use allod_platform::{
     home::replace_file,
     sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped},
@@ -474,8 +475,12 @@ impl CnilColumns {
     fn parse_row(&self, row: &csv::StringRecord) -> Option<ListedCompanyJson> {
         let cell = |column: Option<usize>| clean_text(row.get(column?)?);
         let address = |[street, postcode, city]: [Option<usize>; 3]| {
-            let street = cell(street)?;
-            Some(format!("{street}\n{} {}", cell(postcode)?, cell(city)?))
+            let mut address = Address::default();
+            address.set(Line::Street, &cell(street)?);
+            address.set(Line::Postcode, &cell(postcode)?);
+            address.set(Line::City, &cell(city)?);
+            address.set(Line::Country, "FR");
+            Some(address.lines(Lang::French).join("\n"))
         };
 
         Some(ListedCompanyJson {

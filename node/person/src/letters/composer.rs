@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{Day, Letter, LetterStanding, LetterStep, MoveRole, Proceeding, StepKind, Who};
 use allod_app::records::sender::LetterSender;
+use allod_formats::address::{Address, Line};
 use allod_messages::{
     Lang,
     letter_format::long_date,
@@ -21,6 +22,28 @@ pub enum Correction {
     Value { path: String, value: String },
     /// The person has a new postal address. Each address is one line.
     Moved { new: String, old: Option<String> },
+}
+
+impl Correction {
+    /// A change of address as a letter states it. The country is left out if it stays the same.
+    pub fn moved(new: &Address, former: Option<&Address>, lang: Lang) -> Self {
+        let is_same_country = former.is_none_or(|former| match new.country() {
+            Some(country) => former.country() == Some(country),
+            None => new.get(Line::Country) == former.get(Line::Country),
+        });
+        let write = |address: &Address| {
+            let mut lines = address.lines(lang);
+            if is_same_country && !address.get(Line::Country).is_empty() {
+                lines.pop();
+            }
+            lines.join(", ")
+        };
+
+        Self::Moved {
+            new: write(new),
+            old: former.map(write),
+        }
+    }
 }
 
 /// Builds one letter, a paragraph at a time, from templates with `{name}` placeholders.
@@ -410,7 +433,7 @@ impl<'c> Composer<'c> {
         let sender = self.sender;
         let mut from = vec![sender.name.clone()];
         if details.shows_address {
-            from.extend(sender.address.clone());
+            from.extend(sender.address.lines(self.lang));
         }
         if details.shows_email {
             from.extend(paragraphs(&sender.email));

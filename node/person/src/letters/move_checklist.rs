@@ -404,6 +404,18 @@ impl AddressAccess {
 
 /// Whether a selector of the grant that is not revoked covers `path`.
 fn grant_covers(grant: &GrantView, path: &FieldPath) -> bool {
+    // A holder that gets another address is not concerned by a move.
+    if grant
+        .address
+        .as_ref()
+        .is_some_and(|record| *record != path.record.to_string())
+    {
+        return false;
+    }
+    if grant.address.is_some() {
+        return true;
+    }
+
     grant
         .selectors
         .iter()

@@ -7,24 +7,27 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use allod_api::{AddressLines, Day, FURTHER_LINES, MAIN_LINES, MoveStage, MoveTick, address_line};
+use allod_api::{AddressLines, Day, MoveStage, MoveTick};
 use allod_app::{
+    addresses::engine_lines,
     records::sender::{field_name, field_text, load_fields},
-    server::{Api, Reply, input::parse_field_path, rows::SingletonRow},
+    server::{Api, Reply, input::parse_record_path, rows::SingletonRow},
 };
+use allod_formats::address::{Address, Line};
 use allod_messages::{
+    Lang,
     fields::{ME, is_of_address},
     letters::refusal::LetterRefusal,
 };
 use allod_protocol::{
-    model::{codec::Coded, path::Kind, refusal::Code, time::Timestamp, value::Value},
+    model::{codec::Coded, path::Kind, postal, refusal::Code, time::Timestamp},
+    record,
     step::{
-        command::{self, FieldView, Input, SetItem},
+        command::{self, FieldView},
         job::Job,
         table::Key,
     },
 };
-use itertools::chain;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, Notify, OwnedMutexGuard};
 
@@ -33,6 +36,12 @@ use super::{composer::Correction, listing::today};
 /// The record that is updated too, as long as it holds the same address as the person's own
 /// details.
 const HOME_RECORD: &str = "address/home";
+/// The lines by which one address is told from another.
+const MAIN_LINES: [&str; 3] = [
+    Line::Street.name(),
+    Line::Postcode.name(),
+    Line::City.name(),
+];
 /// The pause between two checks of the date. One long timer would not count the hours in which the
 /// computer sleeps.
 const CHECK_INTERVAL: Duration = Duration::from_secs(60);
@@ -178,28 +187,21 @@ impl MovePlan {
         }))
     }
 
-    /// The change of address as a letter states it. The country is left out if it stays the same.
+    /// The change of address as a letter states it.
     ///
     /// `earlier_address` serves as the old address if the person typed the new one before planning
     /// the move.
-    pub fn to_correction(&self, earlier_address: Option<String>) -> Correction {
-        let mut new = self.new.clone();
-        let mut former = self.former.clone();
-        former.retain(|_, text| !text.is_empty());
-        if new.get("country") == former.get("country") {
-            new.remove("country");
-            former.remove("country");
-        }
-
-        let old = if new == former {
+    pub fn to_correction(&self, earlier_address: Option<Address>, lang: Lang) -> Correction {
+        let new = Address::from_fields(&self.new);
+        let former = Address::from_fields(&self.former);
+        let old = if new.lines(lang) == former.lines(lang) {
             earlier_address
+        } else if former.get(Line::Street).is_empty() {
+            None
         } else {
-            former.contains_key("street").then(|| address_line(&former))
+            Some(former)
         };
-        Correction::Moved {
-            new: address_line(&new),
-            old,
-        }
+        Correction::moved(&new, old.as_ref(), lang)
     }
 }
 
@@ -254,31 +256,17 @@ impl CurrentAddress {
     /// Writes the new address in one step. A line that it lacks is emptied, since the old flat's
     /// number would otherwise stand beside the new street.
     async fn replace_with(&self, api: &Api, new: &AddressLines) -> Reply<()> {
-        let mut records = vec![(ME, &self.lines)];
+        let mut records = vec![parse_record_path(ME)?];
         if !self.home_lines.is_empty() {
-            records.push((HOME_RECORD, &self.home_lines));
+            records.push(parse_record_path(HOME_RECORD)?);
         }
 
-        let mut items = Vec::new();
-        for (record, old) in records {
-            for line in chain(MAIN_LINES, FURTHER_LINES) {
-                let value = new.get(line);
-                let is_same_country = line == "country" && value == self.lines.get(line);
-                if is_same_country || value == old.get(line) {
-                    continue;
-                }
-
-                items.push(SetItem {
-                    path: parse_field_path(&format!("{record}/{line}"))?,
-                    explicit_type: None,
-                    schema_type: None,
-                    input: Input::Typed(Value::text(value.map_or("", String::as_str))),
-                });
-            }
-        }
-
-        let about = Vec::new();
-        api.run(command::Set { items, about }).await?;
+        api.run(command::SetAddress {
+            records,
+            lines: engine_lines(&Address::from_fields(new)),
+            beside: Vec::new(),
+        })
+        .await?;
         Ok(())
     }
 }
@@ -315,13 +303,13 @@ async fn clear_removed_lines(api: &Api) -> Reply<Option<MovePlan>> {
     let Some(stored) = MovePlan::load(api).await? else {
         return Ok(None);
     };
-    let own_fields = load_fields(api, ME).await?;
+    let removed = load_removed_lines(api).await?;
 
     let mut plan = stored.clone();
-    clear_lines_missing_from(&own_fields, &mut plan.former);
+    clear_lines(&removed, &mut plan.former);
     // Before the move, the new address is not a copy of the person's details.
     if plan.progress != MoveProgress::Pending {
-        clear_lines_missing_from(&own_fields, &mut plan.new);
+        clear_lines(&removed, &mut plan.new);
     }
 
     if plan != stored {
@@ -330,12 +318,27 @@ async fn clear_removed_lines(api: &Api) -> Reply<Option<MovePlan>> {
     Ok(Some(plan))
 }
 
-fn clear_lines_missing_from(fields: &[FieldView], address: &mut AddressLines) {
-    for (line, text) in address {
-        if fields.iter().all(|field| field_name(field) != line) {
+fn clear_lines(removed: &[Line], address: &mut AddressLines) {
+    for (name, text) in address {
+        if removed.iter().any(|line| line.name() == name) {
             text.clear();
         }
     }
+}
+
+/// The lines of the person's own address that are gone with their history. A line that a move has
+/// emptied is not among them.
+async fn load_removed_lines(api: &Api) -> Reply<Vec<Line>> {
+    api.step(|tx| {
+        let mut removed = Vec::new();
+        for line in Line::ALL {
+            if !record::has_history(tx, &line.path_in(&postal::home()))? {
+                removed.push(line);
+            }
+        }
+        Ok(removed)
+    })
+    .await
 }
 
 /// Clears removed lines of the address from the move too. `kind` is the kind of the removed

@@ -3,11 +3,16 @@
 use std::collections::BTreeMap;
 
 use allod_api::{
-    AddressLines, CancelMove, FURTHER_LINES, LetterStep, MAIN_LINES, MoveJson, MoveStage, PlanMove,
-    Proceeding, ShowMove, StepKind, TickMove,
+    AddressLines, CancelMove, LetterStep, MoveJson, MoveStage, PlanMove, Proceeding, ShowMove,
+    StepKind, TickMove,
 };
-use allod_app::server::{Api, Reply, Routes, bad_parameter, rows::short_digest};
-use allod_messages::{Lang, letters::refusal::LetterRefusal, plain};
+use allod_app::{
+    addresses::parse_lines,
+    server::{Api, Reply, Routes, bad_parameter, rows::short_digest},
+};
+use allod_formats::address::{Address, Line};
+use allod_messages::{Lang, letters::refusal::LetterRefusal};
+use allod_protocol::model::postal::LINE_MAX_BYTES;
 
 use super::{
     listing::today,
@@ -18,8 +23,6 @@ use super::{
 };
 use crate::companies::lookup;
 
-/// The longest line of an address, in characters.
-const LINE_MAX: usize = 200;
 /// The most ticks. This many take about 100 KB of the move's row.
 const TICKS_MAX: usize = 5_000;
 
@@ -202,30 +205,26 @@ fn merge_with_previous(fresh: MovePlan, previous: &MovePlan) -> MovePlan {
 
 /// Validates and cleans the address that the person typed. The country defaults to the former one.
 fn parse_new_address(typed: &AddressLines, former: &AddressLines) -> Reply<AddressLines> {
-    let mut new = former.clone();
-    new.retain(|name, _| name == "country");
-
-    for (name, text) in typed {
-        if !MAIN_LINES.contains(&name.as_str()) && !FURTHER_LINES.contains(&name.as_str()) {
-            return Err(bad_parameter("address", "has an unknown line"));
-        }
-        if text.chars().count() > LINE_MAX {
-            return Err(LetterRefusal::LongLine {
-                most: LINE_MAX as u64,
-            }
-            .into());
-        }
-        if let Some(text) = crate::non_empty(plain(text).trim()) {
-            new.insert(name.clone(), text);
-        }
+    let mut new = parse_lines("address", typed)?;
+    let former = Address::from_fields(former);
+    let is_same_country = new.country().is_some() && new.country() == former.country();
+    if is_same_country || new.get(Line::Country).is_empty() {
+        new.set(Line::Country, former.get(Line::Country));
     }
 
-    // Half an address would send somebody's parcel to a street in another city.
-    if MAIN_LINES.iter().all(|line| new.contains_key(*line)) {
-        Ok(new)
-    } else {
-        Err(LetterRefusal::HalfAddress {}.into())
+    if new.fields().any(|(_, text)| text.len() > LINE_MAX_BYTES) {
+        return Err(LetterRefusal::LongLine {
+            most: LINE_MAX_BYTES as u64,
+        }
+        .into());
     }
+    // Half an address would send somebody's parcel to a street in another city. Without a country,
+    // nothing says that a postcode is not needed.
+    let lacks_postcode = new.country().is_none() && new.get(Line::Postcode).is_empty();
+    if lacks_postcode || !new.missing().is_empty() {
+        return Err(LetterRefusal::HalfAddress {}.into());
+    }
+    Ok(new.to_map())
 }
 
 async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<MoveJson> {

@@ -160,9 +160,9 @@ async fn write_letter(api: Api, input: WriteLetter) -> Reply<SentRequestJson> {
     }
     let notice = build_cancellation_notice(&input, &api, &sender, &company).await?;
     let corrections = match plan {
-        Some(plan) => vec![plan.to_correction(store::load_former_address(&api).await?)],
+        Some(plan) => vec![plan.to_correction(store::load_former_address(&api).await?, lang)],
         None if input.right == RightWord::Rectify => {
-            load_corrections(&api, &sender, &input.paths).await?
+            load_corrections(&api, &sender, &input.paths, lang).await?
         }
         None => Vec::new(),
     };
@@ -339,6 +339,7 @@ async fn load_corrections(
     api: &Api,
     sender: &LetterSender,
     paths: &[String],
+    lang: Lang,
 ) -> Reply<Vec<Correction>> {
     let mut corrections = Vec::new();
     for path in paths {
@@ -346,10 +347,8 @@ async fn load_corrections(
             if sender.address.is_empty() {
                 return Err(LetterRefusal::NoAddress {}.into());
             }
-            corrections.push(Correction::Moved {
-                new: sender.address.join(", "),
-                old: store::load_former_address(api).await?,
-            });
+            let former = store::load_former_address(api).await?;
+            corrections.push(Correction::moved(&sender.address, former.as_ref(), lang));
         } else if path.contains('/') {
             let fields = sender::load_fields(api, path)
                 .await?
@@ -481,8 +480,9 @@ async fn write_follow_up(
     let company = recipient_for_letter(company.who, proceeding, proceeding.steps.len());
 
     // The company also has the address if the first letter gave it as the return address.
-    let first_letter_had_address = match (&proceeding.steps[0].letter, sender.address.first()) {
-        (Some(letter), Some(street)) => letter.from.contains(street),
+    let first_line = sender.address.fields().next();
+    let first_letter_had_address = match (&proceeding.steps[0].letter, first_line) {
+        (Some(letter), Some((_, street))) => letter.from.iter().any(|line| line == street),
         _ => false,
     };
     let has_address = has_address || first_letter_had_address;

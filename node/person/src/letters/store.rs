@@ -14,7 +14,10 @@ use allod_app::{
     },
 };
 use allod_core::limits::PAGE_MAX;
-use allod_formats::json;
+use allod_formats::{
+    address::{Address, Line},
+    json,
+};
 use allod_protocol::{
     model::{
         refusal::Refusal,
@@ -57,31 +60,43 @@ pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
     Arc::clone(&api.state::<WriteLock>().0).lock_owned().await
 }
 
-/// Loads the person's address from before the street last changed, as one line. Returns `None` if
-/// the street never changed, or the history of a line can't be read.
-pub async fn load_former_address(api: &Api) -> Reply<Option<String>> {
-    let Some(streets) = load_own_history(api, "street").await? else {
-        return Ok(None);
-    };
-    let [.., old, new] = streets.as_slice() else {
+/// Loads the person's address from before the street last changed. Returns `None` if the street
+/// never changed. A line that she has removed since has no history, and is left out.
+pub async fn load_former_address(api: &Api) -> Reply<Option<Address>> {
+    let streets = load_own_history(api, Line::Street.name()).await?;
+    let Some([older @ .., old, new]) = streets.as_deref() else {
         return Ok(None);
     };
 
-    // The postcode and the city may have been typed a little before or after their street, so all
-    // are read as they were halfway between the two streets.
+    // The other lines may have been typed a little before or after their street, so all are read as
+    // they were halfway between the two streets.
     let halfway_millis = old.at.as_millis().midpoint(new.at.as_millis());
+    let since_millis = older
+        .last()
+        .map_or(0, |older| older.at.as_millis().midpoint(old.at.as_millis()));
+    let card = load_fields(api, "contact/me").await?;
 
-    let Some(postcodes) = load_own_history(api, "postcode").await? else {
-        return Ok(None);
-    };
-    let Some(cities) = load_own_history(api, "city").await? else {
-        return Ok(None);
-    };
+    let mut address = Address::default();
+    for line in Line::ALL {
+        let versions = load_own_history(api, line.name()).await?;
+        let versions = versions.unwrap_or_default();
+        let mut former = versions
+            .iter()
+            .rfind(|version| version.at.as_millis() <= halfway_millis);
 
-    let street = text_at(&streets, halfway_millis);
-    let postcode = text_at(&postcodes, halfway_millis);
-    let city = text_at(&cities, halfway_millis);
-    Ok(Some(format!("{street}, {postcode} {city}")))
+        // A line that is empty today may have been emptied by an earlier move.
+        if card.iter().all(|field| field_name(field) != line.name()) {
+            former = former.filter(|version| version.at.as_millis() >= since_millis);
+        }
+        // The old address had a town, even if she typed it late. A flat may belong to the new one.
+        if former.is_none() && matches!(line, Line::Postcode | Line::City) {
+            former = versions
+                .first()
+                .filter(|first| first.at.as_millis() > halfway_millis && first.at < new.at);
+        }
+        address.set(line, &former.map(field_text).unwrap_or_default());
+    }
+    Ok(Some(address))
 }
 
 /// Loads the versions of one of the person's own details, oldest first and without those that
@@ -100,16 +115,6 @@ async fn load_own_history(api: &Api, field: &str) -> Reply<Option<Vec<FieldView>
     versions.sort_by_key(|version| version.version);
     versions.dedup_by_key(|version| field_text(version));
     Ok(Some(versions))
-}
-
-/// The text that a field had at a time, or its first text if it had none yet.
-fn text_at(versions: &[FieldView], at_millis: u64) -> String {
-    versions
-        .iter()
-        .rfind(|version| version.at.as_millis() <= at_millis)
-        .or(versions.first())
-        .map(field_text)
-        .unwrap_or_default()
 }
 
 /// Loads all requests by letter. A record that was edited and does not parse is skipped.

@@ -50,7 +50,7 @@ pub async fn blank_letter_to(api: &Api, company: Who, lang: Lang) -> Reply<Lette
 
     let mut from = vec![sender.name.clone()];
     if company.answers_by_post() && !sender.address.is_empty() {
-        from.extend(sender.address);
+        from.extend(sender.address.lines(lang));
     } else {
         from.push(sender.email);
     }

@@ -336,7 +336,7 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
     let sender = LetterSender {
         name,
         email,
-        address: vec!["street".to_owned()],
+        address: allod_formats::address::Address::from_fields([("street", "street")]),
         ..LetterSender::default()
     };
     let request = sent(Eu, Access, "2027-01-04");

@@ -7,20 +7,22 @@
 use std::collections::{HashMap, HashSet};
 
 use allod_protocol::{
-    model::id::RelationshipId, operations::customer_list::NUMBER_FIELD, sharing::gift::ID_PREFIX,
+    model::{id::RelationshipId, postal::LINE_NAMES},
+    operations::customer_list::NUMBER_FIELD,
+    sharing::gift::ID_PREFIX,
 };
 use serde_json::Value as Json;
 
 use super::{
     Index,
     encoding::{EncodedRecord, Field, as_str},
-    links::{PHONE, phone_key},
-    sorted_page,
+    links::PHONE,
+    sorted_page, terms,
     words::{self, SearchWords},
 };
 
-/// The fields of a contact that the table shows.
-const LISTED_FIELDS: [&str; 10] = [
+/// The fields of a contact that the table shows, beside the lines of its address.
+const LISTED_FIELDS: [&str; 7] = [
     NUMBER_FIELD,
     "name",
     "given_name",
@@ -28,31 +30,29 @@ const LISTED_FIELDS: [&str; 10] = [
     "organisation",
     "email",
     "phone",
-    "street",
-    "postcode",
-    "city",
 ];
 
-/// A search. A word matches a part of a name or of a customer number, or the beginning of a word of
-/// any other field.
+/// A search by the rule of [`terms`]. Own records are at hand in full, so a part of a name or of a
+/// customer number is enough, and the beginning of a word of any other field.
 struct CustomerSearch {
     /// A word that has only punctuation is `None`, and matches nothing.
     words: Vec<Option<SearchWords>>,
-    /// The digits of all words, if they can be a phone number.
+    /// The digits with which a phone number must end, if the words can be one.
     phone: Option<String>,
+    /// All words as one, if there are several.
+    joined: Option<String>,
 }
 
 impl CustomerSearch {
     fn new(words: &[String]) -> Self {
-        let digits = words.concat();
-        let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());
         Self {
             words: words
                 .iter()
                 .take(Index::SEARCH_WORDS_MAX)
                 .map(|word| SearchWords::parse(word, 1))
                 .collect(),
-            phone: if is_number { phone_key(&digits) } else { None },
+            phone: terms::phone_ending(words),
+            joined: terms::joined(words),
         }
     }
 
@@ -62,11 +62,11 @@ impl CustomerSearch {
     }
 
     /// Returns a mask in which bit `i` is set if search word `i` matches some field of the record.
-    /// A matching phone number sets all bits.
+    /// A field that matches the whole search sets all bits.
     fn match_mask(&self, record: EncodedRecord<'_>) -> u64 {
         let mut mask = 0;
         for field in record.fields() {
-            if self.matches_phone(&field) {
+            if self.matches_whole(&field) {
                 return self.all_words_mask();
             }
             for (index, word) in self.words.iter().enumerate() {
@@ -80,23 +80,25 @@ impl CustomerSearch {
         mask
     }
 
-    fn matches_phone(&self, field: &Field<'_>) -> bool {
-        self.phone.is_some()
-            && as_str(field.name).contains(PHONE)
-            && phone_key(as_str(field.text)) == self.phone
+    fn matches_whole(&self, field: &Field<'_>) -> bool {
+        let is_phone = self.phone.as_ref().is_some_and(|ending| {
+            as_str(field.name).contains(PHONE)
+                && terms::digits_of(as_str(field.text)).ends_with(ending)
+        });
+        is_phone
+            || self.joined.as_ref().is_some_and(|joined| {
+                words::match_across_words(joined.as_bytes(), field.search_text)
+            })
     }
 }
 
 /// Whether a search word matches a field: anywhere in a name or a customer number, and at the
 /// beginning of a word in any other field.
 fn word_matches(word: &[u8], field: &Field<'_>) -> bool {
-    if field.name.ends_with(b"name") || field.name == NUMBER_FIELD.as_bytes() {
-        return field
-            .search_text
-            .windows(word.len())
-            .any(|part| part.eq_ignore_ascii_case(word));
-    }
-    words::match_word(word, field.search_text).is_some()
+    let is_name = field.name.ends_with(b"name") || field.name == NUMBER_FIELD.as_bytes();
+    let mut parts = field.search_text.windows(word.len());
+    words::match_across_words(word, field.search_text)
+        || is_name && parts.any(|part| part.eq_ignore_ascii_case(word))
 }
 
 /// Whether the record is not a gift.
@@ -115,7 +117,7 @@ fn customer_number(record: EncodedRecord<'_>) -> Option<&str> {
 fn to_table_row(record: EncodedRecord<'_>) -> (String, Json) {
     (
         record.path("contact"),
-        record.to_json(|name| LISTED_FIELDS.contains(&name)),
+        record.to_json(|name| LISTED_FIELDS.contains(&name) || LINE_NAMES.contains(&name)),
     )
 }
 
@@ -214,5 +216,34 @@ impl Index {
     fn contacts(&self) -> impl Iterator<Item = EncodedRecord<'_>> {
         self.records_of_kind("contact")
             .filter(|record| is_own(record) && record.id() != b"me")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::model::{time::Timestamp, value::Type};
+
+    use super::*;
+
+    #[test]
+    fn an_own_record_is_found_by_the_same_searches_as_a_lent_value() {
+        for (search, name, value, is_expected) in terms::EXAMPLES {
+            let folded = words::fold(value);
+            let field = Field {
+                name: name.as_bytes(),
+                value_type: Type::Text,
+                awaits_acceptance: false,
+                written_at: Timestamp::default(),
+                source: b"",
+                text: value.as_bytes(),
+                search_text: folded.as_bytes(),
+            };
+
+            let searched = terms::words(search);
+            let has_word = |word: &String| word_matches(word.as_bytes(), &field);
+            let is_found = CustomerSearch::new(&searched).matches_whole(&field)
+                || searched.iter().all(has_word);
+            assert_eq!(is_found, is_expected, "{search} in {value}");
+        }
     }
 }

@@ -10,7 +10,7 @@ use super::{
 
 /// Phone numbers are compared by this many last digits, so that a country's prefix makes no
 /// difference.
-const PHONE_DIGITS: usize = 9;
+pub(super) const PHONE_DIGITS: usize = 9;
 /// Part of the name of each field that holds a phone number.
 pub(super) const PHONE: &str = "phone";
 /// The most records that one lookup returns.

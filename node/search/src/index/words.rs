@@ -7,20 +7,54 @@ use std::cmp::Ordering;
 
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-/// The text in lowercase and without accents. Signs beyond ASCII become spaces, so that any other
-/// byte beyond ASCII belongs to a word.
+/// The text in lowercase, without accents, and with the letters that a keyboard may lack spelled in
+/// ASCII. Signs beyond ASCII become spaces, so that any other byte beyond ASCII belongs to a word.
 pub(super) fn fold(text: &str) -> String {
-    let plain = |letter: char| match letter {
-        'ς' => 'σ',
-        _ if letter.is_ascii() || letter.is_alphanumeric() => letter,
-        _ => ' ',
+    let without_sign = |letter: char| {
+        if letter.is_ascii() || letter.is_alphanumeric() || is_combining_mark(letter) {
+            letter
+        } else {
+            ' '
+        }
     };
-    text.chars()
+    // Signs go first, since decomposing would turn `™` into letters.
+    let letters = text
+        .chars()
+        .map(without_sign)
+        .nfkd()
         .flat_map(char::to_lowercase)
-        .nfd()
-        .filter(|letter| !is_combining_mark(*letter))
-        .map(plain)
-        .collect()
+        .filter(|letter| !is_combining_mark(*letter));
+
+    let mut folded = String::with_capacity(text.len());
+    for letter in letters {
+        match plain_spelling(letter) {
+            Some(spelling) => folded.push_str(spelling),
+            None => folded.push(without_sign(letter)),
+        }
+    }
+    folded
+}
+
+/// How a lowercase letter that Unicode does not decompose is usually typed.
+const fn plain_spelling(letter: char) -> Option<&'static str> {
+    Some(match letter {
+        'æ' => "ae",
+        'đ' | 'ð' => "d",
+        'ə' => "e",
+        'ħ' => "h",
+        'ı' => "i",
+        'ł' => "l",
+        'ŋ' => "n",
+        'ø' => "o",
+        'œ' => "oe",
+        'ß' => "ss",
+        'ŧ' => "t",
+        'þ' => "th",
+        'ς' => "σ",
+        // These letters are written for an apostrophe.
+        'ʻ' | 'ʼ' => " ",
+        _ => return None,
+    })
 }
 
 /// The alphabetical order of two searched texts.
@@ -104,6 +138,20 @@ pub(super) fn match_word(word: &[u8], text: &[u8]) -> Option<MatchQuality> {
         }
     }
     best
+}
+
+/// Whether a searched `text` spells the folded `word` from the beginning of one of its words, if
+/// spaces and punctuation are skipped. So `oconnor` is in `Sean O'Connor`.
+pub(super) fn match_across_words(word: &[u8], text: &[u8]) -> bool {
+    let Some(&first) = word.first() else {
+        return false;
+    };
+    memchr::memchr2_iter(first, first.to_ascii_uppercase(), text).any(|start| {
+        let begins_word = start == 0 || !is_word_byte(text[start - 1]);
+        let letters = text[start..].iter().filter(|byte| is_word_byte(**byte));
+        let letters = letters.map(u8::to_ascii_lowercase).take(word.len());
+        begins_word && letters.eq(word.iter().copied())
+    })
 }
 
 fn split_words(text: &[u8]) -> impl Iterator<Item = &[u8]> {

@@ -864,7 +864,7 @@ pub fn refused_rows() -> Vec<Row> {
             "accept https:example --yes",
             Fresh(
                 "POST",
-                "/v1/accept",
+                "/v1/previews",
                 engine(Refusal::NotAnInvitation {
                     begins: "https:exampl".into(),
                 }),
@@ -876,14 +876,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept ALLOD:AAAA --yes",
-            Refused("POST", "/v1/accept", engine(Refusal::InvitationCut {})),
+            Refused("POST", "/v1/previews", engine(Refusal::InvitationCut {})),
             1,
             "invalid",
             "The end of this invitation is missing.",
             "copy all of it, or use --image",
         ),
         row(
-            "accept ALLOD:AAAA --yes",
+            "accept ALLOD:AAAA --name ana --yes",
             Refused(
                 "POST",
                 "/v1/accept",
@@ -896,7 +896,7 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept ALLOD:AAAA --yes",
-            Refused("POST", "/v1/accept", engine(Refusal::InvitationUsed {})),
+            Refused("POST", "/v1/previews", engine(Refusal::InvitationUsed {})),
             1,
             "conflict",
             "This invitation has already been used. If that wasn’t you, someone else tried it.",
@@ -906,7 +906,7 @@ pub fn refused_rows() -> Vec<Row> {
             "accept ALLOD:AAAA --yes",
             Refused(
                 "POST",
-                "/v1/accept",
+                "/v1/previews",
                 engine(Refusal::InvitationExpired { seconds: 40 }),
             ),
             5,
@@ -916,7 +916,7 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept ALLOD:AAAA --yes",
-            Refused("POST", "/v1/accept", engine(Refusal::InviterSilent {})),
+            Refused("POST", "/v1/previews", engine(Refusal::InviterSilent {})),
             8,
             "unreachable",
             "There was no response from the addresses in this invitation.",

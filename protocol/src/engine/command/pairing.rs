@@ -12,8 +12,9 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        markets,
+        company_key, markets,
         pairing::{
+            app_address,
             code::CodeRow,
             invitation::{Invitee, Scanned},
         },
@@ -51,6 +52,7 @@ impl EngineState {
         }
 
         let ask = plan_ask(tx, ask, tx.wall().after(lifetime))?;
+        company_key::ensure(tx)?;
         let invitee = Invitee {
             account,
             customer,
@@ -68,10 +70,10 @@ impl EngineState {
         tx: &mut Tx<'_>,
         ask: Option<Box<PairingAsk>>,
         at: CodeAddresses,
-        app: Option<String>,
     ) -> StepResult<CodeView> {
         let ask = plan_ask(tx, ask, tx.wall())?;
-        let row = CodeRow::add(tx, &self.reachable_addresses(), at, ask, app)?;
+        company_key::ensure(tx)?;
+        let row = CodeRow::add(tx, &self.reachable_addresses(), at, ask)?;
         self.code_view(tx, row)
     }
 
@@ -103,7 +105,7 @@ impl EngineState {
             text: code.to_text(),
             made: row.created_at,
             is_front: row.is_front,
-            app: row.app,
+            app: app_address::load(tx)?,
             addresses: code.addresses().iter().map(to_multiaddr).collect(),
             still_ours: code
                 .addresses()
@@ -165,7 +167,11 @@ impl EngineState {
     }
 
     /// Confirms a pairing on our side, and opens a session over its link to notify the peer.
-    fn confirm_same_words(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
+    pub(in crate::engine) fn confirm_same_words(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<()> {
         let Some((peer, link)) = self.pairings.confirm(tx, id)? else {
             return Ok(());
         };

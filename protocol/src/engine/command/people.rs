@@ -6,7 +6,7 @@ use crate::{
         pending_replies::{PendingDelivery, PostStage},
     },
     model::{
-        audit::{ActorKind, AuditAction},
+        audit::{ActorKind, AuditAction, AuditLine},
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Selector},
@@ -22,6 +22,7 @@ use crate::{
             self, ReadOutcome,
             whole_grants::{self, ReadBudget},
         },
+        showings,
         usage::{self, UseCounter},
     },
     step::{
@@ -45,7 +46,10 @@ impl EngineState {
         usage: &Usage,
     ) -> StepResult<Vec<PersonView>> {
         subject::require_company(tx)?;
-        if let Usage::Counted { reason } | Usage::Passed { reason, .. } = usage {
+        if let Usage::Counted { reason }
+        | Usage::Shown { reason, .. }
+        | Usage::Passed { reason, .. } = usage
+        {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
 
@@ -102,6 +106,7 @@ impl EngineState {
                 Ok(ReadOutcome::Live {
                     grant, selector, ..
                 }) => (grant.id, selector),
+                Err(StepError::Refused(Refusal::EmptyLine { .. })) if paths.len() > 1 => continue,
                 // The caller may have no right to know what else the field is lent for.
                 Err(StepError::Refused(Refusal::OtherPurpose { peer, path, .. })) => {
                     return Err(Refusal::NoGrantFrom { peer, path }.into());
@@ -146,6 +151,7 @@ impl EngineState {
             is_truncated: false,
             is_paused: false,
             withheld: Vec::new(),
+            lapsed: Vec::new(),
         };
 
         let Some(peer) = Relationship::find(tx, id)? else {
@@ -158,13 +164,20 @@ impl EngineState {
         }
 
         let peer_time = self.sessions.peer_time(id, tx.now.running);
-        let mut readable = whole_grants::readable_grants(tx, &peer, purposes, peer_time)?;
+        let mut readable =
+            whole_grants::readable_grants(tx, &peer, purposes, peer_time, &mut view.lapsed)?;
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = whole_grants::narrow_to_recipient(tx, readable, to)?;
         }
 
         let mut unreported = UnreportedUses::default();
-        for (mut grant, mut loan, current) in readable {
+        for (mut grant, mut loan, mut current) in readable {
+            if let Usage::Shown {
+                only: Some(only), ..
+            } = usage
+            {
+                current.retain(|index| only.contains(grant.selector(*index)));
+            }
             if *usage != Usage::NoValues {
                 let selectors_read =
                     whole_grants::fill_values(tx, &peer, (&grant, current), &mut loan, budget)?;
@@ -201,7 +214,7 @@ impl EngineState {
         }
 
         if peer.state == PeerState::Paired
-            && (is_urgent || (unreported.has_new_copy && self.sessions.admit_report(id)))
+            && (is_urgent || (unreported.is_news && self.sessions.admit_report(id)))
         {
             usage::send_report(tx, &peer)?;
         }
@@ -229,7 +242,12 @@ impl EngineState {
     ) -> StepResult<()> {
         if let Some(deed) = audited_deed(tx, usage) {
             let names = selectors.iter().map(|index| grant.selector(*index));
-            audit::note(tx, peer.id, deed, Some(&grant.purpose), names);
+            let recipient = match usage {
+                Usage::Passed { to, .. } => Some(AuditLine::name_recipient(to)),
+                _ => None,
+            };
+            let subjects = recipient.into_iter().chain(names.map(Selector::text));
+            audit::note(tx, peer.id, deed, Some(&grant.purpose), subjects);
         }
 
         match usage {
@@ -239,9 +257,21 @@ impl EngineState {
                         .count_read(peer.id, grant.id, *index, reason, tx.now);
                 }
             }
+            Usage::Shown { day, reason, .. } => {
+                let new = showings::record(tx, grant, selectors, *day)?;
+                let counted = if reason.is_empty() {
+                    &new[..]
+                } else {
+                    selectors
+                };
+                if !counted.is_empty() {
+                    count_showing(tx, grant, counted, reason)?;
+                    unreported.is_news = true;
+                }
+            }
             Usage::Retained if grant.retention == SystemRetention::No => {
                 usage::note_retained(tx, grant)?;
-                unreported.has_new_copy = true;
+                unreported.is_news = true;
             }
             Usage::Passed { to, reason } => {
                 usage::report_passed(tx, peer, grant, selectors, [to, reason])?;
@@ -263,12 +293,27 @@ impl EngineState {
 /// The uses of one customer's values of which she has yet to be notified.
 #[derive(Default)]
 struct UnreportedUses {
-    /// Whether the company has begun to keep its own copy of a grant's values.
-    has_new_copy: bool,
+    /// Whether the company has begun to keep its own copy of a grant's values, or has shown them to
+    /// an employee for the first time today.
+    is_news: bool,
     /// The downloaded selectors, each as its grant and its index there.
     downloaded: Vec<(GrantId, u16)>,
     /// When the downloaded grants end.
     grant_ends: Vec<Timestamp>,
+}
+
+/// Audits that a grant's selectors at `indexes` were shown, and stores one use of each.
+fn count_showing(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16], reason: &str) -> StepResult<()> {
+    let person = grant.relationship;
+    let mut uses = UseCounter::default();
+    for index in indexes {
+        uses.count_read(person, grant.id, *index, reason, tx.now);
+    }
+    uses.flush(tx)?;
+
+    let names = indexes.iter().map(|index| grant.selector(*index));
+    audit::note(tx, person, AuditAction::Read, Some(&grant.purpose), names);
+    Ok(())
 }
 
 /// Audits a download in one line, with the selectors of all grants that yielded records.
@@ -283,6 +328,7 @@ fn audit_download(tx: &mut Tx<'_>, view: &PersonView) {
 fn selectors_size_bytes(view: &PersonView) -> usize {
     view.grants
         .iter()
+        .chain(&view.lapsed)
         .flat_map(|loan| &loan.selectors)
         .flat_map(Selector::text_parts)
         .map(str::len)
@@ -290,11 +336,11 @@ fn selectors_size_bytes(view: &PersonView) -> usize {
 }
 
 /// The action under which the audit records a read of a grant's values, or `None` if it gets no
-/// line. The node's own search and mirror disclose nothing to anybody, and a download has one line
-/// for all grants.
+/// line. The node's own search and mirror disclose nothing to anybody, a download has one line for
+/// all grants, and a showing has one only when it counts.
 fn audited_deed(tx: &Tx<'_>, usage: &Usage) -> Option<AuditAction> {
     match usage {
-        Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
+        Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) | Usage::Shown { .. } => None,
         Usage::Retained => match &tx.audit.actor {
             Some(actor) if actor.kind != ActorKind::Computer => Some(AuditAction::Read),
             _ => None,

@@ -215,8 +215,16 @@ impl EngineState {
         let mut live_fields = Vec::new();
         let mut counted = Vec::new();
         let mut sources = Vec::new();
+        let mut empty_line = None;
         for path in &fields {
-            let outcome = reading::read(tx, &relationship, path, why.purpose.as_ref(), peer_time)?;
+            let purpose = why.purpose.as_ref();
+            let outcome = match reading::read(tx, &relationship, path, purpose, peer_time) {
+                Err(StepError::Refused(refusal @ Refusal::EmptyLine { .. })) => {
+                    empty_line = Some(refusal);
+                    continue;
+                }
+                outcome => outcome?,
+            };
             // The fields of a whole record make one address, but a part that is named beside them
             // may not fit it.
             let names_part = |named: &Path| match named {
@@ -255,6 +263,12 @@ impl EngineState {
             }
         }
         overlap::require_consistent_address(tx, &relationship, &sources)?;
+        // Empty lines of an address are left out, unless nothing else was asked for.
+        if views.is_empty()
+            && let Some(refusal) = empty_line
+        {
+            return Err(refusal.into());
+        }
 
         if live_fields.is_empty() {
             for (grant, selector) in counted {
@@ -346,6 +360,8 @@ impl EngineState {
             selector,
             record,
             path,
+            is_address_line: !grant.address_indexes(selector).is_empty(),
+            may_be_empty: grant.lends_whole_address(selector),
         };
         self.replies.start_live_read(nonce, read);
         Ok(())

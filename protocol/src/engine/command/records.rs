@@ -7,6 +7,8 @@ use crate::{
     model::{
         id::{GrantId, RelationshipId},
         path::{FieldName, Path, RecordPath, Selector},
+        postal::{self, Line},
+        refusal::Refusal,
     },
     operations::import,
     peer::{
@@ -56,6 +58,35 @@ impl EngineState {
         Ok(())
     }
 
+    /// Replaces the address in each record, and replies once the changes are delivered.
+    pub(super) fn set_address(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        records: &[RecordPath],
+        lines: &[(Line, String)],
+        beside: &[SetItem],
+    ) -> StepResult<()> {
+        let mut written = record::set(tx, beside)?;
+        let mut emptied = Vec::new();
+        for record in records {
+            let (new_lines, old_lines) = record::replace_address(tx, record, lines)?;
+            written.extend(new_lines);
+            emptied.extend(old_lines);
+        }
+
+        let mut marked = self.mark_changes(tx, &written, &[])?;
+        marked.extend(self.mark_removals(tx, &emptied)?);
+        let deliveries = self.deliver_marked(tx, marked)?;
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::SetAddress::box_output(written),
+            deliveries,
+        );
+        Ok(())
+    }
+
     /// Imports one page of items, and delivers the changes.
     pub(super) fn import_page(
         &mut self,
@@ -76,8 +107,10 @@ impl EngineState {
             removed: gone,
             about,
         } = import.finish(tx)?;
-        self.deliver_changes(tx, &written, &about)?;
-        self.deliver_removals(tx, &gone)?;
+        // New and emptied lines of an address must leave in one entry.
+        let mut marked = self.mark_changes(tx, &written, &about)?;
+        marked.extend(self.mark_removals(tx, &gone)?);
+        self.deliver_marked(tx, marked)?;
         Ok(view)
     }
 
@@ -94,13 +127,20 @@ impl EngineState {
             written,
             removed: gone,
         } = import::undo(tx, import, consent, after)?;
-        self.deliver_changes(tx, &written, &[])?;
+        // The removals are delivered with all that is marked, so an address leaves in one entry.
+        let marked = self.mark_changes(tx, &written, &[])?;
         self.withdraw_removed_fields(tx, gone)?;
+        self.deliver_marked(tx, marked)?;
         Ok(view)
     }
 
-    /// Notifies the followers of fields that an import removed.
-    fn deliver_removals(&mut self, tx: &mut Tx<'_>, removed: &[RemovedField]) -> StepResult<()> {
+    /// Queues the removal of fields that stay in their history. Returns the grants that follow
+    /// them, each with its peer.
+    fn mark_removals(
+        &mut self,
+        tx: &mut Tx<'_>,
+        removed: &[RemovedField],
+    ) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
         let mut followers = delivery::Followers::new(tx)?;
         let mut marked = BTreeSet::new();
         for field in removed {
@@ -116,8 +156,7 @@ impl EngineState {
         }
 
         self.expedite_marked(tx, &marked)?;
-        self.deliver_marked(tx, marked)?;
-        Ok(())
+        Ok(marked)
     }
 
     /// Queues changed fields for delivery to the holders that follow them, and appends the values
@@ -129,6 +168,18 @@ impl EngineState {
         written: &[WrittenField],
         about: &[(RecordPath, RecordSubject)],
     ) -> StepResult<Vec<PendingDelivery>> {
+        let marked = self.mark_changes(tx, written, about)?;
+        self.deliver_marked(tx, marked)
+    }
+
+    /// Like [`Self::deliver_changes`], but only queues the fields. Returns the grants that follow
+    /// them, each with its peer.
+    fn mark_changes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        written: &[WrittenField],
+        about: &[(RecordPath, RecordSubject)],
+    ) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
         let mut marked = reassign::reassign_records(tx, about, written)?;
         self.expedite_marked(tx, &marked)?;
 
@@ -149,13 +200,13 @@ impl EngineState {
                 ..WatchEvent::new("field_changed", tx.wall())
             });
         }
-        self.deliver_marked(tx, marked)
+        Ok(marked)
     }
 
     /// Makes sure that the holders of these grants soon get their updates, which may remove a
     /// value. Each holder's post at the markets is replaced at once, and a company keeps dialling
     /// the holder.
-    pub(super) fn expedite_marked(
+    pub(in crate::engine) fn expedite_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
@@ -170,7 +221,7 @@ impl EngineState {
     /// Appends the queued changes of the `marked` grants to the logs of the holders that are within
     /// reach, and schedules a post for each holder with market boxes. Returns one pending delivery
     /// for each holder.
-    pub(super) fn deliver_marked(
+    pub(in crate::engine) fn deliver_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,
@@ -259,6 +310,42 @@ impl EngineState {
         Ok(())
     }
 
+    /// Removes all lines of a record's address, and replies once its holders are notified.
+    pub(super) fn remove_address(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        record: RecordPath,
+    ) -> StepResult<()> {
+        let whose = subject::load_audience(tx, &record)?;
+        let mut removed = Vec::new();
+        for line in Line::ALL {
+            let path = line.path_in(&record);
+            if Line::at(&path).is_some() && record::current_value(tx, &path)?.is_some() {
+                removed.extend(record::remove(tx, &record, Some(&path.field))?);
+            }
+        }
+        if removed.is_empty() {
+            let record = record.to_string();
+            return Err(Refusal::NotAnAddress { record }.into());
+        }
+        let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
+
+        let gone = RecordRemoval {
+            record,
+            subject: whose,
+            fields: removed,
+        };
+        let deliveries = self.withdraw_removed_fields(tx, vec![gone])?;
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::RemoveAddress::box_output(count),
+            deliveries,
+        );
+        Ok(())
+    }
+
     /// Stops delivering removed fields, notifies their holders, and schedules the key rotations
     /// that make the store's old bytes of them unreadable. Returns one pending delivery for each
     /// holder.
@@ -308,6 +395,10 @@ impl EngineState {
                     was_recipient,
                 )?);
                 columns.insert((record.kind.clone(), field.path.field.clone()));
+                // A line of a saved address may have been lent as a line of the home address.
+                if record.kind.as_str() == postal::ADDRESS_KIND && Line::at(&field.path).is_some() {
+                    paths.insert(postal::home().field(field.path.field.clone()));
+                }
                 paths.insert(field.path);
             }
             // The deleted rows become permanently unreadable once their bucket has a new key. The

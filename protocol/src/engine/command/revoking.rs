@@ -10,7 +10,8 @@ use crate::{
         EngineState,
         pending_replies::{PendingDelivery, PostStage, RecallProgress},
     },
-    model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
+    exchanges::check_ins::own::OwnCheckIn,
+    model::{limits::SELECTORS_MAX, path::Selector, postal, refusal::Refusal, time::Timestamp},
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
     sharing::{
         delivery, downloads, give_back,
@@ -103,7 +104,8 @@ impl EngineState {
         self.finish_revocation(tx, ticket, &relationship, vec![(grant, revoked)])
     }
 
-    /// Revokes these selectors in all grants to a peer, or everything if there are none.
+    /// Revokes these selectors in all grants to a peer, or everything if there are none. A line of
+    /// an address takes the other lines with it.
     pub(super) fn revoke_peer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -118,10 +120,12 @@ impl EngineState {
             .into());
         }
         let relationship = Relationship::resolve(tx, peer)?;
+        let unsent = OwnCheckIn::cancel_if_lending(tx, relationship.id, selectors)?;
         // Revoking everything also sends a sweep, which ends grants that this home does not know.
         let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
-        let is_selected = |lent: &Selector| selectors.is_empty() || selectors.contains(lent);
+        let with_lines = with_other_lines(tx, &relationship, selectors)?;
+        let is_selected = |lent: &Selector| selectors.is_empty() || with_lines.contains(lent);
         let mut revoked = Vec::new();
         let mut not_lent: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::load_all_with(tx, relationship.id)? {
@@ -148,6 +152,15 @@ impl EngineState {
             }
         }
 
+        // An address may be named with all its lines, although the peer got only some.
+        not_lent.retain(|selector| {
+            let mut ended = revoked.iter().flat_map(|(_, ended)| &ended.selectors);
+            !postal::is_in_whole_address(selector, selectors)
+                || !ended.any(|line| postal::are_of_one_address(selector, line))
+        });
+        // A refusal would undo the step, and the check-in would lend them after all.
+        not_lent.retain(|selector| !unsent.contains(selector));
+
         let may_lack_grants = recalls::may_lack_grants(tx, &relationship)?;
         if let Some(selector) = not_lent.first() {
             if may_lack_grants {
@@ -166,7 +179,7 @@ impl EngineState {
         // A copy of a home learns that it is old only from the peer. So without a session our list
         // of grants may be stale, and the sweep goes out even if nothing was revoked here.
         let knows_all_grants = !may_lack_grants && self.sessions.is_connected(relationship.id);
-        if revoked.is_empty() && (knows_all_grants || !is_sweep_queued) {
+        if revoked.is_empty() && unsent.is_empty() && (knows_all_grants || !is_sweep_queued) {
             return Err(Refusal::NothingLent {
                 peer: peer.to_owned(),
                 selector: String::new(),
@@ -316,6 +329,7 @@ impl EngineState {
         peer: &str,
     ) -> StepResult<()> {
         let mut relationship = Relationship::resolve(tx, peer)?;
+        OwnCheckIn::delete(tx, relationship.id)?;
         if relationship.state == PeerState::Pending {
             if let Some((link, request)) =
                 self.pairings.cancel_for_relationship(tx, relationship.id)
@@ -367,6 +381,34 @@ impl EngineState {
         );
         Ok(())
     }
+}
+
+/// `selectors`, with the other lines of each address that one of them is a line of, and that a
+/// grant to this peer lends or would lend when resumed.
+fn with_other_lines(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    selectors: &[Selector],
+) -> StepResult<Vec<Selector>> {
+    let mut all = selectors.to_vec();
+    for grant in Grant::load_all_with(tx, peer.id)? {
+        if grant.direction != Direction::Given {
+            continue;
+        }
+
+        let lent: Vec<Selector> = if grant.is_revocable() {
+            grant.live_selectors().cloned().collect()
+        } else {
+            suspended::load_selectors(tx, &grant)?
+        };
+        for line in selectors {
+            if lent.contains(line) && postal::is_in_named_address(line, &lent) {
+                let is_beside = |other: &&Selector| postal::are_of_one_address(line, other);
+                all.extend(lent.iter().filter(is_beside).cloned());
+            }
+        }
+    }
+    Ok(all)
 }
 
 /// Revokes all that we lend to a peer, and drops all that we hold of it. Returns the ids of the

@@ -9,6 +9,7 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{DEVICES_MAX, LEASE_MAX},
+        postal::{self, Line},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -242,11 +243,25 @@ impl Task for ListDevices {
 }
 
 /// Filters another device's contact details down to those that we lack, or that differ from ours
-/// and were written later. Each comes with our own value, if we have one.
+/// and were written later. Each comes with our own value, if we have one. An address is newer with
+/// all its lines, or not at all.
 fn newer_details(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
+    let has_address = details
+        .iter()
+        .any(|detail| detail.field == Line::Street.name());
+    let is_address_newer = has_address && is_address_newer(tx, &details)?;
+
     let mut newer = Vec::new();
     for detail in details {
-        let Some(own) = record::current_value(tx, &detail.path())? else {
+        let own = record::current_value(tx, &detail.path())?;
+        if has_address && Line::parse(&detail.field).is_some() {
+            if is_address_newer {
+                newer.push((detail, own.map(|own| own.value.to_string())));
+            }
+            continue;
+        }
+
+        let Some(own) = own else {
             newer.push((detail, None));
             continue;
         };
@@ -257,6 +272,22 @@ fn newer_details(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, 
         }
     }
     Ok(newer)
+}
+
+/// Whether the address among another device's details differs from ours, and was written later.
+fn is_address_newer(tx: &Tx<'_>, details: &[Detail]) -> StoreResult<bool> {
+    let mut differs = false;
+    let mut ours_at = None;
+    let mut theirs_at = None;
+    for line in Line::ALL {
+        let ours = record::current_value(tx, &line.path_in(&postal::home()))?;
+        let theirs = details.iter().find(|detail| detail.field == line.name());
+        ours_at = ours_at.max(ours.as_ref().map(|ours| ours.at));
+        theirs_at = theirs_at.max(theirs.map(|theirs| theirs.at));
+        differs |=
+            ours.map(|ours| ours.value.to_string()).as_ref() != theirs.map(|theirs| &theirs.value);
+    }
+    Ok(differs && ours_at < theirs_at)
 }
 
 /// Asks the linked device that lists the grant with this id to revoke it. The output is that

@@ -14,6 +14,7 @@ use crate::{
     model::{
         codec::Coded,
         path::{FieldName, Path, RecordId, RecordPath, Selector},
+        postal::{self, Line},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -22,6 +23,7 @@ use crate::{
     sharing::{
         gift,
         grant::{self, Grant},
+        other_address,
         systems::System,
     },
     step::{
@@ -230,6 +232,36 @@ fn their_path(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String
     })
 }
 
+/// Reads a record as this peer knows it: with the address that was chosen for it, if that is not
+/// the home address.
+fn read_fields_for(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    record: &RecordPath,
+) -> StepResult<Vec<FieldView>> {
+    let mut fields = record::read_fields(tx, record)?;
+    let chosen = other_address::load(tx, peer.id)?;
+    if *record != postal::home() || chosen == *record {
+        return Ok(fields);
+    }
+
+    fields.retain(|field| {
+        field
+            .path
+            .rsplit('/')
+            .next()
+            .and_then(Line::parse)
+            .is_none()
+    });
+    for line in Line::ALL {
+        let source = line.path_in(&chosen);
+        if record::current_value(tx, &source)?.is_some() {
+            fields.push(record::read_field(tx, &source)?);
+        }
+    }
+    Ok(fields)
+}
+
 /// Encodes our current values of these records and fields as the single parcel part of a
 /// rectification. Refuses if they don't fit in one part.
 fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
@@ -239,8 +271,11 @@ fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Ste
             .parse()
             .map_err(|error| Refusal::bad_path(text, &error))?
         {
-            Path::Record(record) => (record.clone(), record::read_fields(tx, &record)?),
-            Path::Field(path) => (path.record.clone(), vec![record::read_field(tx, &path)?]),
+            Path::Record(record) => (record.clone(), read_fields_for(tx, peer, &record)?),
+            Path::Field(path) => {
+                let source = other_address::source_for(tx, Some(peer.id), &path)?;
+                (path.record, vec![record::read_field(tx, &source)?])
+            }
         };
         let their_record = their_record_path(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {

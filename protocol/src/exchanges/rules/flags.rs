@@ -2,7 +2,7 @@
 
 use super::{RuleAnswer, split_selector};
 use crate::{
-    model::{path::Selector, schema::Schema},
+    model::{path::Selector, postal::LINE_NAMES, schema::Schema},
     peer::{case::Case, relationship::Relationship},
     sharing::{ask::Ask, grant::Grant},
     step::{
@@ -70,19 +70,15 @@ pub fn category_of(selector: &Selector) -> &str {
         (_, _, "customer_number") => "customer",
         (_, _, "birthday" | "birth_date" | "over_18") => "age",
         ("contact", _, "email" | "phone" | "language") => "reach",
-        (
-            "contact",
-            _,
-            "street" | "address" | "address_extra" | "post_office_box" | "postcode" | "city"
-            | "region" | "country",
-        ) => "address",
+        ("contact", _, field) if field == "address" || LINE_NAMES.contains(&field) => "address",
         ("contact", _, field) if field.contains("name") || field == "organisation" => "name",
         (kind, ..) => kind,
     }
 }
 
 /// Whether a selector is in a category that the purpose does not usually need.
-fn is_beyond_purpose(purpose: &str, selector: &Selector) -> bool {
+#[must_use]
+pub fn is_beyond_purpose(purpose: &str, selector: &Selector) -> bool {
     let category = category_of(selector);
     // A kind that the person made up cannot be judged, unless it is sensitive.
     let is_known = Schema::for_kind(selector.kind()).is_some() || selector.is_sensitive();

@@ -20,7 +20,8 @@ use crate::{
         agreement,
         ask::Ask,
         grant::{Grant, GrantTerms, LentSelector, overlap},
-        recipients,
+        lending::is_in_lendable_address,
+        other_address, recipients,
         terms::choice::agreement_for,
     },
     step::{
@@ -148,7 +149,14 @@ fn may_lend_again(
     let is_revoked_since = revoked
         .iter()
         .any(|lent| lent.revoked_at >= Some(grant.not_before) && overlap(&lent.selector, selector));
-    Ok(!is_revoked_since && record::current_value(tx, path)?.is_some())
+    let peer = Some(grant.relationship);
+    let source = other_address::source_for(tx, peer, path)?;
+    let lent = grant.selectors_at(&grant.live_indexes());
+    let has_value = record::current_value(tx, &source)?.is_some()
+        || is_in_lendable_address(tx, peer, selector, &lent)?;
+    // A rule lends no address that was chosen after the grant.
+    let is_same_source = source == other_address::source_under(tx, grant, path)?;
+    Ok(!is_revoked_since && has_value && is_same_source)
 }
 
 /// Works out the grant with which a lending rule answers this ask. Each field needs a precedent: a

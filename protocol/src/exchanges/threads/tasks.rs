@@ -1,5 +1,7 @@
 //! Writing a message, reading threads, and muting.
 
+use std::time::Duration;
+
 use super::{KIND, Message, MessageState, Thread};
 use crate::{
     model::{
@@ -10,16 +12,26 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        chosen_labels::ChosenLabels, log, petname::EVERYBODY, relationship::Relationship, subject,
+        chosen_labels::ChosenLabels,
+        log,
+        petname::{EVERYBODY, short_number_in},
+        relationship::Relationship,
+        subject,
     },
     sharing::{audit, status::DeliveryEvidence},
     step::{
         command::{Delivery, Listing, Page, PeerState},
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
         tx::{StepResult, Tx},
     },
 };
+
+/// A message that the peer has not collected for this long has probably not been noticed.
+const UNNOTICED_AFTER: Duration = Duration::from_secs(86_400);
+/// How many of the newest threads are searched for such a message. It keeps the step short.
+const UNNOTICED_SEARCHED_MAX: usize = 1_000;
 
 /// Writes to one peer, which also answers what it wrote. The output is the message's number.
 #[derive(Debug)]
@@ -199,6 +211,22 @@ impl Task for ShowThread {
 }
 
 impl Thread {
+    /// When the oldest of our messages that the peer has not acknowledged was written.
+    fn uncollected_since(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+    ) -> StoreResult<Option<Timestamp>> {
+        if self.recent.is_empty() {
+            return Ok(None);
+        }
+        let Some(&(_, number)) = self.unacknowledged(tx, peer)?.first() else {
+            return Ok(None);
+        };
+        let message = tx.get::<Message>(&Key::message(peer.id, number))?;
+        Ok(message.map(|message| message.at))
+    }
+
     /// The real delivery state of our message `number`, whose stored state is `Waiting`. An
     /// acknowledgement does not update the row, so the state is derived from the log.
     fn state_of_waiting(
@@ -240,8 +268,10 @@ pub struct ThreadView {
     pub awaits_answer: bool,
     /// Whether its messages are rejected.
     pub is_muted: bool,
-    /// When its newest message came or was written here.
+    /// When its newest message was written.
     pub at: Timestamp,
+    /// When the oldest of our messages that the peer has not collected was written.
+    pub uncollected_since: Option<Timestamp>,
 }
 
 /// Lists the threads that await an answer, and then the others, each newest first. The cursor is a
@@ -250,6 +280,9 @@ pub struct ThreadView {
 pub struct ListThreads {
     /// Whether to list only those that await an answer.
     pub only_awaiting: bool,
+    /// Whether to list only those in which a message of ours has been uncollected for a day. The
+    /// newest thousand threads are searched.
+    pub only_unnoticed: bool,
     /// The page to return.
     pub page: Page,
 }
@@ -268,13 +301,30 @@ impl Task for ListThreads {
             Key::table(Table::ThreadOrder)
         };
         let is_company = subject::is_company(tx)?;
-        let mut views = Vec::new();
+        let scanned_max = if self.only_unnoticed {
+            UNNOTICED_SEARCHED_MAX
+        } else {
+            self.page.limit.saturating_add(1)
+        };
+        let keys = tx.scan_raw(&prefix, after.as_ref(), scanned_max)?;
+        let ids = keys.iter().map(|(key, _)| key.last_id());
+        let tables = [Table::Threads, Table::Relationships, Table::OwnLogs];
+        tx.prefetch(tables, ids.clone())?;
 
-        for (key, _) in tx.scan_raw(&prefix, after.as_ref(), self.page.limit.saturating_add(1))? {
-            let id = RelationshipId::from_bytes(key.last_id());
-            let peer = Relationship::load(tx, id)?.petname;
+        let mut views = Vec::new();
+        for id in ids.map(RelationshipId::from_bytes) {
+            let relationship = Relationship::load(tx, id)?;
             let thread = Thread::load_or_default(tx, id)?;
+            let uncollected_since = thread.uncollected_since(tx, &relationship)?;
+            let is_unnoticed =
+                uncollected_since.is_some_and(|since| since.after(UNNOTICED_AFTER) <= tx.wall());
+            if self.only_unnoticed && !is_unnoticed {
+                continue;
+            }
+
+            let peer = relationship.petname;
             let self_named = is_company
+                && short_number_in(&peer).is_none()
                 && ChosenLabels::load_or_default(tx, id)?
                     .labels()
                     .all(|word| word != peer);
@@ -286,6 +336,7 @@ impl Task for ListThreads {
                     awaits_answer: thread.awaits_answer,
                     is_muted: thread.is_muted,
                     at,
+                    uncollected_since,
                 });
             }
         }

@@ -119,8 +119,9 @@ pub(crate) fn choose(
     let has_named_fields = choice.only.is_some();
     let (mut wish, offer, plan) = plan_choice(tx, choice)?;
 
-    for path in &plan.lends {
-        let selector = Selector::Field(path.clone());
+    let connected_seller = offer.find_seller(tx)?.map(|peer| peer.id);
+    let selectors: Vec<Selector> = plan.lends.iter().cloned().map(Selector::Field).collect();
+    for (path, selector) in plan.lends.iter().zip(&selectors) {
         // A sensitive field is lent only if the user named it.
         if !has_named_fields && selector.is_sensitive() {
             return Err(Refusal::OfferAsksDelicate {
@@ -129,8 +130,8 @@ pub(crate) fn choose(
             }
             .into());
         }
-        check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
-        check_lendable(tx, None, &selector)?;
+        check_terms(std::slice::from_ref(selector), None, None, tx.wall())?;
+        check_lendable(tx, connected_seller, selector, &selectors)?;
     }
 
     let deal = Deal {

@@ -13,6 +13,7 @@ use std::{
 use crate::{
     model::{
         path::{FieldName, Kind},
+        postal::LINE_NAMES,
         schema::strip_number_suffix,
         value::Value,
     },
@@ -33,18 +34,7 @@ const FIELD_GROUPS: [(&str, &[&str]); 9] = [
             "name_parts",
         ],
     ),
-    (
-        "address",
-        &[
-            "post_office_box",
-            "address_extra",
-            "street",
-            "city",
-            "region",
-            "postcode",
-            "country",
-        ],
-    ),
+    ("address", &LINE_NAMES),
     ("organisation", &["department"]),
     ("birthday", &["birthday_text"]),
     ("anniversary", &["anniversary_text"]),

@@ -4,7 +4,7 @@
 //! only end things or ask for what is lent anyway, so it does not have to be trusted.
 
 use super::{
-    first_entry,
+    early_resume, first_entry,
     giving::{ResumeStatus, needs_manual_resume},
 };
 use crate::{
@@ -77,6 +77,9 @@ pub(crate) fn apply_statement(
     if is_restored && !is_lending_to(tx, relationship)? && !needs_manual_resume(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
+    }
+    if early_resume::take(tx, relationship.id)? && relationship.state == PeerState::Restored {
+        resume_grants(tx, relationship)?;
     }
     Ok(())
 }

@@ -153,6 +153,7 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 #[test]
 fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
     let (mut company, mut first, mut second) = company();
+    second.draws_apart();
     let url = crate::model::market::MarketUrl::parse("market.example").unwrap();
     let market = markets::Market {
         url,
@@ -168,7 +169,6 @@ fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         );
         crate::peer::pairing::invitation::parse_scanned(&code.text)
@@ -184,6 +184,21 @@ fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
     assert!(after[0] != before[0] && after[1] != before[1] && after[0] != after[1]);
     company.spreads(&mut second, &mut first);
     assert_eq!([counter(&mut first), counter(&mut second)], after);
+}
+
+#[test]
+fn all_shards_have_the_same_app_address() {
+    use app_address::{SetAppAddress, ShowAppAddress};
+
+    let (mut company, mut first, mut second) = company();
+    let url = Some("https://app.example/".to_owned());
+    does(&mut first, SetAppAddress(url.clone()));
+    company.spreads(&mut first, &mut second);
+    assert_eq!(does(&mut second, ShowAppAddress), url);
+
+    does(&mut second, SetAppAddress(None));
+    company.spreads(&mut second, &mut first);
+    assert_eq!(does(&mut first, ShowAppAddress), None);
 }
 
 #[test]

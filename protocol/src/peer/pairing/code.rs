@@ -19,7 +19,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{arrival::PlannedAsk, subject},
+    peer::{arrival::PlannedAsk, company_key, subject},
     step::{
         command::CodeAddresses,
         secret::StoredKey,
@@ -45,8 +45,8 @@ pub(crate) struct CodeRow {
     pub(crate) ask: Option<Box<PlannedAsk>>,
     /// Whether its addresses are the company's front, which no node gives out as its own.
     pub(crate) is_front: bool,
-    /// The URL to which its QR code links.
-    pub(crate) app: Option<String>,
+    /// The app's URL in a row of an earlier release, which had no setting for it.
+    pub(super) legacy_app: Option<String>,
 }
 
 impl Coded for CodeRow {}
@@ -82,7 +82,6 @@ impl CodeRow {
         own_addresses: &[String],
         addresses: CodeAddresses,
         ask: Option<Box<PlannedAsk>>,
-        app: Option<String>,
     ) -> StepResult<Self> {
         if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
@@ -105,7 +104,7 @@ impl CodeRow {
             }
         };
         let is_front = matches!(addresses, CodeAddresses::Front(_));
-        let row = Self::create(tx, ways, is_front, ask, app);
+        let row = Self::create(tx, ways, is_front, ask);
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
@@ -127,7 +126,6 @@ impl CodeRow {
         ways: Ways,
         is_front: bool,
         ask: Option<Box<PlannedAsk>>,
-        app: Option<String>,
     ) -> Option<Self> {
         if ways.is_empty() {
             return None;
@@ -143,7 +141,7 @@ impl CodeRow {
             is_withdrawn: false,
             ask,
             is_front,
-            app,
+            legacy_app: None,
         };
         row.save(tx);
         Some(row)
@@ -154,7 +152,7 @@ impl CodeRow {
         SHARED.note_changed(tx, &self.id.to_full_string());
     }
 
-    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+    pub(super) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         tx.scan_values(&Key::table(Table::Codes))
     }
 
@@ -220,8 +218,8 @@ impl Task for RemoveCode {
 }
 
 /// Makes all that an earlier backup holds of the counter useless. It withdraws every code, moves
-/// the counter of each shard to new boxes, and makes a new code for each old one, with the same
-/// ask, addresses and app.
+/// the counter of each shard to new boxes, replaces the company's key, and makes a new code for
+/// each old one, with the same ask and addresses.
 ///
 /// Its output is each old id with the new one. A code that has no address gets none if we have no
 /// market.
@@ -236,6 +234,7 @@ impl Task for ReplaceCodes {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
         invitation_boxes::replace_counter_boxes(tx)?;
+        company_key::replace(tx)?;
 
         let mut replaced = Vec::new();
         for mut old in CodeRow::load_active(tx)? {
@@ -246,7 +245,7 @@ impl Task for ReplaceCodes {
                 .map(to_multiaddr)
                 .collect();
             let ways = CodeRow::ways_with_addresses(tx, &addresses)?;
-            let new = CodeRow::create(tx, ways, old.is_front, old.ask.take(), old.app.clone());
+            let new = CodeRow::create(tx, ways, old.is_front, old.ask.take());
             old.is_withdrawn = true;
             old.save(tx);
             replaced.push((old.id, new.map(|new| new.id)));

@@ -20,7 +20,7 @@ use crate::{
         codec::Coded,
         id::{Link, Origin},
         limit::Limit,
-        limits::{BOXES_A_DAY, MARKET_SCALE_MAX},
+        limits::BOXES_A_DAY,
     },
     peer::unreviewed::Unreviewed,
     step::{
@@ -57,6 +57,10 @@ const HANDSHAKES_THROUGH_MARKETS: Rate = Rate {
     every: Duration::from_secs(300),
 };
 
+/// How far an allowance multiplies them. This is the factor for 100,000 customers, which is what a
+/// shard is made for.
+const ALLOWANCE_FACTOR_MAX: u32 = 200;
+
 /// The fewest new boxes a day that any of our markets allows. Running it as a task stores that
 /// number.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,17 +73,21 @@ impl BoxesADay {
         Key::meta("boxes-a-day")
     }
 
-    /// The rate limit of the counter's handshakes through markets, scaled by the number of new
-    /// boxes a day that our markets allow. A market can claim any number, so the scale has a bound.
+    /// The rate limit of the counter's handshakes through markets, which follows our allowance
+    /// there. A market can claim any number, so that has a bound.
     fn handshake_rate(tx: &Tx<'_>) -> StoreResult<Rate> {
-        let Self(boxes) = tx.get(&Self::key())?.unwrap_or_default();
-        let scale = u32::try_from(boxes / BOXES_A_DAY)
+        let stored: Self = tx.get(&Self::key())?.unwrap_or_default();
+        Ok(stored.rate())
+    }
+
+    fn rate(&self) -> Rate {
+        let factor = u32::try_from(self.0 / BOXES_A_DAY)
             .unwrap_or(u32::MAX)
-            .clamp(1, MARKET_SCALE_MAX);
-        Ok(Rate {
-            burst: HANDSHAKES_THROUGH_MARKETS.burst * scale,
-            every: HANDSHAKES_THROUGH_MARKETS.every / scale,
-        })
+            .clamp(1, ALLOWANCE_FACTOR_MAX);
+        Rate {
+            burst: HANDSHAKES_THROUGH_MARKETS.burst * factor,
+            every: HANDSHAKES_THROUGH_MARKETS.every / factor,
+        }
     }
 }
 
@@ -142,6 +150,15 @@ impl CounterLimiter {
         self.per_origin.retain(|_, other| other.full_at > running);
         self.per_origin.insert(origin, bucket);
         Ok(true)
+    }
+
+    /// Counts a look, and returns whether the rate limit allows it. One through a market counts
+    /// like a fetch, since its answer is a post. A direct one costs only a first message.
+    pub(super) fn admit_look(&mut self, tx: &Tx<'_>, link: Link) -> bool {
+        !link.is_through_market()
+            || self
+                .fetches_through_markets
+                .try_take(FETCHES_THROUGH_MARKETS, tx.now.running)
     }
 
     /// Counts a handshake by a counter code that is about to become a relationship, and returns
@@ -217,5 +234,19 @@ impl Pairings {
         };
         self.pairings.insert(id, pairing);
         Ok(Some(answer))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::BoxesADay;
+
+    #[test]
+    fn the_handshakes_follow_the_allowance_but_not_without_end() {
+        let a_day = |boxes| 86_400_000 / BoxesADay(boxes).rate().every.as_millis();
+        assert_eq!(
+            [0, 500, 2_000, 100_000, u64::MAX].map(a_day),
+            [288, 288, 1_152, 57_600, 57_600]
+        );
     }
 }

@@ -11,7 +11,9 @@ use super::{
     Pairings, STEP_DEADLINE, by_offer,
     invitation::{InvitationRow, InvitationState, Invitee},
     invitation_boxes::InvitationBoxes,
-    invitation_index, open_profile, seal_profile,
+    invitation_index,
+    looking::MakePreview,
+    open_profile, seal_profile,
     state::{Handshake, PairingQuota, derive_keys},
 };
 use crate::{
@@ -24,7 +26,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{chosen_labels::normalise_label, domain, markets, naming, subject},
+    peer::{chosen_labels::normalise_label, company_key, domain, markets, naming, subject},
     step::{
         command::{InvitationView, PairingStage},
         store::StoreResult,
@@ -138,8 +140,12 @@ impl Pairings {
         link: Link,
         request: PairRequest,
         profile: &Profile,
+        make_preview: MakePreview,
     ) -> StepResult<Option<PairAnswer>> {
         match request {
+            PairRequest::Look { name, receiver } => {
+                Ok(self.on_look(tx, link, (name, &receiver), &profile.name, make_preview)?)
+            }
             PairRequest::First { noise } => self.on_first(tx, link, None, &noise),
             PairRequest::Named { name, noise } => self.on_first(tx, link, Some(name), &noise),
             PairRequest::Fetch { code, receiver } => {
@@ -231,6 +237,7 @@ impl Pairings {
         let encoded = Extras::from_option(pairing.account.as_ref())
             .with_optional(boxes)
             .with_optional(proof)
+            .with_optional(company_key::prove(tx, &rest.transcript, Role::Inviter)?)
             .append_to(our_profile.encode());
         let sealed = seal_profile(
             &keys.profile_key,
@@ -287,7 +294,7 @@ impl Pairings {
 
     /// Handles the first handshake message of a scanner. `name` names its invitation, unless the
     /// scanner is of an older release. `None` refuses the request without an answer, if it is over
-    /// the rate limit or fits no invitation. This is the only place where an invitation is used up.
+    /// the rate limit or fits no invitation.
     fn on_first(
         &mut self,
         tx: &mut Tx<'_>,
@@ -341,16 +348,22 @@ impl Pairings {
         self.get_or_load(tx, id)?.ask = row.ask.take();
         let secrets = BundleSecrets::from_bytes(&row.secrets);
         by_offer::schedule_wish_check(tx, &row);
-        row.state = InvitationState::Used;
-        row.secrets.clear();
-        tx.put(&Key::invitation(id), &row);
-        self.invitations.mark_spent(id, row.expires);
-        self.entrances.mark_spent(id);
+        self.use_up(tx, id, row);
 
         let Ok(secrets) = secrets else {
             return self.fail_handshake(tx, id);
         };
         self.answer_first(tx, (id, link), &invitation, secrets, noise)
+    }
+
+    /// Stores that an invitation is used, without its secrets and its ask.
+    pub(super) fn use_up(&mut self, tx: &mut Tx<'_>, id: InvitationId, mut row: InvitationRow) {
+        row.state = InvitationState::Used;
+        row.secrets.clear();
+        row.ask = None;
+        tx.put(&Key::invitation(id), &row);
+        self.invitations.mark_spent(id, row.expires);
+        self.entrances.mark_spent(id);
     }
 
     /// Starts the inviter's handshake with a genuine first message, and answers with message 2 and

@@ -9,10 +9,12 @@ use super::{
     Pairings, STEP_DEADLINE,
     code::CodeRow,
     invitation::{Scanned, parse_scanned},
-    invitation_index, open_profile,
+    invitation_index,
+    looking::FinishedLook,
+    open_profile,
     retries::Retries,
     seal_profile,
-    state::{Handshake, Pairing, PairingQuota, derive_keys},
+    state::{Handshake, Pairing, PairingQuota, ScanPurpose, derive_keys},
 };
 use crate::{
     model::{
@@ -23,11 +25,11 @@ use crate::{
         refusal::Refusal,
     },
     peer::{
-        arrival::Arrival, domain, platform::Platform, relationship::Relationship,
+        arrival::Arrival, company_key, domain, platform::Platform, relationship::Relationship,
         unrecognised::UnrecognisedRow,
     },
     step::{
-        command::PeerState,
+        command::{NodeKind, PeerState},
         shared,
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -36,6 +38,7 @@ use crate::{
         body::Profile,
         counter::open_fetch_answer,
         extras::Extras,
+        header::Hash,
         pair::{PairAnswer, PairRequest},
     },
 };
@@ -73,20 +76,16 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     }
 }
 
-/// Refuses a counter code that is our own, or by which we are connected already, unless another
-/// petname is requested or the company says that it does not know us. Erases what an earlier scan
-/// left if our person never confirmed it.
+/// Refuses a counter code by which we are connected already, unless another petname is requested or
+/// the company says that it does not know us. Erases what an earlier scan left if our person never
+/// confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
-    if CodeRow::find_by_name(tx, &code.name())?.is_some() {
-        return Err(Refusal::InvitationOwn {}.into());
-    }
-
+    erase_unconfirmed_scans(tx, code)?;
     for id in Arrival::peers_from_code(tx, &code.name())? {
         let peer = Relationship::load(tx, id)?;
         match peer.state {
             PeerState::Closed => {}
             _ if UnrecognisedRow::load(tx, id)?.is_some() => {}
-            PeerState::Pending if !peer.confirmed_here => peer.erase(tx)?,
             _ if petname.is_some_and(|requested| requested != peer.petname) => {}
             PeerState::Pending => {
                 return Err(Refusal::PeerPending { peer: peer.petname }.into());
@@ -97,6 +96,66 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Ste
         }
     }
     Ok(())
+}
+
+/// Erases what an earlier scan of a counter code left, if our person never confirmed it.
+fn erase_unconfirmed_scans(tx: &mut Tx<'_>, code: &CounterCode) -> StoreResult<()> {
+    for id in Arrival::peers_from_code(tx, &code.name())? {
+        let peer = Relationship::load(tx, id)?;
+        if peer.state == PeerState::Pending && !peer.confirmed_here {
+            peer.erase(tx)?;
+        }
+    }
+    Ok(())
+}
+
+/// Notes the link over which a `Fetch` or a `Look` goes, and how long its answer may take.
+fn await_first_answer(tx: &Tx<'_>, pairing: &mut Pairing, link: Link) {
+    pairing.link = Some(link);
+    let timeout = match &mut pairing.tries {
+        Some(tries) => tries.on_connected(tx.now.running),
+        None => STEP_DEADLINE,
+    };
+    pairing.deadline = tx.now.running + timeout;
+}
+
+/// Returns the request for a preview, which has only the name of what was scanned and a fresh key.
+fn begin_look(tx: &mut Tx<'_>, pairing: &mut Pairing, link: Link, scanned: Scanned) -> NextRequest {
+    await_first_answer(tx, pairing, link);
+    let secret = Box::new(XWingSecret::generate(tx.rng));
+    let request = PairRequest::Look {
+        name: scanned.name()?,
+        receiver: secret.public().to_vec(),
+    };
+    pairing.handshake = Handshake::ScannerAwaitsPreview {
+        scanned: Box::new(scanned),
+        secret,
+    };
+    Some((link, request))
+}
+
+/// Why a finished handshake must not become a relationship, given the extras of the inviter's
+/// profile. A check-in needs the company of its preview. Any other pairing must not be a second one
+/// with a company, unless our person gave it another name.
+fn reason_to_decline(
+    tx: &Tx<'_>,
+    pairing: &Pairing,
+    extras: &Extras,
+    tag: &Hash,
+) -> StoreResult<Option<Refusal>> {
+    let proven = company_key::proven_by(extras, tag, Role::Inviter);
+    if let ScanPurpose::CheckIn { key, .. } = pairing.purpose {
+        return Ok((proven != Some(key)).then_some(Refusal::OtherCompany {}));
+    }
+
+    let Some(known) = company_key::find_company(tx, proven.as_slice())? else {
+        return Ok(None);
+    };
+    let requested = pairing.requested_petname.as_ref();
+    let is_same = requested.is_none_or(|name| *name == known.petname);
+    Ok(is_same.then_some(Refusal::ConnectedAlready {
+        peer: known.petname,
+    }))
 }
 
 /// Finishes our half of the handshake with message 4, and returns message 5 with our sealed
@@ -119,6 +178,10 @@ fn answer_fourth(
     let proof = domain::sign_proof(tx, &rest.transcript, Role::Scanner)?;
     let is_public = pairing.is_inviter_public || any_is_open_to_all(&our_profile.addresses);
     let boxes = pairing.plan_boxes(tx, is_public)?;
+    let mut our_profile = our_profile.clone();
+    if pairing.withholds_name && our_profile.kind == NodeKind::Person {
+        our_profile.name.clear();
+    }
     let encoded = Extras::from_option(proof.as_ref())
         .with_optional(boxes)
         .append_to(our_profile.encode());
@@ -157,9 +220,52 @@ impl Pairings {
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> StoreResult<Option<String>>,
     ) -> StepResult<(InvitationId, Scanned, Vec<String>)> {
         let scanned = parse_scanned(text)?;
-        match &scanned {
+        if let Scanned::Code(code) = &scanned {
+            check_code(tx, code, petname.as_deref())?;
+        }
+
+        // A different petname means that this is another node at the same address.
+        let platform = Platform::load(tx)?;
+        let mut connected_as = connected_at(tx, &scanned.addresses_for(platform))?;
+        if petname.is_some() && petname != connected_as {
+            connected_as = None;
+        }
+        // A code is not used up, so we can refuse without contacting its company. That is not done
+        // if we would call through a market, since the code's addresses are then private ones,
+        // which many nodes share.
+        if matches!(scanned, Scanned::Code(_))
+            && let Some(peer) = connected_as.take()
+            && scanned.markets_for(platform).is_empty()
+        {
+            return Err(Refusal::ConnectedAlready { peer }.into());
+        }
+
+        let (id, addresses) = self.begin_scan(tx, &scanned, ScanPurpose::Pair)?;
+        let pairing = self.pairings.get_mut(id).expect("it was just made");
+        pairing.connected_as = connected_as;
+        pairing.requested_petname = petname;
+        Ok((id, scanned, addresses))
+    }
+
+    /// Prepares to dial the maker of an invitation or a counter code. Returns the id of this scan,
+    /// and the addresses to dial.
+    ///
+    /// # Errors
+    /// `StepError::Refused` if what was scanned is expired or our own, or if too many pairings are
+    /// open.
+    pub(crate) fn begin_scan(
+        &mut self,
+        tx: &mut Tx<'_>,
+        scanned: &Scanned,
+        purpose: ScanPurpose,
+    ) -> StepResult<(InvitationId, Vec<String>)> {
+        match scanned {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
-            Scanned::Code(code) => check_code(tx, code, petname.as_deref())?,
+            Scanned::Code(code) if CodeRow::find_by_name(tx, &code.name())?.is_some() => {
+                return Err(Refusal::InvitationOwn {}.into());
+            }
+            Scanned::Code(code) if purpose.person().is_some() => erase_unconfirmed_scans(tx, code)?,
+            Scanned::Code(_) => {}
         }
 
         if self.pairings.count(PairingQuota::Scanning) >= PENDING_MAX {
@@ -174,26 +280,15 @@ impl Pairings {
         let id = InvitationId::random(tx.rng);
         let id = shared::with_shard_byte(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
-
-        // A different petname means that this is another node at the same address.
-        let connected_peer = connected_at(tx, &addresses)?;
-        if petname.is_none() || petname == connected_peer {
-            pairing.connected_as = connected_peer;
-        }
-        pairing.requested_petname = petname;
+        pairing.purpose = purpose;
+        // Nobody has chosen a phone's name, so it would tell a company nothing.
+        let is_of_company = self.last_previewed.is_some() && self.last_previewed == scanned.name();
+        pairing.withholds_name =
+            matches!(scanned, Scanned::Code(_)) || (platform == Platform::Phone && is_of_company);
         pairing.named_boxes = scanned.boxes_for(platform);
         pairing.markets = scanned.markets_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
-        if let Scanned::Code(code) = &scanned {
-            // A code is not used up, so we can refuse without contacting its company. That is
-            // not done if we would call through a market, since the code's addresses are then
-            // private ones, which many nodes share.
-            if let Some(peer) = pairing.connected_as.take()
-                && pairing.markets.is_empty()
-            {
-                return Err(Refusal::ConnectedAlready { peer }.into());
-            }
-
+        if let Scanned::Code(code) = scanned {
             pairing.code = Some(code.name());
             if platform == Platform::Computer {
                 let (tries, first_addresses) = Retries::new(code, id.as_bytes()[0], tx.now.running);
@@ -208,7 +303,10 @@ impl Pairings {
             pairing.fallback_text = Some(text);
         }
         self.pairings.insert(id, pairing);
-        Ok((id, scanned, addresses))
+        if let Some(person) = purpose.person() {
+            self.check_ins.insert(person, id);
+        }
+        Ok((id, addresses))
     }
 
     /// Resets a scanner's handshake because a stranger may have answered at one of the addresses,
@@ -235,8 +333,8 @@ impl Pairings {
         Ok(Some((link, parse_scanned(&text)?)))
     }
 
-    /// Handles the scanner's connection to the inviter. Returns the request to send: a `Fetch` for
-    /// a counter code, or else message 1 of the handshake.
+    /// Handles the scanner's connection to the inviter. Returns the request to send: a `Look` for
+    /// a preview, a `Fetch` for a counter code, or else message 1 of the handshake.
     pub fn on_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -254,7 +352,17 @@ impl Pairings {
             pairing.connected_as = None;
         }
 
+        let is_look = matches!(pairing.purpose, ScanPurpose::Look(_));
         match pairing.take_handshake() {
+            Handshake::ScannerDials { invitation, .. } if is_look => Ok(begin_look(
+                tx,
+                pairing,
+                link,
+                Scanned::Invitation(*invitation),
+            )),
+            Handshake::ScannerDialsCounter(code) if is_look => {
+                Ok(begin_look(tx, pairing, link, Scanned::Code(*code)))
+            }
             Handshake::ScannerDials {
                 secrets,
                 invitation,
@@ -273,13 +381,7 @@ impl Pairings {
                 Ok(Some((link, request)))
             }
             Handshake::ScannerDialsCounter(code) => {
-                pairing.link = Some(link);
-                let timeout = match &mut pairing.tries {
-                    Some(tries) => tries.on_connected(tx.now.running),
-                    None => STEP_DEADLINE,
-                };
-                pairing.deadline = tx.now.running + timeout;
-
+                await_first_answer(tx, pairing, link);
                 let secret = Box::new(XWingSecret::generate(tx.rng));
                 let request = PairRequest::Fetch {
                     code: code.name(),
@@ -313,6 +415,14 @@ impl Pairings {
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         pairing.fallback_text = None;
         match (pairing.take_handshake(), answer) {
+            (Handshake::ScannerAwaitsPreview { scanned, secret }, answer) => {
+                if let ScanPurpose::Look(ticket) = pairing.purpose {
+                    let preview = scanned.open_preview(*secret, &answer);
+                    let outcome = preview.map(|preview| (*scanned, preview));
+                    self.finish_look(id, FinishedLook { ticket, outcome });
+                }
+                Ok(None)
+            }
             (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => {
                 match open_fetch_answer(&code, *secret, &answer) {
                     Ok(invitation) => {
@@ -350,6 +460,12 @@ impl Pairings {
                 else {
                     return self.fail(tx, id, Refusal::PairingFailed {});
                 };
+                let (_, extras) = &inviter;
+                if let Some(reason) = reason_to_decline(tx, pairing, extras, &rest.transcript)? {
+                    let decline = pairing.decline_request();
+                    self.end(tx, id, reason);
+                    return Ok(decline);
+                }
                 self.begin_comparing(tx, id, *keys, *rest, inviter)?;
                 Ok(None)
             }

@@ -10,7 +10,7 @@ use allod_crypto::{
     },
 };
 
-use super::retries::Retries;
+use super::{invitation::Scanned, retries::Retries, returning::Returning};
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
@@ -48,6 +48,10 @@ pub(super) enum Handshake {
         code: Box<CounterCode>,
         secret: Box<XWingSecret>,
     },
+    ScannerAwaitsPreview {
+        scanned: Box<Scanned>,
+        secret: Box<XWingSecret>,
+    },
     ScannerDials {
         secrets: Box<BundleSecrets>,
         invitation: Box<Invitation>,
@@ -62,11 +66,39 @@ pub(super) enum Handshake {
     Idle,
 }
 
+/// Why a scanner dials.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ScanPurpose {
+    /// To pair, which our person confirms later. Every inviter's pairing has this too.
+    Pair,
+    /// To fetch a preview for this command.
+    Look(Ticket),
+    /// To pair for a check-in, with the company that has `key`. The relationship gets the id
+    /// `person`.
+    CheckIn {
+        person: RelationshipId,
+        key: [u8; 32],
+    },
+}
+
+impl ScanPurpose {
+    /// The id that a check-in has chosen for the relationship.
+    pub(super) fn person(self) -> Option<RelationshipId> {
+        match self {
+            Self::CheckIn { person, .. } => Some(person),
+            Self::Pair | Self::Look(_) => None,
+        }
+    }
+}
+
 /// One pairing, from its invitation until some minutes after its end.
 pub(super) struct Pairing {
     pub(super) stage: PairingStage,
     pub(super) role: Role,
+    pub(super) purpose: ScanPurpose,
     pub(super) handshake: Handshake,
+    /// The customer who has used our invitation without a handshake, since she is connected already.
+    pub(super) returning: Option<Returning>,
     /// The id that the inviter drew when the first message came.
     pub(super) attempt: Option<AttemptId>,
     /// The tags that authenticate a `Declined`, ours first and then the peer's. They replace the
@@ -101,6 +133,8 @@ pub(super) struct Pairing {
     pub(super) boxes: RelationshipBoxes,
     /// The live seed of the coming relationship, from which those boxes derive.
     pub(super) live_seed: Option<StoredKey>,
+    /// Whether our profile leaves out our name, if we are a person.
+    pub(super) withholds_name: bool,
     /// Whether a choice of an offer began it.
     pub(super) by_offer: bool,
     /// The short authentication string: the words and emoji that both people compare.
@@ -131,7 +165,9 @@ impl Pairing {
         Self {
             stage: PairingStage::Open,
             role,
+            purpose: ScanPurpose::Pair,
             handshake: Handshake::Idle,
+            returning: None,
             attempt: None,
             decline_tags: None,
             link: None,
@@ -150,6 +186,7 @@ impl Pairing {
             tries: None,
             boxes: RelationshipBoxes::default(),
             live_seed: None,
+            withholds_name: false,
             by_offer: false,
             sas: None,
             end_reason: None,
@@ -251,9 +288,14 @@ impl Pairing {
         };
         let person = match self.stage {
             PairingStage::Ended => None,
-            _ => self.relationship,
+            _ => self
+                .relationship
+                .or(self.returning.as_ref().map(|customer| customer.person)),
         };
-        let words = self.sas.map(|sas| sas.words().map(str::to_owned).to_vec());
+        let words = match &self.returning {
+            Some(customer) => Some(customer.words.clone()),
+            None => self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()),
+        };
         let emoji = self.sas.map(|sas| sas.emoji().map(|emoji| *emoji).to_vec());
 
         PairingView {
@@ -268,6 +310,7 @@ impl Pairing {
             customer,
             account,
             by_code: self.code.is_some(),
+            is_returning: self.returning.is_some(),
             markets: self.markets.clone(),
         }
     }

@@ -6,12 +6,14 @@ use super::DueRow;
 use crate::{
     model::{
         id::{GrantId, RelationshipId},
-        path::{FieldName, FieldPath, Kind, Selector},
+        path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+        postal,
     },
     peer::{case::Case, subject},
     sharing::{
         gift,
         grant::{FollowerRow, Grant},
+        other_address,
     },
     step::{
         command::RecordSubject,
@@ -70,14 +72,21 @@ impl Followers {
             return Ok(marked);
         }
 
-        let followers = self.find(tx, path, whose, concerned)?;
-        for (grant, row) in followers {
+        let mut followers: Vec<(GrantId, FollowerRow, RecordPath)> = Vec::new();
+        for (grant, row) in self.find(tx, path, whose, &concerned)? {
+            followers.push((grant, row, path.record.clone()));
+        }
+        for (grant, row) in find_as_home_line(tx, path, &concerned)? {
+            followers.push((grant, row, postal::home()));
+        }
+
+        for (grant, row, record) in followers {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
             }
 
             let mark = DueRow {
-                record: path.record.clone(),
+                record,
                 removed_version,
             };
             mark.put(tx, grant, row.selector);
@@ -110,7 +119,8 @@ impl Followers {
             return Ok(BTreeSet::new());
         }
         let wall = tx.wall();
-        let found = self.find(tx, path, whose, concerned)?;
+        let mut found = self.find(tx, path, whose, &concerned)?;
+        found.extend(find_as_home_line(tx, path, &concerned)?);
         let live = found
             .iter()
             .filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
@@ -132,8 +142,15 @@ impl Followers {
             kind: path.record.kind.clone(),
             field: path.field.clone(),
         };
-        let mut found = load_followers(tx, &by_name, self.among.as_deref())?;
-        found.retain(|(_, row)| concerned(row.relationship, &by_name));
+        let mut found = Vec::new();
+        for (grant, row) in load_followers(tx, &by_name, self.among.as_deref())? {
+            let peer = row.relationship;
+            if concerned(peer, &by_name)
+                && other_address::source_for(tx, Some(peer), path)? == *path
+            {
+                found.push((grant, row));
+            }
+        }
 
         // A company may lend one column to all its customers, so only the grants of peers that may
         // get this record are loaded.
@@ -185,6 +202,22 @@ impl Followers {
             }
         }
     }
+}
+
+/// Finds the grants that follow a line of a saved address as that line of the home address.
+fn find_as_home_line(
+    tx: &Tx<'_>,
+    path: &FieldPath,
+    concerned: impl Fn(RelationshipId, &Selector) -> bool,
+) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
+    let mut found = Vec::new();
+    for peer in other_address::peers_getting(tx, path)? {
+        let home_line = Selector::Field(postal::home().field(path.field.clone()));
+        if concerned(peer, &home_line) {
+            found.extend(load_followers_of_peer(tx, &home_line, peer)?);
+        }
+    }
+    Ok(found)
 }
 
 /// Loads the grants that follow the changes under a selector. If `among` is set, it looks only at

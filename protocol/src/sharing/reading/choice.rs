@@ -10,6 +10,7 @@ use crate::{
     model::{
         id::{GrantId, Pseudonym, Scoped},
         path::FieldPath,
+        postal::Line,
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -55,7 +56,7 @@ pub(super) enum Choice {
 impl ReadRequest<'_> {
     /// Chooses the grant under which the field is read. It prefers the most recently received cell
     /// of a grant that follows changes, then the cell of the latest `once` grant, and then a live
-    /// read.
+    /// read. A line of an address comes only from the grant that lends it whole, if there is one.
     ///
     /// It refuses if readable grants have different purposes, if the value has not arrived, or if
     /// no grant may be read.
@@ -67,6 +68,7 @@ impl ReadRequest<'_> {
         let mut purpose = None;
         let mut best = None;
         let mut live = None;
+        let whole_address = self.find_whole_address(candidates.clone());
         for (position, candidate) in candidates.clone().enumerate() {
             if !self.matches_purpose(&candidate) || self.denial(&candidate).is_some() {
                 continue;
@@ -91,6 +93,9 @@ impl ReadRequest<'_> {
                 .into());
             }
 
+            if whole_address.is_some_and(|whole| whole.grant.id != grant.id) {
+                continue;
+            }
             if grant.mode == Mode::Reference {
                 live = Some(Choice::Live(position));
                 continue;
@@ -113,6 +118,18 @@ impl ReadRequest<'_> {
             }
         }
 
+        if best.is_none()
+            && let Some(whole) = whole_address
+            && has_any_line(tx, whole)?
+        {
+            return Err(Refusal::EmptyLine {
+                peer: self.peer.to_owned(),
+                path: self.path.to_string(),
+                record: self.path.record.to_string(),
+            }
+            .into());
+        }
+
         match best.map(|(_, choice)| choice).or(live) {
             Some(choice) => Ok(choice),
             None if purpose.is_some() => Err(Refusal::NotArrived {
@@ -122,6 +139,32 @@ impl ReadRequest<'_> {
             .into()),
             None => Err(self.best_refusal(candidates).into()),
         }
+    }
+
+    /// If the path is a line of an address, finds the grant that supplies all lines. That is the
+    /// latest one that follows changes and has delivered the whole address. Where none follows
+    /// changes, it is the latest `once` grant, if that has.
+    fn find_whole_address<'a>(
+        &self,
+        candidates: impl Iterator<Item = Candidate<'a>>,
+    ) -> Option<Candidate<'a>> {
+        Line::at(self.path)?;
+        let is_whole = |candidate: &Candidate<'_>| {
+            candidate.grant.delivered_through > 0
+                && candidate.grant.lends_whole_address(candidate.index)
+        };
+        let rank = |candidate: &Candidate<'_>| {
+            let grant = candidate.grant;
+            let follows = grant.mode == Mode::Follow;
+            let follows_whole = follows && is_whole(candidate);
+            (follows, follows_whole, grant.order, grant.not_before)
+        };
+
+        candidates
+            .filter(|candidate| candidate.grant.mode != Mode::Reference)
+            .filter(|candidate| self.matches_purpose(candidate) && self.denial(candidate).is_none())
+            .max_by_key(rank)
+            .filter(is_whole)
     }
 
     fn matches_purpose(&self, candidate: &Candidate<'_>) -> bool {
@@ -174,6 +217,16 @@ impl ReadRequest<'_> {
             },
         }
     }
+}
+
+/// Whether we hold a line of the address that the candidate is a line of.
+fn has_any_line(tx: &Tx<'_>, candidate: Candidate<'_>) -> StepResult<bool> {
+    for index in candidate.grant.address_indexes(candidate.index) {
+        if tx.has(&Key::cell(candidate.scoped, index, candidate.record))? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Why a grant may not be read. If several grants refuse, the reason that sorts last is shown.

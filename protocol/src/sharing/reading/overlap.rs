@@ -1,8 +1,8 @@
 //! Chooses the one grant from which a value is shown, where several grants for one purpose have it.
 //!
 //! The street of an old grant and the city of a new one are nobody's address. So an address comes
-//! from the grants that follow changes, which are all current, and otherwise whole from the latest
-//! in the lender's log.
+//! from a grant that follows all its lines, or else from the grants that follow some, which are all
+//! current, and otherwise whole from the latest in the lender's log.
 
 use std::collections::BTreeMap;
 
@@ -10,6 +10,7 @@ use crate::{
     model::{
         id::GrantId,
         path::{FieldPath, RecordId, Selector},
+        postal::Line,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -21,17 +22,6 @@ use crate::{
     },
 };
 
-/// The fields of a contact that make its address.
-const ADDRESS_FIELDS: [&str; 7] = [
-    "street",
-    "address_extra",
-    "post_office_box",
-    "postcode",
-    "city",
-    "region",
-    "country",
-];
-
 /// What has to come from one grant: a kind, a record or all, and a field or the whole address.
 type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 
@@ -39,12 +29,8 @@ type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 /// without one.
 type Rank = (u64, Timestamp);
 
-fn is_address_field(kind: &str, field: &str) -> bool {
-    matches!(kind, "contact" | "address") && ADDRESS_FIELDS.contains(&field)
-}
-
 pub(crate) fn is_address_part(path: &FieldPath) -> bool {
-    is_address_field(path.record.kind.as_str(), path.field.as_str())
+    Line::at(path).is_some()
 }
 
 /// Finds the parts of an address that would be mixed from different grants. `read` has each field
@@ -91,7 +77,7 @@ pub(crate) fn require_consistent_address(
 fn group_of(selector: &Selector) -> FieldGroup<'_> {
     let kind = selector.kind().as_str();
     let field = selector.field().as_str();
-    let is_address = is_address_field(kind, field);
+    let is_address = Line::of(selector).is_some();
     let record = if let Selector::Field(path) = selector {
         Some(&path.record.id)
     } else {
@@ -103,7 +89,8 @@ fn group_of(selector: &Selector) -> FieldGroup<'_> {
 /// Decides which grant supplies each value where readable grants for one purpose overlap. Returns,
 /// for each grant in order, the indexes of the selectors to show from it.
 ///
-/// The latest grant that follows changes wins each field. A `once` grant supplies a field or a
+/// The latest grant that follows changes wins each field, but one that has delivered a whole
+/// address wins its lines. A `once` grant supplies a field or a
 /// whole address only if it is the latest, and no following grant has any of it. A grant for live
 /// reads retains all its selectors.
 pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
@@ -111,7 +98,7 @@ pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
     // By purpose and group: the latest `once` grant, with its selectors of that group.
     let mut latest_once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
     // By purpose, group and field: the latest following grant, with its selector.
-    let mut latest_following = BTreeMap::<_, BTreeMap<&str, (Rank, usize, u16)>>::new();
+    let mut latest_following = BTreeMap::<_, BTreeMap<&str, (bool, Rank, usize, u16)>>::new();
 
     for (position, grant) in grants.iter().enumerate() {
         if grant.mode == Mode::Reference || grants.len() == 1 {
@@ -128,11 +115,12 @@ pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
                 continue;
             }
 
+            let is_whole = indexes.len() == Line::ALL.len() && grant.delivered_through > 0;
             let fields = latest_following.entry(key).or_default();
             for index in indexes {
                 let field = grant.selector(index).field().as_str();
                 let latest = fields.entry(field).or_default();
-                *latest = (rank, position, index).max(*latest);
+                *latest = (is_whole, rank, position, index).max(*latest);
             }
         }
     }
@@ -142,7 +130,7 @@ pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
             current[position].extend(indexes);
         }
     }
-    for (_, position, index) in latest_following
+    for (_, _, position, index) in latest_following
         .into_values()
         .flat_map(BTreeMap::into_values)
     {

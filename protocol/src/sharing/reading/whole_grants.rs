@@ -100,12 +100,13 @@ fn first_grant_ids(tx: &Tx<'_>, people: &[RelationshipId]) -> StoreResult<Vec<[u
 
 /// Loads the grants from a peer that may be read now, for `purposes` if those are set. Each comes
 /// with a view that has no values yet, and with the indexes of the selectors to read from it, since
-/// an overlapping grant may supply the others.
+/// an overlapping grant may supply the others. Those whose lease has run out are added to `lapsed`.
 pub(crate) fn readable_grants(
     tx: &Tx<'_>,
     peer: &Relationship,
     purposes: Option<&[Purpose]>,
     peer_now: Option<Timestamp>,
+    lapsed: &mut Vec<HeldGrantView>,
 ) -> StoreResult<Vec<(Grant, HeldGrantView, Vec<u16>)>> {
     if !is_listable(tx, peer)? {
         return Ok(Vec::new());
@@ -116,11 +117,12 @@ pub(crate) fn readable_grants(
     let mut views = Vec::new();
     for grant in Grant::load_open_with(tx, peer.id)? {
         let has_purpose = purposes.is_none_or(|purposes| purposes.contains(&grant.purpose));
-        if !has_purpose || !is_readable(&grant, now, head) {
+        if !has_purpose || grant.direction != Direction::Held {
             continue;
         }
 
-        let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
+        let head_times = head.map(|head| (head.at, head.until));
+        let readable_until = grant.readable_until(head_times);
         let view = HeldGrantView {
             grant: grant.shown_id.to_full_string(),
             purpose: grant.purpose.clone(),
@@ -133,7 +135,11 @@ pub(crate) fn readable_grants(
             selectors: grant.selectors_at(&grant.live_indexes()),
             records: Vec::new(),
         };
-        views.push((grant, view));
+        if is_readable(&grant, now, head) {
+            views.push((grant, view));
+        } else if grant.lapses_at(now, head_times).is_some_and(|at| at < now) {
+            lapsed.push(view);
+        }
     }
 
     let grants: Vec<_> = views.iter().map(|(grant, _)| grant).collect();

@@ -146,6 +146,30 @@ pub(super) fn choose(
     })
 }
 
+/// Determines the terms of a grant to a company that may not be a peer yet. `asked` are the clauses
+/// of its ask, and `accepted` the codes of the sets that it says it signs.
+pub fn choose_unconnected(
+    tx: &Tx<'_>,
+    purpose: &Purpose,
+    asked: Option<Vec<Clause>>,
+    accepted: &[String],
+) -> StepResult<TermsChoice> {
+    let preferred = sets::default_for(tx, purpose)?;
+    let is_listed = sets::code_of(&preferred.clauses).is_some_and(|code| accepted.contains(&code));
+    let status = match &asked {
+        Some(asked) if !are_same(asked, &preferred.clauses) => TermsStatus::Differs,
+        _ if preferred.name == BUILT_IN => TermsStatus::BuiltIn,
+        _ => TermsStatus::Unsent {
+            is_announced: is_listed || asked.is_some(),
+        },
+    };
+    Ok(TermsChoice {
+        preferred,
+        asked,
+        status,
+    })
+}
+
 /// Returns the terms that the person named, by a set's name or an agreement's id, or else their
 /// default for the purpose. If the default is the built-in set, it is replaced by a signed
 /// agreement that the person proposed without an ask.

@@ -266,6 +266,8 @@ impl UnconfirmedPurge {
 /// A grant, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantView {
+    /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another.
+    pub address: Option<String>,
     /// Who else may get some of the fields.
     pub recipients: Vec<Recipient>,
     /// Its id.
@@ -288,6 +290,8 @@ pub struct GrantView {
     pub until: Option<Timestamp>,
     /// Until when the holder may read without hearing from the lender.
     pub lease_until: Option<Timestamp>,
+    /// When the lease of an active grant runs out or ran out, if that is before the grant's end.
+    pub lapses: Option<Timestamp>,
     /// Whether it is in force.
     pub state: GrantState,
     /// When it ended.

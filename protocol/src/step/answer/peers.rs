@@ -163,6 +163,8 @@ pub struct PairingView {
     pub customer: Option<String>,
     /// It began with a counter code, so nobody on the other side compares the words now.
     pub by_code: bool,
+    /// A customer who was connected already has used our invitation, so it makes no relationship.
+    pub is_returning: bool,
     /// The markets that its invitation or code names.
     pub markets: Vec<MarketUrl>,
 }
@@ -327,6 +329,11 @@ pub struct PeerView {
     pub is_device: bool,
     /// The six words of such a pairing, for comparing later. Empty for any other.
     pub words: Vec<String>,
+    /// The short number that both sides show, from 1000 to 9999. It is not unique, proves nothing,
+    /// and names nobody in any command.
+    pub number: u16,
+    /// The six words that both sides show at a counter: `words`, or else six that are derived.
+    pub receipt_words: Vec<String>,
     /// The domain that it claims, and whether that is proven.
     pub domain: Option<DomainView>,
     /// The domain's part in confirming its restore.

@@ -19,6 +19,16 @@ pub enum Usage {
         /// Why they are read.
         reason: String,
     },
+    /// They are shown on a screen, which may refresh by itself. Each field counts as used once for
+    /// each employee and day. The count is durable before the answer.
+    Shown {
+        /// When the company's current day began.
+        day: Timestamp,
+        /// Why they are shown. The lender must get a reason, so a read with one always counts.
+        reason: String,
+        /// If set, no other selector is read.
+        only: Option<Vec<Selector>>,
+    },
     /// A system retains them. That is reported once for each grant, and reads are not counted.
     Retained,
     /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in
@@ -67,6 +77,9 @@ pub struct PersonView {
     /// During that pause, the grants that are not known to have ended, without values. Only the
     /// gateway's and the mirror's reads get them.
     pub withheld: Vec<HeldGrantView>,
+    /// The grants whose lease ran out at their `readable_until`, without values. They can be read
+    /// again once the lender is heard.
+    pub lapsed: Vec<HeldGrantView>,
 }
 
 /// One grant that a company holds and may read now.

@@ -88,6 +88,7 @@ impl World {
                 outbound_id,
                 boxes,
                 post,
+                urgency,
             } => {
                 let mut is_stored = false;
                 for (market, name) in boxes {
@@ -97,6 +98,7 @@ impl World {
                         to,
                         at_us: self.now_us,
                         bytes: post.clone(),
+                        urgency,
                     });
                 }
 

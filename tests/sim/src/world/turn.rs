@@ -6,12 +6,14 @@ use std::time::Duration;
 
 use allod_protocol::{
     engine::Step,
+    model::codec::Coded,
     step::{
         command::WatchEvent,
         effect::{Effect, MarketAction, Message},
         event::Event,
         store::{Batch, Overlay},
     },
+    wire::pair::PairAnswer,
 };
 
 use super::{Coming, World, micros};
@@ -104,6 +106,7 @@ impl World {
 
         let mut batch = Together::default();
         let mut count = 0;
+        let mut has_paired = false;
         while count < BATCH_EVENTS_MAX && !batch.is_full() {
             let Some(event) = self.nodes[id.0].inbox.pop_front() else {
                 break;
@@ -113,6 +116,9 @@ impl World {
                 break;
             }
 
+            if let Event::Answered { bytes, .. } = &event {
+                has_paired |= matches!(PairAnswer::decode(bytes), Ok(PairAnswer::Done { .. }));
+            }
             batch.posted_us = self.posted_at(&event);
             if self.handle(id, event, &mut batch).is_err() {
                 return;
@@ -122,6 +128,9 @@ impl World {
 
         if self.finish(id, batch).is_ok() {
             self.plan_next(id);
+        }
+        if has_paired {
+            self.record_scans(id);
         }
     }
 

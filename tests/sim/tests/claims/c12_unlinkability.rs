@@ -119,6 +119,15 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     pool
 }
 
+/// Each mailbox that her profiles ever named, including the one of the pairing. It is the byte
+/// after her last address.
+fn her_mailboxes(pool: &Windows) -> HashSet<u8> {
+    pool.iter()
+        .filter(|window| window[..15].ends_with(b".0.1/tcp/4433"))
+        .map(|window| window[15])
+        .collect()
+}
+
 /// What a vendor's row says of ana.
 fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) -> T {
     let node = &world.nodes[vendor.0];
@@ -272,6 +281,10 @@ fn nothing_links(her_role: Role) {
             mailboxes(one)
                 .iter()
                 .all(|mailbox| !mailboxes(other).contains(mailbox))
+        })
+        .filter(|seed| {
+            let [one, other] = pools(*seed).map(|pool| her_mailboxes(&pool));
+            one.is_disjoint(&other)
         })
         .take(4)
         .collect();

@@ -33,7 +33,6 @@ fn counter(seed: u64) -> (World, NodeId, CodeView) {
         command::AddCode {
             ask: Some(asking(CITY)),
             at: command::CodeAddresses::Here,
-            app: None,
         },
     );
     (world, shop, code)
@@ -91,7 +90,8 @@ fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdra
     connects(&mut world, bob, &code);
 
     let hers = world.peer(alice, shop);
-    let theirs = world.run_ok(shop, command::Peers {});
+    let mut theirs = world.run_ok(shop, command::Peers {});
+    theirs.sort_by_key(|peer| peer.since);
     assert_eq!(
         (hers.state, hers.words.len(), theirs.len()),
         (PeerState::Paired, 6, 2)
@@ -298,7 +298,6 @@ fn a_code_says_what_is_wrong_with_it_also_to_an_older_program() {
                 command::AddCode {
                     ask: None,
                     at: command::CodeAddresses::Here,
-                    app: None
                 }
             )
             .err(),

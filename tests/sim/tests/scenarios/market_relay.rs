@@ -176,7 +176,6 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
         command::AddCode {
             ask: None,
             at: command::CodeAddresses::Here,
-            app: None,
         },
     );
     let (_, text) = world.invitation(shop);
@@ -224,7 +223,6 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;
@@ -278,7 +276,6 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
         command::AddCode {
             ask: None,
             at: command::CodeAddresses::Here,
-            app: None,
         },
     );
     assert_eq!(
@@ -316,12 +313,15 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     let shop = shop_at_home(&mut world);
     let ask = Some(super::invitations::asking("contact/me/city"));
     let app = Some("https://app.example/".to_owned());
+    world.run_ok(
+        shop,
+        allod_protocol::peer::pairing::app_address::SetAppAddress(app),
+    );
     let old = world.run_ok(
         shop,
         command::AddCode {
             ask,
             at: command::CodeAddresses::Here,
-            app,
         },
     );
     let boxes = |code: &command::CodeView| parse_scanned(&code.text).unwrap().named_boxes();
@@ -367,7 +367,6 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
     let add = || command::AddCode {
         ask: None,
         at: command::CodeAddresses::Here,
-        app: None,
     };
     let dead = |world: &mut World| {
         let codes = world.run_ok(shop, command::Codes {});
@@ -407,7 +406,6 @@ fn a_public_company_answers_its_code_at_its_box_too() {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;
@@ -475,7 +473,6 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;
@@ -646,7 +643,6 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;
@@ -671,7 +667,7 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
 }
 
 #[test]
-fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
+fn a_counter_takes_more_where_its_markets_allow_more() {
     let mut world = World::seeded(48_602);
     let shop = shop_at_home(&mut world);
     let ana = world.person_at_home("ana", &[]);
@@ -681,7 +677,6 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;
@@ -704,9 +699,14 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
     };
     assert!(taken(&mut world, 260) < 260);
 
-    world.run_ok(shop, BoxesADay(u64::MAX));
+    world.run_ok(shop, BoxesADay(16 * 500));
     taken(&mut world, 60);
     world.run_for(5 * MINUTE);
     let later = taken(&mut world, 60);
     assert!((16..24).contains(&later), "{later}");
+
+    // The largest allowance admits them faster than one scanner can come.
+    world.run_ok(shop, BoxesADay(u64::MAX));
+    world.run_for(MINUTE / 4);
+    assert_eq!(taken(&mut world, 60), 60);
 }

@@ -16,15 +16,15 @@ use allod_protocol::{
     model::{
         codec::Coded,
         limits::{
-            MESSAGES_RECEIVED_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, PEER_BUDGET_BYTES,
-            TEXT_MAX_BYTES,
+            LEASE_DEFAULT, MESSAGES_RECEIVED_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX,
+            PEER_BUDGET_BYTES, TEXT_MAX_BYTES,
         },
         refusal::{Code, Refusal},
     },
     operations::view::Export,
     peer::{capabilities::Capabilities, log, relationship::Relationship},
     step::{
-        command::Page,
+        command::{Page, ReadPeople, Usage},
         table::{Key, Table},
     },
 };
@@ -81,6 +81,7 @@ fn listed(world: &mut World, node: NodeId, only_awaiting: bool) -> Vec<String> {
             node,
             ListThreads {
                 only_awaiting,
+                only_unnoticed: false,
                 page: full_page(),
             },
         )
@@ -369,4 +370,115 @@ fn nothing_is_written_to_a_peer_that_reads_no_messages() {
         })
     );
     assert!(thread(&mut world, shop, "alice").is_empty());
+}
+
+#[test]
+fn an_uncollected_message_is_listed_after_a_day_and_arrives_with_the_time_of_its_writing() {
+    let mut world = World::seeded(1);
+    let (alice, shop) = world.paired("alice", "shop");
+    let threads = |world: &mut World, node, only_unnoticed| {
+        let list = ListThreads {
+            only_awaiting: false,
+            only_unnoticed,
+            page: full_page(),
+        };
+        world.run_ok(node, list).items
+    };
+
+    world.stop(alice);
+    write(&mut world, shop, "alice", "Your order is ready.").unwrap();
+    let written_at = threads(&mut world, shop, false)[0].at;
+    assert_eq!(
+        threads(&mut world, shop, false)[0].uncollected_since,
+        Some(written_at)
+    );
+    assert!(threads(&mut world, shop, true).is_empty());
+
+    world.run_for(Duration::from_secs(25 * 3_600));
+    assert_eq!(threads(&mut world, shop, true).len(), 1);
+
+    world.start(alice);
+    world.run_for(A_WHILE);
+    assert!(threads(&mut world, shop, true).is_empty());
+    assert_eq!(threads(&mut world, alice, false)[0].at, written_at);
+}
+
+#[test]
+fn both_sides_know_when_a_loan_lapses_and_it_resumes_once_she_is_back() {
+    let mut world = World::seeded(1);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, CITY, "Lyon");
+    let grant = world.grant(alice, shop, [CITY]);
+    world.settle();
+    let read = |world: &mut World| {
+        let read = ReadPeople {
+            people: vec![world.peer(shop, alice).id],
+            purposes: None,
+            usage: Usage::NoValues,
+        };
+        let person = world.run_ok(shop, read).remove(0);
+        (person.grants.len(), person.lapsed.len())
+    };
+
+    let hers = world.grant_of(alice, &grant).lapses.unwrap();
+    let lapses = world.grant_of(shop, &grant).lapses.unwrap();
+    assert!(hers.since(lapses).max(lapses.since(hers)) < A_WHILE);
+    assert_eq!(read(&mut world), (1, 0));
+
+    world.stop(alice);
+    world.run_for(LEASE_DEFAULT + A_WHILE);
+    assert!(world.grant_of(shop, &grant).lapses < Some(world.wall_clock(shop)));
+    assert_eq!(read(&mut world), (0, 1));
+
+    world.start(alice);
+    world.run_for(A_WHILE);
+    assert_eq!(read(&mut world), (1, 0));
+
+    world.revoke(alice, &grant);
+    assert_eq!(world.grant_of(alice, &grant).lapses, None);
+}
+
+#[test]
+fn only_the_first_post_of_news_wakes_a_person_and_none_wakes_a_company() {
+    use allod_protocol::step::{command::Mode, effect::Urgency};
+
+    let mut world = World::seeded(5_390);
+    let shop = world.company("shop");
+    world.add_market(shop, "one");
+    let alice = world.person_at_home("alice", &["one"]);
+    world.pair(shop, alice);
+    world.set(alice, CITY, "Paris");
+    world.grant(alice, shop, [CITY]);
+    world.set_about(shop, "invoice/7/total", "#12", "alice");
+    world.run_for(A_WHILE);
+    let wakes_after_a_day = |world: &mut World| {
+        world.run_for(Duration::from_secs(86_400));
+        let posts = world.markets.posted.iter();
+        posts.filter(|post| post.urgency == Urgency::News).count()
+    };
+
+    world.stop(shop);
+    write(&mut world, alice, "shop", "Is it ready?").unwrap();
+    assert_eq!(wakes_after_a_day(&mut world), 0);
+    world.stop(alice);
+    world.start(shop);
+    assert_eq!(wakes_after_a_day(&mut world), 0);
+
+    write(&mut world, shop, "alice", "Ready.").unwrap();
+    assert_eq!(wakes_after_a_day(&mut world), 1);
+    let gift = allod_sim::scenario::GrantOptions {
+        mode: Mode::Give,
+        until: None,
+        lease: None,
+    };
+    let give = world.grant_command(shop, alice, &["invoice/7/total"], &gift);
+    world.run_ok(shop, give);
+    assert_eq!(wakes_after_a_day(&mut world), 2);
+    let leak = breach::NotifyBreach {
+        selectors: vec![CITY.parse().unwrap()],
+        text: "Stolen.".to_owned(),
+        ..breach::NotifyBreach::default()
+    };
+    world.run_ok(shop, leak);
+    assert_eq!(wakes_after_a_day(&mut world), 3);
 }

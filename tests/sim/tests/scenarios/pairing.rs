@@ -1059,7 +1059,6 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::{Code, Refusal},
+    operations::restore::early_resume::{ListEarlyResumes, ResumeWhenHeard},
     step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, PurgeState},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId, scenario::GrantOptions};
@@ -669,4 +670,48 @@ fn a_company_restored_while_its_clock_ran_behind_reads_once_the_clock_is_right()
         world.peek(shop, alice, "contact/me/city").as_deref(),
         Some("Paris")
     );
+}
+
+#[test]
+fn grants_that_are_resumed_before_the_peer_is_heard_go_on_without_what_ended_since_the_backup() {
+    let (mut world, alice, shop, _) = lent(4_900);
+    world.set(alice, "contact/me/phone", "0639981234");
+    let ended = world.grant(alice, shop, ["contact/me/phone"]);
+    world.settle();
+    let backup = backup(&world, alice);
+    world.run_ok(alice, command::RevokeGrant { grant: ended });
+    world.settle();
+
+    world.stop(shop);
+    world.stop_and_restore(alice, backup);
+    assert!(world.run_ok(alice, ResumeWhenHeard("shop".to_owned())));
+    world.settle();
+    assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
+
+    world.start(shop);
+    world.run_for(Duration::from_secs(800));
+    assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
+    assert!(world.run_ok(alice, ListEarlyResumes).is_empty());
+
+    world.confirm_restore(shop, alice);
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+    assert!(world.peek(shop, alice, "contact/me/phone").is_none());
+}
+
+#[test]
+fn a_decision_to_resume_does_not_outlast_another_restore() {
+    let (mut world, alice, shop, _) = lent(4_901);
+    let first = backup(&world, alice);
+    world.stop(shop);
+    world.stop_and_restore(alice, first);
+    assert!(world.run_ok(alice, ResumeWhenHeard("shop".to_owned())));
+    world.settle();
+
+    let second = backup(&world, alice);
+    world.stop_and_restore(alice, second);
+    assert!(world.run_ok(alice, ListEarlyResumes).is_empty());
+
+    world.start(shop);
+    world.run_for(Duration::from_secs(800));
+    assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
 }

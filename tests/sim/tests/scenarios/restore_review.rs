@@ -83,7 +83,6 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
         command::AddCode {
             ask: None,
             at: command::CodeAddresses::Here,
-            app: None,
         },
     );
     let copy = backup(&world, shop);

@@ -32,14 +32,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
             .collect(),
     );
 
-    let code = world.run_ok(
-        shards[0],
-        command::AddCode {
-            ask: None,
-            at,
-            app: None,
-        },
-    );
+    let code = world.run_ok(shards[0], command::AddCode { ask: None, at });
     world.run_ok(shards[0], ManageDomain::Prove("shop.example".to_owned()));
     for &shard in &shards[1..] {
         world.stop(shard);
@@ -145,7 +138,6 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
         command::AddCode {
             ask: None,
             at: CodeAddresses::Front(front.clone()),
-            app: None,
         },
     );
     world.nodes[busy.0].took_over = front.clone();

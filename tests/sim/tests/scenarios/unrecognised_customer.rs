@@ -50,7 +50,6 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
             command::AddCode {
                 ask: None,
                 at: command::CodeAddresses::Here,
-                app: None,
             },
         )
         .text;

@@ -15,7 +15,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Scalar,
     },
-    operations::view,
+    operations::{addresses::ChooseAddress, view},
     peer::domain::ManageDomain,
     sharing::terms::{self, Response, clauses::PredefinedClause, sets::SetsTask},
     step::{
@@ -242,6 +242,27 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     [ana, volt, watt]
         .into_iter()
         .for_each(|node| world.verify(node));
+}
+
+#[test]
+fn a_seller_gets_the_address_chosen_for_it_although_her_home_is_empty() {
+    const CITY: &str = "contact/me/city";
+
+    let (mut world, ana, volt, wish) = customer(78_012, None);
+    world.set(ana, "address/office/city", "Bristol");
+    let office = ChooseAddress {
+        peer: "volt".to_owned(),
+        record: "address/office".parse().unwrap(),
+    };
+    world.run_ok(ana, office);
+    world.run_ok(ana, sending(wish, "volt"));
+    let offer = offer_fixtures::offer("A", &[CITY], world.wall_clock(volt).after(DAY));
+    quote(&mut world, volt, offer).unwrap();
+
+    let picked = found(&mut world, ana, wish)[0].id;
+    world.run_ok(ana, choice(wish, picked));
+    world.settle();
+    assert_eq!(world.text(volt, ana, CITY), "Bristol");
 }
 
 #[test]

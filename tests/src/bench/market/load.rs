@@ -15,8 +15,8 @@ use allod_protocol::wire::post::Post;
 use serde_json::Value;
 use tokio::{task::JoinSet, time::interval};
 
-use super::Place;
-use crate::bench::{machine, measure, node::Dir};
+use super::{GOAL_MIB, Place, peak_mib};
+use crate::bench::{measure, node::Dir};
 
 const WRITERS: u32 = 11;
 const QUOTES: u32 = 10;
@@ -24,7 +24,6 @@ const READERS: u32 = 100;
 const READS_A_SECOND: u32 = 19;
 /// The number of the first waiting reader's box, above those of all wishes.
 const WAITING: u32 = 1 << 24;
-const GOAL_MIB: f64 = 256.0;
 
 pub(super) async fn run(seconds: u32, waiting: u32) {
     let wanted = u64::from(waiting + READERS + WRITERS) + 256;
@@ -77,14 +76,7 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
     }
 
     waiters.join_all().await;
-    let peak =
-        machine::field(&format!("/proc/{}/status", market.id()), "VmHWM").expect("the market runs");
-    let peak_mib = peak
-        .trim_end_matches("kB")
-        .trim()
-        .parse::<f64>()
-        .expect("a number of KiB")
-        / 1_024.0;
+    let peak_mib = peak_mib(&market);
 
     for (name, goal, spans) in [
         ("MARKET writes", 130.0, writes),

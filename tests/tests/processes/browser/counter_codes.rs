@@ -10,7 +10,7 @@ use super::BUTTON;
 const SHOP: &str = "Cave Saint-Louis";
 
 #[test]
-fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
+fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(habits));
@@ -51,7 +51,8 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.audit_screen("code");
         browser.follow("main a.button[href^='/code/q-']");
         browser.audit_screen("code-sheet");
-        let text = browser.texts(".letter .code").remove(0);
+        let code = shop.items("code").remove(0);
+        let text = code["code"].as_str().unwrap();
         let picture = world.directory().join("sheet.jpg");
         browser.run_script("document.querySelector('.qr').scrollIntoView({ block: 'center' })");
         browser.save_screenshot(&picture);
@@ -60,36 +61,29 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.clicks.set(0);
         browser.choose_file(&picture);
         browser.wait_for_text("h1", SHOP);
-        browser.audit_screen("code-connect");
-        assert_eq!(
-            browser.run_script("return document.querySelector('.words')"),
-            serde_json::Value::Null
-        );
-        browser.follow("[value=yes]");
         browser.wait_for_text(".asked mark", "18 quai Perrache");
         browser.audit_screen("code-ask");
         browser.with_phone_size(lend_on_one_screen);
-        assert_eq!(browser.clicks.get(), 2);
-        shop.wait_for_value("contact/me/street", "ana", "18 quai Perrache");
-        shop.wait_for_refusal("contact/me/phone", "ana", "no_grant");
+        assert_eq!(browser.clicks.get(), 1);
+        browser.find("#receipt");
+        let customer = shop.items("peers").remove(0);
+        let name = customer["peer"].as_str().unwrap();
+        shop.wait_for_value("contact/me/street", name, "18 quai Perrache");
+        shop.wait_for_refusal("contact/me/phone", name, "no_grant");
         assert_eq!(
             serde_json::json!(browser.texts(".words li")),
-            shop.run("peers show ana")["words"]
+            customer["receipt_words"]
         );
-        browser.audit_screen("code-company");
+        browser.audit_screen("code-receipt");
         let scan = || {
             browser.go(&format!("/connect?text={text}"));
             browser.follow(BUTTON);
         };
         scan();
-        browser.wait_for_text(
-            "#said",
-            if browser.habits.french {
-                "déjà"
-            } else {
-                "already"
-            },
-        );
+        browser.audit_screen("code-here");
+        browser.follow("#here");
+        browser.find("#receipt");
+        assert_eq!(shop.items("peers").len(), 1);
 
         ana.run(&format!("forget '{SHOP}' --yes"));
         enter(&shop, "/code");
@@ -108,7 +102,7 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         );
         browser.audit_screen("code-withdrawn");
 
-        // Her consent to the shop's market is the third click.
+        // Her consent to the shop's market is the second click.
         let (_market, url) = crate::counter_codes::market_of(&world, &shop);
         let picture = world.directory().join("market.png");
         shop.run(&format!(
@@ -120,10 +114,9 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.choose_file(&picture);
         browser.wait_for_text("#markets", &url);
         browser.follow(BUTTON);
-        browser.follow("[value=yes]");
         browser.follow("#lend");
-        browser.find("#said mark");
-        assert_eq!(browser.clicks.get(), 3);
+        browser.find("#receipt");
+        assert_eq!(browser.clicks.get(), 2);
     }
 }
 
@@ -143,7 +136,8 @@ fn lend_on_one_screen(browser: &Browser) {
     assert_eq!(hidden_or_below, serde_json::json!([]));
 
     let no_is_like_yes = browser.run_script(
-        "const [no, yes] = [...document.querySelectorAll('.decide button')].map(one => one.getBoundingClientRect());
+        "const [no, yes] = [...document.querySelectorAll('.decide .actions > *')]
+             .map(one => one.getBoundingClientRect());
          return no.top == yes.top && no.height == yes.height && Math.abs(no.width - yes.width) < 1",
     );
     assert_eq!(no_is_like_yes, true);

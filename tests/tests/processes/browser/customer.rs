@@ -124,38 +124,30 @@ impl Story {
         );
         browser.follow("#lend");
         browser.go(&self.customer);
-        self.awaits("#lent mark", "Address", "Adresse");
-        assert_eq!(browser.texts("#lent mark").len(), 2);
+        self.awaits("#lent .marks", "Address", "Adresse");
+        assert_eq!(browser.texts("#lent .marks mark").len(), 2);
     }
 
     fn look_once(&self) {
         let browser = &self.browser;
-        assert!(!self.shows("Glycines"));
-        self.awaits("#lent", "counts as a use", "compte comme une utilisation");
+        browser.wait_for_text("#label", "8 rue des Glycines");
+        self.awaits("#lent", "Customers are told", "sont informés");
         browser.fill("#reason", "parcel 7");
-        browser.follow("#lent button");
+        browser.follow("#lent form.part button");
         browser.wait_for_text("#values mark", "8 rue des Glycines, 69003 Lyon");
         browser.audit_screen("customer-values");
-        until("the use is reported", 60, || {
-            self.ana.items("used").len() == 4
+        until("the showing and the note are reported", 60, || {
+            self.ana.items("used").len() == 8
         });
         assert!(self.shows("Ana Martin"));
 
         self.ana.run("set contact/me/name='Ana Besson'");
         if browser.habits.scripts {
             browser.wait_for_text("main", "Ana Besson");
-            let uses = || {
-                self.ana
-                    .items("used")
-                    .iter()
-                    .map(|used| used["count"].as_u64().unwrap())
-                    .sum::<u64>()
-            };
-            until("the second reading is reported", 60, || uses() == 8);
         }
         browser.follow("main .back");
         browser.go(&format!("{}/values?purpose=DeliveryOfGoods", self.customer));
-        assert!(!self.shows("Glycines"), "a link shows no value");
+        browser.find("#lent");
     }
 
     fn link(&self) {
@@ -195,7 +187,7 @@ impl Story {
         browser.audit_screen("customer-invoice");
         browser.go(&self.home);
         browser.follow("#todo .button[href^='/gifts/']");
-        assert!(self.shows("2027/014") && self.shows(total));
+        assert!(self.shows("Cave") && self.shows(total));
 
         browser.audit_screen("invoice-given");
         browser.follow("button[value=yes]");
@@ -204,6 +196,7 @@ impl Story {
         browser.go(&format!("{}/documents?all=true", self.home));
         browser.follow("tbody .name a");
         browser.wait_for_text("#paper", "Six bottles");
+        assert!(self.shows("2027/014"));
         browser.audit_screen("invoice-as-bill");
     }
 
@@ -340,11 +333,10 @@ impl Story {
                 .iter()
                 .map(|used| used["count"].clone()),
         );
-        let readings = if self.browser.habits.scripts { 2 } else { 1 };
         assert_eq!(
             counts,
-            vec![1; 4 * readings],
-            "each reading used name, street, postcode and city once"
+            vec![1; 8],
+            "name, street, postcode and city were shown, and read again with a note"
         );
     }
 }

@@ -86,7 +86,7 @@ impl Tour {
         }
     }
 
-    /// She lends, and the shop's open screen says so. It then shows her address.
+    /// She lends, and the shop's open counter shows her address. Its other screens are no further use.
     fn lend(&self) {
         let Self { ana, shop, .. } = self;
         ana.go("/");
@@ -94,14 +94,11 @@ impl Tour {
         look(ana, "ask");
         ana.follow("#lend");
 
-        shop.wait_for_text(
-            "#activity li:first-child",
-            self.says("lent you", "vous a prêté"),
-        );
-        shop.follow("#activity li:first-child a");
+        shop.wait_for_text("#latest #label", "12 rue des Lilas");
+        shop.follow("#latest a[href^='/customers/']");
         shop.wait_for_text("h1", ANA);
         look(shop, "customer");
-        shop.follow("#lent button");
+        shop.follow("#lent form.part button");
         shop.wait_for_text("main", "12 rue des Lilas");
         look(shop, "lent");
         self.await_uses(1);
@@ -113,13 +110,13 @@ impl Tour {
         ana.illustrate_readme(shop);
     }
 
-    /// The shop's open screen shows the new street, and that counts as one more use.
+    /// The shop's open screen shows the new street, and that is no further use.
     fn change(&self) {
         self.demo
             .ana
             .run("set 'contact/me/street=8 rue des Glycines'");
         self.shop.wait_for_text("main", "8 rue des Glycines");
-        self.await_uses(2);
+        self.await_uses(1);
     }
 
     /// The address leaves the shop's open screen.

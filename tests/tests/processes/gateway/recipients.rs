@@ -93,18 +93,20 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     assert_eq!(values.as_array().unwrap().len(), 2);
     let mut its = enter(&shop.node);
     let customer = format!("/customers/{person}");
-    says(&read(&mut its, &customer), &["Show it for DPD"]);
+    says(&read(&mut its, &customer), &["Copy for DPD"]);
     let shown = its
         .submit(&customer, &format!("{customer}/passed"), "to=DPD")
         .body;
     assert!(shown.contains("Quai") && !shown.contains("ana@example.org"));
-    says(&read(&mut its, &customer), &["Last handed over on"]);
-    says(&read(&mut its, "/audit?customer=an"), &["handed over"]);
+    says(&read(&mut its, &customer), &["Handed over to DPD on"]);
+    says(
+        &read(&mut its, "/audit?customer=an"),
+        &["handed over", "to DPD"],
+    );
     for by in ["labels", "computer"] {
-        assert_eq!(
-            shop.node.items(&format!("audit --by {by}"))[0]["deed"],
-            "passed"
-        );
+        let audit = shop.node.items(&format!("audit --by {by}"));
+        let handover = audit.iter().find(|line| line["deed"] == "passed");
+        assert_eq!(handover.unwrap()["recipients"][0], "DPD", "{by}");
     }
 
     let gave = "shop gave ";

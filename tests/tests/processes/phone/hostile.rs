@@ -28,7 +28,6 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
             .unwrap(),
     );
     phone.wait_for_text(".note.bad", "names no market");
-    phone.fill("#name", ANA);
     phone.follow(BUTTON);
 
     thief.run(&format!("market add {} --yes", counter.market_url));
@@ -36,6 +35,8 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     open(inviting.next_json()["invitation"].as_str().unwrap());
     phone.wait_for_text("#markets", &counter.market_url);
     assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
+    phone.follow(BUTTON);
+    phone.wait_for_text("h1", "Use this invitation?");
     phone.follow(BUTTON);
     phone.follow("[value=yes]");
     phone.wait_for_text("#said", "thief");
@@ -83,7 +84,7 @@ fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_tha
     }
     phone.go("about:blank");
     counter.connect(&phone, |_| ());
-    phone.wait_for_text("main", "Your browser may clear");
+    phone.wait_for_text("main", "Taking back needs this browser or a backup");
 }
 
 #[test]
@@ -93,9 +94,9 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     let phone = counter.phone(0);
     counter.connect(&phone, |_| ());
 
-    // The typed address is stored, and the commit after it fails.
+    // The typed address and name are stored, and the commit after them fails.
     phone.run_script(
-        "const begin = IDBDatabase.prototype.transaction; let left = 1;
+        "const begin = IDBDatabase.prototype.transaction; let left = 2;
          IDBDatabase.prototype.transaction = function (store, mode, options) {
            const transaction = begin.call(this, store, mode, options);
            if (mode == 'readwrite' && left-- <= 0) queueMicrotask(() => transaction.abort());
@@ -106,12 +107,14 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     phone.find("#not-saved:not([hidden])");
     phone.follow("#again");
     phone.find("#lend");
-    counter.shop.wait_for_refusal(STREET, ANA, "no_grant");
+    assert!(counter.shop.items("peers").is_empty());
     ADDRESS
         .iter()
         .for_each(|(_, value)| phone.wait_for_text(".asked mark", value));
     phone.follow("#lend");
-    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+    counter
+        .shop
+        .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
 }
 
 #[test]
@@ -125,8 +128,8 @@ fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_
         json!({ "source": shifted_clock(0) }),
     );
     counter.lend(&phone);
-    jump(&phone, "/words");
-    write_down_the_words(&phone);
+    jump(&phone, "/sheet");
+    phone.follow("form[action^='/sheet'] button");
     jump(&phone, "/settings");
     assert!(!phone.texts("main")[0].contains("assphrase"));
 
@@ -193,12 +196,15 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     phone.devtools("Storage.overrideQuotaForOrigin", quota);
     counter.open(&phone);
 
-    // A name that she chose herself can't say whom a record is about.
-    let customer = counter.shop.run(&format!("peers show {ANA}"));
+    let customer = counter
+        .shop
+        .run(&format!("peers show {}", counter.customer()));
     crate::market_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
     counter.open(&phone);
     take_back(&phone);
-    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
+    counter
+        .shop
+        .wait_for_refusal(STREET, &counter.customer(), "revoked");
 }
 
 /// A market that allows every call, and answers each with this status line, these headers and this

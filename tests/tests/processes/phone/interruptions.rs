@@ -15,9 +15,10 @@ pub fn kill_while_lending(kills: u64) {
     counter.lend(&phone);
     for round in 0..kills {
         let field = format!("contact/me/note{round}");
-        let ask = counter
-            .shop
-            .run(&format!("ask {ANA} {field} --purpose care"))["ask"]
+        let ask = counter.shop.run(&format!(
+            "ask {} {field} --purpose care",
+            counter.customer()
+        ))["ask"]
             .as_str()
             .unwrap()
             .to_owned();
@@ -38,7 +39,9 @@ pub fn kill_while_lending(kills: u64) {
         phone = counter.phone(0);
         counter.open(&phone);
         lend(&phone);
-        counter.shop.wait_for_value(&field, ANA, "x");
+        counter
+            .shop
+            .wait_for_value(&field, &counter.customer(), "x");
     }
     assert_eq!(counter.shop.items("grants").len() as u64, kills + 1);
     both_logs_verify(&counter, &phone);
@@ -47,7 +50,9 @@ pub fn kill_while_lending(kills: u64) {
 fn both_logs_verify(counter: &Counter, phone: &Browser) {
     assert_eq!(counter.shop.run("log --verify")["ok"], true);
     assert_eq!(
-        counter.shop.run(&format!("peers show {ANA}"))["state"],
+        counter
+            .shop
+            .run(&format!("peers show {}", counter.customer()))["state"],
         "paired"
     );
 
@@ -92,9 +97,11 @@ fn a_second_tab_takes_over_and_a_first_that_never_hears_of_it_can_write_nothing(
     to_third();
     counter
         .shop
-        .wait_for_value("contact/me/city", ANA, ADDRESS[2].1);
+        .wait_for_value("contact/me/city", &counter.customer(), ADDRESS[2].1);
     take_back(&phone);
-    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
+    counter
+        .shop
+        .wait_for_refusal(STREET, &counter.customer(), "revoked");
     both_logs_verify(&counter, &phone);
 }
 
@@ -108,7 +115,7 @@ fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
     counter.site.switch_to(None);
     phone.devtools("Network.clearBrowserCache", json!({}));
     counter.open(&phone);
-    phone.find("#open-by");
+    phone.find("#holders .lapse");
 
     // The next version has the same files in a folder of another name.
     let old = version(&phone);
@@ -151,7 +158,9 @@ fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
         version(&phone) == "newer"
     });
     take_back(&phone);
-    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
+    counter
+        .shop
+        .wait_for_refusal(STREET, &counter.customer(), "revoked");
 }
 
 fn version(phone: &Browser) -> String {
@@ -160,42 +169,6 @@ fn version(phone: &Browser) -> String {
         .as_str()
         .unwrap()
         .to_owned()
-}
-
-#[test]
-#[ignore = "it needs the app: cargo xtask full phone"]
-fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
-    let counter = Counter::new();
-    let mut phone = counter.phone(0);
-    phone.audits = true;
-    counter.lend(&phone);
-    jump(&phone, "/");
-    visit(&phone, "/settings/backup");
-    let words = write_down_the_words(&phone);
-    phone.audit_screen("phone-backup");
-    phone.follow(BUTTON);
-    phone.wait_for_text("#said", "has been saved");
-    phone.audit_screen("phone-backed-up");
-
-    phone.go("about:blank");
-    phone.devtools(
-        "Storage.clearDataForOrigin",
-        json!({ "origin": counter.site.url, "storageTypes": "all" }),
-    );
-    phone.go(&counter.site.url);
-    visit(&phone, "/first/restore");
-    phone.audit_screen("phone-restore");
-    phone.fill("#market", &counter.market_url);
-    phone.fill("#words", &words.join(" "));
-    phone.follow(BUTTON);
-    phone.wait_for_text("main", SHOP);
-    phone.audit_screen("phone-restored");
-    jump(&phone, "/settings");
-    assert!(!phone.texts("main")[0].contains("haven’t backed up"));
-    jump(&phone, "/");
-    phone.wait_for_text("main", "are paused");
-    take_back(&phone);
-    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
 }
 
 #[test]
@@ -218,7 +191,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
         "#text",
         inviting.next_json()["invitation"].as_str().unwrap(),
     );
-    phone.follow(BUTTON);
+    // She accepted this market with the shop's code, so she is not asked about it again.
     phone.follow(BUTTON);
     phone.find(".words");
     phone.audit_screen("phone-device-words");
@@ -255,5 +228,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
         !phone.texts("main")[0].contains("Brest")
             && !phone.texts("main")[0].contains("ana@example.org")
     );
-    counter.shop.wait_for_value(STREET, ANA, ADDRESS[0].1);
+    counter
+        .shop
+        .wait_for_value(STREET, &counter.customer(), ADDRESS[0].1);
 }

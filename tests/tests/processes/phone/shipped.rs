@@ -20,7 +20,9 @@ fn a_customer_lends_and_takes_back_in_webkit() {
     counter.lend(&phone);
     counter.open(&phone);
     take_back(&phone);
-    counter.shop.wait_for_refusal(STREET, ANA, "revoked");
+    counter
+        .shop
+        .wait_for_refusal(STREET, &counter.customer(), "revoked");
 }
 
 /// It prints the times, and asserts only the size.
@@ -84,10 +86,8 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     phone.go("about:blank");
     let began = Instant::now();
     phone.go(&counter.link());
-    [BUTTON, "[value=yes]", "#lend"]
-        .iter()
-        .for_each(|button| phone.follow(button));
-    other.wait_for_value(STREET, ANA, ADDRESS[0].1);
+    phone.follow("#lend");
+    other.wait_for_value(STREET, &customer_of(&other), ADDRESS[0].1);
     println!("At a second shop: {:.1?}.", began.elapsed());
     assert!(first <= DOWNLOAD_MAX_BYTES);
 }

@@ -376,7 +376,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     page.submit(
         "/move",
         "/move",
-        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15",
+        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&country=FR&on=2024-01-15",
     );
     page.submit("/move", "/move", "do=add&company=Ondelle");
     page.submit(

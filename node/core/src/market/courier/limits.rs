@@ -87,8 +87,6 @@ pub const PAUSE_MAX: Duration = Duration::from_secs(16);
 /// A waiting read is interrupted for new boxes at most this often, since each time costs a new
 /// connection.
 pub const INTERRUPT_INTERVAL: Duration = Duration::from_millis(250);
-/// Boxes that are being opened at one market.
-pub const OPENING_MAX: usize = 4;
 /// The same box is opened at most this often, whatever its market says.
 pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
 /// How long no box is opened at a market that refused one.

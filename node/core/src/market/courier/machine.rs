@@ -13,10 +13,10 @@ use allod_protocol::{
     model::{
         id::OutboundId,
         limits::KEPT_SMALL_BYTES,
-        market::{BoxName, MarketAccess, MarketUrl},
+        market::{BoxName, BoxSecret, MarketAccess, MarketUrl},
     },
     step::{
-        effect::{BoxAudience, MarketAction, OwnBox},
+        effect::{BoxAudience, MarketAction, OwnBox, Urgency},
         event::Event,
     },
     wire::{
@@ -35,7 +35,7 @@ use super::{
     messages::{BoxPair, Call, Order, Outcome, Output, PostOrigin},
 };
 use crate::{
-    market::{client::MarketError, json::ReadResponse},
+    market::{client::MarketError, client_pool::Collection, json::ReadResponse},
     system::Instant,
 };
 
@@ -64,6 +64,7 @@ struct Upload {
     slot: Option<[u8; 16]>,
     /// Its bytes, until it is sent.
     unsent: Option<Vec<u8>>,
+    urgency: Urgency,
 }
 
 impl Upload {
@@ -127,13 +128,15 @@ impl Courier {
             MarketAction::Open(own_box) => self.open_box(own_box, now),
             MarketAction::Close(OwnBox { market, secret, .. }) => {
                 self.dials.on_box_closed(&market.url, secret.name());
-                market_state(&mut self.markets, &market, now).close_box(&secret, now);
+                market_state(&mut self.markets, &market, &mut *self.rng, now)
+                    .close_box(&secret, now);
             }
             MarketAction::Store {
                 outbound_id,
                 boxes,
                 post,
-            } => self.queue_kept_post(outbound_id, boxes, &post),
+                urgency,
+            } => self.queue_kept_post(outbound_id, boxes, &post, urgency),
         }
     }
 
@@ -145,7 +148,7 @@ impl Courier {
             secret,
             audience: serves,
         } = own_box;
-        let state = market_state(&mut self.markets, &market, now);
+        let state = market_state(&mut self.markets, &market, &mut *self.rng, now);
         if state.access != market {
             // Nothing more may take the old route, which may be the one without a proxy.
             self.links.abort_at(&market.url, &mut self.out);
@@ -164,6 +167,7 @@ impl Courier {
         outbound_id: OutboundId,
         boxes: Vec<(MarketAccess, BoxName)>,
         post: &[u8],
+        urgency: Urgency,
     ) {
         if boxes.is_empty() {
             self.out.events.push_back(Event::Failed { outbound_id });
@@ -181,6 +185,7 @@ impl Courier {
                 older.is_for(&market.url, to) && older.slot == slot && older.unsent.is_some()
             };
             let replaced: Vec<Upload> = self.uploads.extract_if(.., is_replaced).collect();
+            let replaces_news = replaced.iter().any(|older| older.urgency == Urgency::News);
             for older in replaced {
                 self.count_failed_upload(older.outbound_id);
             }
@@ -191,6 +196,11 @@ impl Courier {
                 to,
                 slot,
                 unsent: Some(post.to_vec()),
+                urgency: if replaces_news {
+                    Urgency::News
+                } else {
+                    urgency
+                },
             });
             self.start_next_upload(&market.url, to);
         }
@@ -205,9 +215,15 @@ impl Courier {
             && let Some(post) = first.unsent.take()
         {
             let sender = PostOrigin::KeptPost(first.outbound_id);
-            self.out
-                .calls
-                .push((first.market.clone(), Call::Post { to, post, sender }));
+            self.out.calls.push((
+                first.market.clone(),
+                Call::Post {
+                    to,
+                    post,
+                    sender,
+                    urgency: first.urgency,
+                },
+            ));
         }
     }
 
@@ -235,9 +251,9 @@ impl Courier {
     pub fn handle_outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
         match outcome {
             Outcome::Posted { sender, posted } => self.on_posted(market, sender, &posted, now),
-            Outcome::Opened { name, opened } => {
+            Outcome::Opened { names, refused } => {
                 if let Some(state) = self.markets.get_mut(market) {
-                    state.on_opened(name, &opened, now, &mut self.out);
+                    state.on_opened(&names, &refused, now, &mut self.out);
                 }
             }
             Outcome::Read { number, mail } => self.on_read(market, number, mail, now),
@@ -427,10 +443,11 @@ impl Courier {
             markets: places,
             links,
             dials,
+            rng,
             ..
         } = self;
         dials.advance(now, out, |route, way| {
-            let state = market_state(places, &route.market, now);
+            let state = market_state(places, &route.market, &mut **rng, now);
             way.market = state.access.clone();
             state.provide_reply_box(&route.reply, now)
         });
@@ -453,7 +470,7 @@ impl Courier {
 
             state.open_missing(now, out);
             if out.events.len() < PENDING_EVENTS_MAX {
-                state.read_idle_boxes(now, out);
+                state.start_read(now, out);
             }
         }
 
@@ -468,6 +485,15 @@ impl Courier {
             dials.report_finished(out);
         }
         out.wake.take().unwrap_or(now + SLEEP_MAX)
+    }
+
+    /// Whether all that waited in our boxes has gone to the engine.
+    pub fn collection(&self) -> Collection {
+        if !self.out.events.is_empty() {
+            return Collection::Pending;
+        }
+        let markets = self.markets.values().map(MarketState::collection);
+        markets.max().unwrap_or(Collection::Done)
     }
 
     /// Ends every link, dial and read. Only the last posts remain.
@@ -492,9 +518,10 @@ impl Courier {
 fn market_state<'a>(
     markets: &'a mut BTreeMap<MarketUrl, MarketState>,
     market: &MarketAccess,
+    rng: &mut dyn CryptoRng,
     now: Instant,
 ) -> &'a mut MarketState {
     markets
         .entry(market.url.clone())
-        .or_insert_with(|| MarketState::new(market.clone(), now))
+        .or_insert_with(|| MarketState::new(market.clone(), BoxSecret::random(rng), now))
 }

@@ -1,10 +1,15 @@
-//! Our boxes at one market, and the reads that watch them.
+//! Our boxes at one market, and the one read that watches them all.
 //!
-//! A box is first read without waiting, which shows whether it is open and costs no allowance. A
-//! missing one is opened. All open ones then share one waiting read, or one for each thousand.
+//! Each box is named once, in a read that does not wait. That shows whether it is open, and makes
+//! the market remember it for our reader. From then on a read brings only the reader's cursor, so
+//! neither a quiet hour nor one message costs anything per box. If the market has forgotten the
+//! reader, all boxes are named again. If it has no room to remember them, they are named each
+//! second.
+//!
+//! The reader's secret is drawn here and never stored. It ends with our last box at the market.
 
 use std::{
-    collections::{BTreeMap, HashSet},
+    collections::{BTreeMap, BTreeSet, HashSet},
     time::Duration,
 };
 
@@ -13,21 +18,19 @@ use allod_protocol::{
     model::market::{BoxAddress, BoxName, BoxSecret, MarketAccess},
     step::{effect::BoxAudience, event::Event},
 };
-use itertools::Itertools;
 
 use super::{
     limits::{
-        BOX_CLOSE_DELAY, CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL, OPENING_MAX,
+        BOX_CLOSE_DELAY, CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL,
         PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     messages::{Call, Output},
 };
 use crate::{
     market::{
-        client::MarketError,
-        json::{
-            BOXES_PER_READ_MAX, CURSOR_MAX_BYTES, Item, Opened, ReadResponse, WAIT_MAX_S, from_hex,
-        },
+        client::{MarketError, Reader},
+        client_pool::Collection,
+        json::{BOXES_PER_CALL_MAX, BoxPage, Item, ReadResponse, WAIT_MAX_S, from_hex, is_cursor},
     },
     system::Instant,
 };
@@ -41,6 +44,14 @@ enum BoxState {
     Open,
 }
 
+/// Which boxes are named and opened first. A company's counter, or a box for which a dial waits,
+/// must not queue behind those of all its customers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Priority {
+    High,
+    Low,
+}
+
 /// One of our boxes.
 pub struct Mailbox {
     secret: BoxSecret,
@@ -52,9 +63,12 @@ pub struct Mailbox {
     /// Limits the answers to other frames that belong to no link.
     pub stray_limit: Bucket,
     state: BoxState,
+    /// Where it is read from when it has to be named again.
     cursor: Option<String>,
-    /// The number of the pending read that includes this box.
-    current_read: Option<u64>,
+    /// Whether the market remembers it for our reader.
+    is_remembered: bool,
+    /// Whether it was found missing while it served nobody, which the engine has yet to hear.
+    was_missing_unserved: bool,
     /// When it may be opened again.
     open_at: Instant,
     /// When the box is dropped even if links still use it.
@@ -62,20 +76,34 @@ pub struct Mailbox {
     /// Whether the box is also closed at its market when we drop it. One that we merely found there
     /// is not, since it may hold a peer's kept post.
     is_disposable: bool,
-    /// Until when its first read is awaited.
-    first_read_deadline: Option<Instant>,
 }
 
-/// A read that is under way.
+impl Mailbox {
+    fn priority(&self) -> Priority {
+        match self.serves {
+            Some(BoxAudience::Peer(_)) => Priority::Low,
+            _ => Priority::High,
+        }
+    }
+
+    /// Whether a read has to name it. A missing box has nothing to read until it is opened.
+    fn needs_naming(&self) -> bool {
+        !self.is_remembered && matches!(self.state, BoxState::Unknown | BoxState::Open)
+    }
+}
+
+/// The read that is under way.
 struct PendingRead {
-    box_count: usize,
+    number: u64,
     started_at: Instant,
     mode: ReadMode,
+    named: BTreeSet<BoxName>,
+    forgotten: Vec<BoxName>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ReadMode {
-    /// The market answers at once, which shows whether the boxes are open.
+    /// The market answers at once, which shows that it is there and whether the boxes are open.
     Probe,
     /// The market holds its answer back until a box has an item.
     LongPoll,
@@ -84,28 +112,60 @@ enum ReadMode {
 /// The market failed twice in a row.
 pub struct MarketLost;
 
-/// Our boxes at one market.
+/// Our boxes at one market. Only a market that has forgotten our reader makes it look at them all.
 pub struct MarketState {
     pub access: MarketAccess,
     pub boxes: BTreeMap<BoxName, Mailbox>,
-    reads: BTreeMap<u64, PendingRead>,
+    reader_secret: BoxSecret,
+    /// The reader's cursor. `None` while the market keeps no reader for us.
+    cursor: Option<String>,
+    read: Option<PendingRead>,
+    /// The boxes to name. An entry counts only while its box [`Mailbox::needs_naming`].
+    to_name: BTreeSet<(Priority, BoxName)>,
+    /// The boxes that the market had no room to remember, which are named again at `poll_at`.
+    to_poll: BTreeSet<BoxName>,
+    /// The boxes that we have dropped, and that the market may still remember.
+    to_forget: BTreeSet<BoxName>,
+    /// The boxes to open, each from its time on. An entry counts only while its box is missing.
+    to_open: BTreeMap<Priority, BTreeSet<(Instant, BoxName)>>,
+    /// The boxes that serve nobody.
+    unserved: BTreeSet<BoxName>,
+    /// The peers' boxes that have not been read yet, which are awaited until `first_read_deadline`.
+    unread: BTreeSet<BoxName>,
+    first_read_deadline: Instant,
+    is_opening: bool,
+    /// Whether the market has answered since the last failure or change of the network.
+    has_answered: bool,
     /// Reads that failed in a row.
     failures: u32,
-    /// The earliest times for the next read, the next opening and the next interruption of a read.
+    /// The earliest times for the next read, poll, opening and interruption of a read.
     read_at: Instant,
+    poll_at: Instant,
     open_at: Instant,
     interrupt_at: Instant,
     read_limit: Bucket,
 }
 
 impl MarketState {
-    pub fn new(access: MarketAccess, now: Instant) -> Self {
+    pub fn new(access: MarketAccess, reader_secret: BoxSecret, now: Instant) -> Self {
         Self {
             access,
             boxes: BTreeMap::new(),
-            reads: BTreeMap::new(),
+            reader_secret,
+            cursor: None,
+            read: None,
+            to_name: BTreeSet::new(),
+            to_poll: BTreeSet::new(),
+            to_forget: BTreeSet::new(),
+            to_open: BTreeMap::new(),
+            unserved: BTreeSet::new(),
+            unread: BTreeSet::new(),
+            first_read_deadline: now,
+            is_opening: false,
+            has_answered: false,
             failures: 0,
             read_at: now,
+            poll_at: now,
             open_at: now,
             interrupt_at: now,
             read_limit: Bucket::full(READS_RATE, now),
@@ -120,26 +180,50 @@ impl MarketState {
         now: Instant,
         out: &mut Output,
     ) {
-        let mailbox = self.mailbox_entry(secret, now);
-        if mailbox.serves.replace(serves).is_none() {
-            // Stored messages were ignored while the box served nobody, so it is read from its
-            // start.
-            mailbox.cursor = None;
-            mailbox.closes_at = None;
-            mailbox.state = BoxState::Unknown;
-            mailbox.first_read_deadline =
-                matches!(serves, BoxAudience::Peer(_)).then(|| now + FIRST_READ_TIMEOUT);
-            let read = mailbox.current_read;
-            self.cancel_reads(|number| Some(number) == read, out);
+        let name = secret.name();
+        let mailbox = self.mailbox_entry(name, secret, now);
+        if mailbox.serves.replace(serves).is_some() {
+            return;
+        }
+
+        // Stored messages were ignored while the box served nobody, so it is read from its start.
+        mailbox.cursor = None;
+        mailbox.is_remembered = false;
+        mailbox.closes_at = None;
+        let was_missing = std::mem::take(&mut mailbox.was_missing_unserved);
+        let is_open = mailbox.state == BoxState::Open;
+        let needs_naming = mailbox.needs_naming();
+        if let Some(read) = &mut self.read {
+            read.named.remove(&name);
+        }
+        self.unserved.remove(&name);
+        self.enqueue(name);
+
+        let BoxAudience::Peer(peer) = serves else {
+            return;
+        };
+        if needs_naming {
+            self.unread.insert(name);
+            self.first_read_deadline = now + FIRST_READ_TIMEOUT;
+        }
+        if was_missing {
+            let address = self.address_of(name);
+            out.events.push_back(Event::BoxMissing { peer, address });
+        }
+        if was_missing && is_open {
+            let address = self.address_of(name);
+            out.events.push_back(Event::BoxOpened { peer, address });
         }
     }
 
     /// Stops serving a box. It is closed once its links have ended, or after [`BOX_CLOSE_DELAY`].
     pub fn close_box(&mut self, secret: &BoxSecret, now: Instant) {
-        let mailbox = self.mailbox_entry(secret, now);
+        let name = secret.name();
+        let mailbox = self.mailbox_entry(name, secret, now);
         mailbox.serves = None;
         mailbox.closes_at = Some(now + BOX_CLOSE_DELAY);
         mailbox.is_disposable = true;
+        self.unserved.insert(name);
     }
 
     /// Starts watching the box in which a dial expects its answer, and returns whether the box is
@@ -147,22 +231,36 @@ impl MarketState {
     /// waiting.
     pub fn provide_reply_box(&mut self, secret: &BoxSecret, now: Instant) -> bool {
         self.read_at = self.read_at.min(now + PAUSE_MIN);
-        self.mailbox_entry(secret, now).state == BoxState::Open
+        let name = secret.name();
+        let state = self.mailbox_entry(name, secret, now).state;
+        if state == BoxState::Unknown {
+            self.to_name.insert((Priority::High, name));
+        }
+        state == BoxState::Open && self.has_answered
     }
 
-    /// Cancels all reads at this market, so that every box is probed again at once, over new
-    /// connections.
+    /// Cancels the read at this market, so that it is asked again at once, over a new connection.
     pub fn restart_reads(&mut self, now: Instant, out: &mut Output) {
-        self.cancel_reads(|_| true, out);
-        for mailbox in self.boxes.values_mut() {
-            mailbox.state = BoxState::Unknown;
-        }
+        self.cancel_read(out);
+        self.has_answered = false;
         self.read_at = now;
+    }
+
+    /// Whether the peers' boxes have been read since we began to watch them, and since the network
+    /// last changed.
+    pub fn collection(&self) -> Collection {
+        if self.failures >= 2 {
+            Collection::Failed
+        } else if self.is_level() {
+            Collection::Done
+        } else {
+            Collection::Pending
+        }
     }
 
     /// Stops reading, and closes the boxes that nobody will need again.
     pub fn shut_down(mut self, out: &mut Output) {
-        self.cancel_reads(|_| true, out);
+        self.cancel_read(out);
         for mailbox in self.boxes.into_values() {
             if mailbox.serves.is_none() && mailbox.is_disposable {
                 out.calls
@@ -180,136 +278,192 @@ impl MarketState {
         now: Instant,
         out: &mut Output,
     ) -> Vec<BoxName> {
-        let is_unused = |name: &BoxName, mailbox: &mut Mailbox| {
-            mailbox.serves.is_none()
-                && (!used.contains(name)
-                    || mailbox
-                        .closes_at
-                        .is_some_and(|closes_at| out.is_due(closes_at, now)))
+        let is_unused = |name: &BoxName| {
+            let closes_at = self.boxes.get(name).and_then(|mailbox| mailbox.closes_at);
+            !used.contains(name) || closes_at.is_some_and(|closes_at| out.is_due(closes_at, now))
         };
-        let unused: Vec<_> = self.boxes.extract_if(.., is_unused).collect();
+        let unused: Vec<_> = self.unserved.extract_if(.., is_unused).collect();
 
-        let mut names = Vec::new();
-        for (name, mailbox) in unused {
-            self.cancel_reads(|number| Some(number) == mailbox.current_read, out);
-            if mailbox.is_disposable {
+        for name in &unused {
+            if let Some(mailbox) = self.boxes.remove(name)
+                && mailbox.is_disposable
+            {
                 out.calls
                     .push((self.access.clone(), Call::Close(mailbox.secret)));
             }
-            names.push(name);
+            if let Some(read) = &mut self.read {
+                read.named.remove(name);
+            }
+            self.unread.remove(name);
+            self.to_forget.insert(*name);
         }
-        names
+
+        if self.boxes.is_empty() {
+            self.cancel_read(out);
+        }
+        unused
     }
 
-    /// Opens the boxes that the market lacks, a few at a time.
+    /// Opens the boxes that the market lacks, one call at a time.
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
-        let mut opening = self
-            .boxes
-            .values()
-            .filter(|mailbox| mailbox.state == BoxState::Opening)
-            .count();
-        let missing = self
-            .boxes
-            .values_mut()
-            .filter(|mailbox| mailbox.state == BoxState::Missing && mailbox.closes_at.is_none());
+        if self.is_opening {
+            return;
+        }
 
-        // A market opens only so many a day. A company's counter must not wait behind all its
-        // customers' boxes.
-        let by_priority =
-            missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(BoxAudience::Peer(_))));
-        for mailbox in by_priority {
-            if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
-                mailbox.state = BoxState::Opening;
-                mailbox.open_at = now + REOPEN_AFTER;
-                mailbox.is_disposable = true;
-                out.calls
-                    .push((self.access.clone(), Call::Open(mailbox.secret.clone())));
-                opening += 1;
+        let mut secrets = Vec::new();
+        for queue in self.to_open.values_mut() {
+            while secrets.len() < BOXES_PER_CALL_MAX
+                && let Some(&(open_at, name)) = queue.first()
+                && out.is_due(open_at.max(self.open_at), now)
+            {
+                queue.pop_first();
+                if let Some(mailbox) = self.boxes.get_mut(&name)
+                    && mailbox.state == BoxState::Missing
+                    && mailbox.closes_at.is_none()
+                {
+                    mailbox.state = BoxState::Opening;
+                    mailbox.open_at = now + REOPEN_AFTER;
+                    mailbox.is_disposable = true;
+                    secrets.push(mailbox.secret.clone());
+                }
             }
         }
+
+        if !secrets.is_empty() {
+            self.is_opening = true;
+            out.calls.push((self.access.clone(), Call::Open(secrets)));
+        }
     }
 
-    /// Handles the outcome of opening a box.
+    /// Handles the outcome of opening the boxes `names`, which lists those that were refused.
     pub fn on_opened(
         &mut self,
-        name: BoxName,
-        result: &Result<Opened, MarketError>,
+        names: &[BoxName],
+        refused: &Result<HashSet<BoxName>, MarketError>,
         now: Instant,
         out: &mut Output,
     ) {
-        match result {
+        self.is_opening = false;
+        match refused {
             Ok(_) => {}
             Err(MarketError::Refused { .. }) => self.open_at = now + PAUSE_AFTER_REFUSED_OPEN,
             Err(_) => self.open_at = now + PAUSE_MIN,
         }
 
-        let Some(mailbox) = self.boxes.get_mut(&name) else {
-            return;
-        };
-        if mailbox.state != BoxState::Opening {
-            return;
-        }
-        if result.is_err() {
-            mailbox.state = BoxState::Missing;
-            return;
-        }
-
-        mailbox.state = BoxState::Open;
-        if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
-            let address = BoxAddress {
-                market: self.access.url.clone(),
-                name,
+        for &name in names {
+            let Some(mailbox) = self.boxes.get_mut(&name) else {
+                continue;
             };
-            out.events.push_back(Event::BoxOpened { peer, address });
+            if mailbox.state != BoxState::Opening {
+                continue;
+            }
+
+            if refused
+                .as_ref()
+                .is_ok_and(|refused| !refused.contains(&name))
+            {
+                mailbox.state = BoxState::Open;
+                if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
+                    let address = self.address_of(name);
+                    out.events.push_back(Event::BoxOpened { peer, address });
+                }
+            } else {
+                mailbox.state = BoxState::Missing;
+            }
+            self.enqueue(name);
         }
     }
 
-    /// Starts reads for the boxes that no pending read includes: a probe for those whose state is
-    /// unknown, and a long poll for the open ones. It does nothing during a back-off, or beyond the
-    /// rate limit.
-    pub fn read_idle_boxes(&mut self, now: Instant, out: &mut Output) {
-        let unknown = self.idle_boxes(BoxState::Unknown);
-        let open_count = self.idle_boxes(BoxState::Open).len();
-        if (unknown.is_empty() && open_count == 0) || !out.is_due(self.read_at, now) {
-            return;
+    /// Starts the next read, unless one is under way. A waiting one is interrupted for boxes that
+    /// have to be named. It does nothing during a back-off, or beyond the rate limit.
+    pub fn start_read(&mut self, now: Instant, out: &mut Output) {
+        if let Some(read) = &self.read {
+            let may_interrupt = read.mode == ReadMode::LongPoll
+                && self.has_box_to_name()
+                && out.is_due(self.interrupt_at, now);
+            if !may_interrupt {
+                return;
+            }
+            self.interrupt_at = now + INTERRUPT_INTERVAL;
+            self.cancel_read(out);
         }
 
+        if !self.to_poll.is_empty() && !self.has_box_to_name() && out.is_due(self.poll_at, now) {
+            self.poll_at = now + PAUSE_MIN;
+            for name in std::mem::take(&mut self.to_poll) {
+                self.enqueue(name);
+            }
+        }
+
+        let has_work = self.has_box_to_name() || self.cursor.is_some() || !self.has_answered;
+        if self.boxes.is_empty() || !has_work || !out.is_due(self.read_at, now) {
+            return;
+        }
         if !self.read_limit.try_take(now) {
             self.read_at = now + Duration::from_secs(1) / READS_RATE.per_second;
             out.wake_at(self.read_at);
             return;
         }
+        self.send_read(now, out);
+    }
 
-        self.start_reads(&unknown, ReadMode::Probe, now, out);
-
-        // The open boxes join a waiting read if they fit. For that it is interrupted and started
-        // again.
-        if open_count > 0
-            && let Some(joined) = self.find_long_poll_with_capacity(open_count)
+    /// Queues a read with the next boxes to name and to forget.
+    fn send_read(&mut self, now: Instant, out: &mut Output) {
+        let mut named = BTreeSet::new();
+        let mut boxes = Vec::new();
+        while boxes.len() < BOXES_PER_CALL_MAX
+            && let Some((_, name)) = self.to_name.pop_first()
         {
-            if !out.is_due(self.interrupt_at, now) {
-                return;
+            if let Some(mailbox) = self.boxes.get(&name)
+                && mailbox.needs_naming()
+                && named.insert(name)
+            {
+                boxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
             }
-            self.interrupt_at = now + INTERRUPT_INTERVAL;
-            self.cancel_reads(|number| number == joined, out);
         }
-        self.start_reads(
-            &self.idle_boxes(BoxState::Open),
-            ReadMode::LongPoll,
-            now,
-            out,
-        );
+        // After a lost answer our cursor may be too old for the market to forget anything.
+        let mut forgotten = Vec::new();
+        while self.has_answered
+            && forgotten.len() < BOXES_PER_CALL_MAX
+            && let Some(name) = self.to_forget.pop_first()
+        {
+            forgotten.push(name);
+        }
+
+        let mode = if named.is_empty() && self.has_answered {
+            ReadMode::LongPoll
+        } else {
+            ReadMode::Probe
+        };
+        let wait = match mode {
+            ReadMode::Probe => Duration::ZERO,
+            ReadMode::LongPoll if self.to_poll.is_empty() => Duration::from_secs(WAIT_MAX_S),
+            ReadMode::LongPoll => PAUSE_MIN,
+        };
+
+        let number = out.next_number();
+        let reader = Reader {
+            secret: self.reader_secret.clone(),
+            after: self.cursor.clone(),
+            forget: forgotten.clone(),
+        };
+        let call = Call::Read {
+            number,
+            reader,
+            boxes,
+            wait,
+        };
+        out.calls.push((self.access.clone(), call));
+        self.read = Some(PendingRead {
+            number,
+            started_at: now,
+            mode,
+            named,
+            forgotten,
+        });
     }
 
-    /// The number of a waiting read to which `box_count` more boxes could be added.
-    fn find_long_poll_with_capacity(&self, box_count: usize) -> Option<u64> {
-        let (number, _) = self.reads.iter().find(|(_, read)| {
-            read.mode == ReadMode::LongPoll && read.box_count + box_count <= BOXES_PER_READ_MAX
-        })?;
-        Some(*number)
-    }
-
-    /// Handles the outcome of the read `number`: updates the states and cursors of its boxes, and
+    /// Handles the outcome of the read `number`: updates the states and cursors of the boxes, and
     /// returns the new items of each. A cancelled read, or a first failure, gives no items.
     ///
     /// # Errors
@@ -321,92 +475,137 @@ impl MarketState {
         now: Instant,
         out: &mut Output,
     ) -> Result<Vec<(BoxName, Vec<Item>)>, MarketLost> {
-        let Some(read) = self.reads.remove(&number) else {
+        let Some(read) = self.read.take_if(|read| read.number == number) else {
             return Ok(Vec::new());
         };
-
-        let missing: Option<HashSet<BoxName>> = mail.as_ref().ok().map(|mail| {
-            mail.missing
-                .iter()
-                .filter_map(|name| from_hex(name))
-                .map(BoxName)
-                .collect()
-        });
-        let mut requested = self.finish_read(number, missing.as_ref(), out);
-        let (Ok(mail), Some(missing)) = (mail, missing) else {
+        let Ok(mail) = mail else {
+            self.requeue(read);
+            self.unread.clear();
             self.count_failure(now)?;
             return Ok(Vec::new());
         };
 
         self.failures = 0;
-        if read.mode == ReadMode::LongPoll && missing.is_empty() && mail.boxes.is_empty() {
+        self.has_answered = true;
+
+        let reader = mail.reader.filter(|reader| is_cursor(&reader.next));
+        let is_forgotten =
+            self.cursor.is_some() && reader.as_ref().is_none_or(|reader| reader.restarted);
+        let are_remembered = reader.as_ref().is_some_and(|reader| reader.remembered);
+        self.cursor = reader.map(|reader| reader.next);
+        if is_forgotten {
+            self.name_all_again();
+        }
+
+        let has_news = is_forgotten || !mail.missing.is_empty() || !mail.boxes.is_empty();
+        if read.mode == ReadMode::LongPoll && !has_news {
             self.read_at = read.started_at + PAUSE_MIN;
         }
 
-        // Only the first page of each box that we asked for counts.
-        let mut pages = Vec::new();
-        for page in mail.boxes {
-            if let Some(name) = from_hex(&page.name).map(BoxName)
-                && requested.remove(&name)
-                && let Some(mailbox) = self.boxes.get_mut(&name)
-            {
-                mailbox.cursor = Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
-                pages.push((name, page.items));
-            }
+        for name in &read.named {
+            self.mark_named(*name, are_remembered);
         }
-        Ok(pages)
+        for name in mail.missing.iter().filter_map(|name| from_hex(name)) {
+            self.mark_missing(BoxName(name), out);
+        }
+        Ok(self.take_pages(mail.boxes, &read.named))
     }
 
-    /// Updates the boxes of a read that has ended, and returns their names. `missing` is `None` if
-    /// the read failed.
-    fn finish_read(
-        &mut self,
-        number: u64,
-        missing: Option<&HashSet<BoxName>>,
-        out: &mut Output,
-    ) -> HashSet<BoxName> {
-        let mut names = HashSet::new();
-        for (&name, mailbox) in &mut self.boxes {
-            if mailbox.current_read != Some(number) {
-                continue;
-            }
+    /// Notes that the market has read a box that we named. It is open unless the answer lists it as
+    /// missing.
+    fn mark_named(&mut self, name: BoxName, is_remembered: bool) {
+        self.unread.remove(&name);
+        let Some(mailbox) = self.boxes.get_mut(&name) else {
+            return;
+        };
 
-            names.insert(name);
-            mailbox.current_read = None;
-            mailbox.first_read_deadline = None;
-            match missing {
-                None => mailbox.state = BoxState::Unknown,
-                Some(missing) if missing.contains(&name) => {
-                    mailbox.state = BoxState::Missing;
-                    mailbox.cursor = None;
-                    if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
-                        let address = BoxAddress {
-                            market: self.access.url.clone(),
-                            name,
-                        };
-                        out.events.push_back(Event::BoxMissing { peer, address });
-                    }
+        mailbox.state = BoxState::Open;
+        mailbox.is_remembered = is_remembered;
+        if !is_remembered {
+            self.to_poll.insert(name);
+            self.to_name.remove(&(Priority::High, name));
+            self.to_name.remove(&(Priority::Low, name));
+        }
+    }
+
+    /// Notes that the market lacks a box, and tells the engine if it is a peer's.
+    fn mark_missing(&mut self, name: BoxName, out: &mut Output) {
+        let Some(mailbox) = self.boxes.get_mut(&name) else {
+            return;
+        };
+
+        mailbox.cursor = None;
+        match mailbox.state {
+            BoxState::Missing => return,
+            // This may be from before or after the opening, so the market is asked again then.
+            BoxState::Opening => {
+                mailbox.is_remembered = false;
+                return;
+            }
+            BoxState::Unknown | BoxState::Open => mailbox.state = BoxState::Missing,
+        }
+
+        mailbox.was_missing_unserved = mailbox.serves.is_none();
+        if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
+            let address = self.address_of(name);
+            out.events.push_back(Event::BoxMissing { peer, address });
+        }
+        self.unread.remove(&name);
+        self.enqueue(name);
+    }
+
+    /// Returns the items of our boxes, and stores their cursors. Only a box's first page counts.
+    fn take_pages(
+        &mut self,
+        pages: Vec<BoxPage>,
+        named: &BTreeSet<BoxName>,
+    ) -> Vec<(BoxName, Vec<Item>)> {
+        let mut seen = HashSet::new();
+        let mut taken = Vec::new();
+        for page in pages {
+            if let Some(name) = from_hex(&page.name).map(BoxName)
+                && let Some(mailbox) = self.boxes.get_mut(&name)
+                && seen.insert(name)
+            {
+                // Any other box is about to be read again from where we last were.
+                if mailbox.is_remembered || named.contains(&name) {
+                    mailbox.cursor = is_cursor(&page.next).then_some(page.next);
                 }
-                Some(_) => mailbox.state = BoxState::Open,
+                taken.push((name, page.items));
             }
         }
-        names
+        taken
+    }
+
+    /// Queues all boxes for naming, since the market has forgotten them. It may have lost them too.
+    fn name_all_again(&mut self) {
+        self.to_poll.clear();
+        for (name, mailbox) in &mut self.boxes {
+            mailbox.is_remembered = false;
+            if mailbox.needs_naming() {
+                mailbox.state = BoxState::Unknown;
+                self.to_name.insert((mailbox.priority(), *name));
+            }
+        }
     }
 
     /// Whether a peer's box has not been read yet since we began to watch it, and
     /// [`FIRST_READ_TIMEOUT`] has not passed. It may hold a stored message, such as a revocation,
     /// that the engine should see first.
     pub fn awaits_first_read(&self, now: Instant, out: &mut Output) -> bool {
-        self.boxes
-            .values()
-            .filter_map(|mailbox| mailbox.first_read_deadline)
-            .max()
-            .is_some_and(|until| !out.is_due(until, now))
+        !self.unread.is_empty() && !out.is_due(self.first_read_deadline, now)
+    }
+
+    /// Whether the market has answered since we last had reason to doubt it, and has been asked
+    /// about every box that serves somebody.
+    pub fn is_level(&self) -> bool {
+        self.has_answered && self.unread.is_empty()
     }
 
     /// Counts a failed read, and backs off from the second on. One failure may be a proxy that cut
     /// a quiet connection, so the second try comes at once.
     fn count_failure(&mut self, now: Instant) -> Result<(), MarketLost> {
+        self.has_answered = false;
         self.failures = self.failures.saturating_add(1);
         let Some(doublings) = self.failures.checked_sub(2) else {
             return Ok(());
@@ -415,73 +614,75 @@ impl MarketState {
         Err(MarketLost)
     }
 
-    fn mailbox_entry(&mut self, secret: &BoxSecret, now: Instant) -> &mut Mailbox {
-        self.boxes.entry(secret.name()).or_insert_with(|| Mailbox {
-            secret: secret.clone(),
-            serves: None,
-            open_limit: Bucket::full(CALLS_RATE, now),
-            stray_limit: Bucket::full(STRAYS_RATE, now),
-            state: BoxState::Unknown,
-            cursor: None,
-            current_read: None,
-            open_at: now,
-            closes_at: None,
-            is_disposable: false,
-            first_read_deadline: None,
+    /// The box of this name. A new one serves nobody, and is in no queue yet.
+    fn mailbox_entry(&mut self, name: BoxName, secret: &BoxSecret, now: Instant) -> &mut Mailbox {
+        self.boxes.entry(name).or_insert_with(|| {
+            self.to_forget.remove(&name);
+            self.unserved.insert(name);
+            Mailbox {
+                secret: secret.clone(),
+                serves: None,
+                open_limit: Bucket::full(CALLS_RATE, now),
+                stray_limit: Bucket::full(STRAYS_RATE, now),
+                state: BoxState::Unknown,
+                cursor: None,
+                is_remembered: false,
+                was_missing_unserved: false,
+                open_at: now,
+                closes_at: None,
+                is_disposable: false,
+            }
         })
     }
 
-    /// The boxes in this state that are in no read.
-    fn idle_boxes(&self, state: BoxState) -> Vec<BoxName> {
-        let idle = self
-            .boxes
-            .iter()
-            .filter(|(_, mailbox)| mailbox.state == state && mailbox.current_read.is_none());
-        idle.map(|(name, _)| *name).collect()
-    }
+    /// Queues a box for opening or for naming, if its state calls for that.
+    fn enqueue(&mut self, name: BoxName) {
+        let Some(mailbox) = self.boxes.get(&name) else {
+            return;
+        };
 
-    /// Queues reads of these boxes from their cursors, with at most [`BOXES_PER_READ_MAX`] boxes in
-    /// each, and marks the boxes as being read.
-    fn start_reads(&mut self, names: &[BoxName], mode: ReadMode, now: Instant, out: &mut Output) {
-        for names in names.chunks(BOXES_PER_READ_MAX) {
-            let number = out.next_number();
-            let mut boxes = Vec::new();
-            for name in names {
-                if let Some(mailbox) = self.boxes.get_mut(name) {
-                    mailbox.current_read = Some(number);
-                    boxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
-                }
-            }
-
-            let read = PendingRead {
-                box_count: boxes.len(),
-                started_at: now,
-                mode,
-            };
-            self.reads.insert(number, read);
-
-            let wait = match mode {
-                ReadMode::Probe => Duration::ZERO,
-                ReadMode::LongPoll => Duration::from_secs(WAIT_MAX_S),
-            };
-            let call = Call::Read {
-                number,
-                boxes,
-                wait,
-            };
-            out.calls.push((self.access.clone(), call));
+        if mailbox.state == BoxState::Missing {
+            let queue = self.to_open.entry(mailbox.priority()).or_default();
+            queue.insert((mailbox.open_at, name));
+        } else if mailbox.needs_naming() {
+            self.to_name.insert((mailbox.priority(), name));
         }
     }
 
-    /// Cancels the reads whose numbers match a predicate.
-    fn cancel_reads(&mut self, predicate: impl Fn(u64) -> bool, out: &mut Output) {
-        for (number, _) in self.reads.extract_if(.., |number, _| predicate(*number)) {
-            for mailbox in self.boxes.values_mut() {
-                if mailbox.current_read == Some(number) {
-                    mailbox.current_read = None;
-                }
+    /// Whether a box waits to be named. It drops the first entries that no longer count.
+    fn has_box_to_name(&mut self) -> bool {
+        while let Some((_, name)) = self.to_name.first() {
+            if self.boxes.get(name).is_some_and(Mailbox::needs_naming) {
+                return true;
             }
-            out.cancelled_reads.push(number);
+            self.to_name.pop_first();
+        }
+        false
+    }
+
+    fn cancel_read(&mut self, out: &mut Output) {
+        if let Some(read) = self.read.take() {
+            out.cancelled_reads.push(read.number);
+            self.requeue(read);
+        }
+    }
+
+    /// Queues again what a read carried, since the market may not have got it.
+    fn requeue(&mut self, read: PendingRead) {
+        for name in read.named {
+            self.enqueue(name);
+        }
+        for name in read.forgotten {
+            if !self.boxes.contains_key(&name) {
+                self.to_forget.insert(name);
+            }
+        }
+    }
+
+    fn address_of(&self, name: BoxName) -> BoxAddress {
+        BoxAddress {
+            market: self.access.url.clone(),
+            name,
         }
     }
 }

@@ -1,6 +1,9 @@
 //! The inputs and outputs of the courier's state machine.
 
-use std::{collections::VecDeque, time::Duration};
+use std::{
+    collections::{HashSet, VecDeque},
+    time::Duration,
+};
 
 use allod_protocol::{
     model::{
@@ -8,7 +11,7 @@ use allod_protocol::{
         market::{BoxName, BoxSecret, MarketAccess},
     },
     step::{
-        effect::{Channel, MarketAction},
+        effect::{Channel, MarketAction, Urgency},
         event::Event,
     },
     wire::{
@@ -19,8 +22,8 @@ use allod_protocol::{
 
 use crate::{
     market::{
-        client::MarketError,
-        json::{Opened, ReadResponse},
+        client::{MarketError, Reader},
+        json::ReadResponse,
     },
     system::Instant,
 };
@@ -66,15 +69,17 @@ pub enum LinkCommand {
 pub enum Call {
     Read {
         number: u64,
+        reader: Reader,
         boxes: Vec<(BoxSecret, Option<String>)>,
         wait: Duration,
     },
-    Open(BoxSecret),
+    Open(Vec<BoxSecret>),
     Close(BoxSecret),
     Post {
         to: BoxName,
         post: Vec<u8>,
         sender: PostOrigin,
+        urgency: Urgency,
     },
 }
 
@@ -94,8 +99,8 @@ pub enum Outcome {
         mail: Result<ReadResponse, MarketError>,
     },
     Opened {
-        name: BoxName,
-        opened: Result<Opened, MarketError>,
+        names: Vec<BoxName>,
+        refused: Result<HashSet<BoxName>, MarketError>,
     },
     Closed,
     Posted {
@@ -165,6 +170,7 @@ impl Output {
             to: way.peer,
             post: Post::Frame(frame.encode()).encode(),
             sender,
+            urgency: Urgency::Routine,
         };
         self.calls.push((way.market.clone(), call));
     }

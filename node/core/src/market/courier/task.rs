@@ -63,6 +63,7 @@ impl CourierTask {
         loop {
             let wake = self.courier.advance(Instant::now());
             self.start_calls();
+            self.clients.set_collection(self.courier.collection());
             let has_events = !self.courier.out.events.is_empty();
             tokio::select! {
                 order = orders.recv() => {
@@ -144,24 +145,30 @@ async fn perform(client: &MarketClient, call: Call) -> Outcome {
     match call {
         Call::Read {
             number,
+            reader,
             boxes,
             wait,
         } => Outcome::Read {
             number,
-            mail: client.read_boxes(&boxes, wait).await,
+            mail: client.read(Some(reader), &boxes, wait).await,
         },
-        Call::Open(secret) => Outcome::Opened {
-            name: secret.name(),
-            opened: client.open_box(&secret).await,
+        Call::Open(secrets) => Outcome::Opened {
+            names: secrets.iter().map(|secret| secret.name()).collect(),
+            refused: client.open_boxes(&secrets).await,
         },
         Call::Close(secret) => {
             // A box that stays expires by itself.
             let _ = client.close_box(&secret).await;
             Outcome::Closed
         }
-        Call::Post { to, post, sender } => Outcome::Posted {
+        Call::Post {
+            to,
+            post,
             sender,
-            posted: client.post_to_box(to, post).await.map(drop),
+            urgency,
+        } => Outcome::Posted {
+            sender,
+            posted: client.post_with_urgency(to, post, urgency).await.map(drop),
         },
     }
 }

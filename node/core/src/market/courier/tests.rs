@@ -5,7 +5,10 @@ mod world;
 use std::time::{Duration, Instant};
 
 use allod_protocol::{
-    model::id::{OutboundId, RelationshipId},
+    model::{
+        id::{OutboundId, RelationshipId},
+        market::BoxSecret,
+    },
     step::{
         effect::{BoxAudience, Channel, MarketAction},
         event::Event,
@@ -405,6 +408,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
             outbound_id: DIAL,
             boxes: boxes(&["one", "two"]),
             post: kept(1),
+            urgency: allod_protocol::step::effect::Urgency::Routine,
         },
     );
 
@@ -414,6 +418,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
             outbound_id: DIAL,
             boxes: boxes(&["one"]),
             post: kept(2),
+            urgency: allod_protocol::step::effect::Urgency::Routine,
         },
     );
     world.pass(Duration::from_secs(600));
@@ -439,6 +444,119 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
         .filter(|event| matches!(event, Event::BoxMissing { .. }))
         .count();
     assert_eq!((missing, world.box_news.len()), (30, 60));
+}
+
+/// More than two calls can name.
+const CUSTOMERS: usize = 2_100;
+
+/// A world in which Bo has his own box and those of many customers, all open and watched.
+fn large_shop() -> World {
+    let mut world = World::new();
+    for number in 0..CUSTOMERS {
+        let mut bytes = [0xff; 32];
+        bytes[..8].copy_from_slice(&(number as u64).to_le_bytes());
+        let mut own = own_box("one", BO, PEER);
+        own.secret = BoxSecret::from_bytes(bytes);
+        world.offices[BO].handle_order(Order::Errand(MarketAction::Open(own)), world.now);
+    }
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
+    assert_eq!(world.boxes.len(), CUSTOMERS + 1);
+
+    world.box_news.clear();
+    world.named = 0;
+    world.calls = [0; 2];
+    world
+}
+
+#[test]
+fn neither_a_revocation_nor_a_new_network_makes_a_large_shop_name_a_box() {
+    let mut world = large_shop();
+    world.put("one", BO, kept(1));
+    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
+    assert_eq!((world.calls[BO], world.named), (1, 0));
+
+    world.order(BO, Order::NetworkChanged);
+    assert_eq!((world.calls[BO], world.named), (3, 0));
+}
+
+#[test]
+fn a_market_that_restarted_is_told_each_box_once_and_repeats_nothing() {
+    let mut world = large_shop();
+    world.put("one", BO, kept(1));
+    world.events(BO);
+
+    world.readers.clear();
+    world.pass(10 * PAUSE_MIN);
+    assert_eq!(world.named, CUSTOMERS + 1);
+    assert!(world.events(BO).is_empty() && world.box_news.is_empty());
+
+    world.put("one", BO, kept(2));
+    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
+}
+
+#[test]
+fn after_a_lost_disk_each_box_is_reported_and_all_come_back_in_a_few_calls() {
+    let mut world = large_shop();
+    world.pass(REOPEN_AFTER);
+    world.readers.clear();
+    world.boxes.clear();
+    world.pass(PAUSE_MIN);
+
+    let is_missing = |event: &&Event| matches!(event, Event::BoxMissing { .. });
+    let missing = world.box_news.iter().filter(is_missing).count();
+    assert_eq!((missing, world.boxes.len()), (CUSTOMERS + 1, CUSTOMERS + 1));
+    assert!(world.calls[BO] < 12, "{}", world.calls[BO]);
+}
+
+#[test]
+fn a_market_without_room_for_a_reader_is_asked_each_second_until_it_has_room() {
+    let mut world = World::new();
+    world.has_room = false;
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
+    world.put("one", BO, kept(1));
+    let before = world.calls[BO];
+    world.pass(60 * PAUSE_MIN);
+    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
+    assert_eq!(world.calls[BO] - before, 60);
+
+    world.has_room = true;
+    world.pass(PAUSE_MIN);
+    let before = world.calls[BO];
+    world.pass(60 * PAUSE_MIN);
+    assert_eq!(world.calls[BO], before);
+}
+
+#[test]
+fn a_reader_forgets_a_closed_box_and_ends_with_the_last_one() {
+    let mut world = World::new();
+    let boxes = [BO, 9].map(|owner| own_box("one", owner, PEER));
+    for own in &boxes {
+        world.errand(BO, MarketAction::Open(own.clone()));
+    }
+    world.pass(INTERRUPT_INTERVAL);
+    world.errand(BO, MarketAction::Close(boxes[0].clone()));
+    let watched = Vec::from_iter(world.readers.values().map(|positions| positions.len()));
+    assert_eq!(watched, [1]);
+
+    // Nothing links the next box to the earlier ones.
+    world.errand(BO, MarketAction::Close(boxes[1].clone()));
+    assert!(world.waiting.is_empty());
+    world.errand(BO, MarketAction::Open(own_box("one", 10, PEER)));
+    assert_eq!(world.readers.len(), 2);
+}
+
+#[test]
+fn a_lost_box_that_a_dial_found_first_is_still_reported() {
+    let mut world = World::new();
+    world.connect();
+    world.box_news.clear();
+    world.errand(ANA, MarketAction::Open(own_box("one", ANA, PEER)));
+    world.settle();
+    world.put("one", ANA, kept(1));
+    assert!(matches!(
+        world.box_news[..],
+        [Event::BoxMissing { .. }, Event::BoxOpened { .. }]
+    ));
 }
 
 #[test]
@@ -476,6 +594,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
                 outbound_id,
                 boxes,
                 post: kept(number),
+                urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
             now,
         );
@@ -503,6 +622,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
                 outbound_id,
                 boxes: vec![(slow.clone(), to)],
                 post,
+                urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
             now,
         );

@@ -16,7 +16,7 @@ use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use super::look_alike::look_alike_key;
+use crate::framework::look_alike::look_alike_key;
 use crate::framework::{Locale, PageContext, PageError, bdi, parts::*, timestamp_of};
 
 pub const LIST_PATH: &str = "/documents";

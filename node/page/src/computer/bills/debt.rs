@@ -8,7 +8,7 @@ use maud::{Markup, Render, html};
 
 use super::bill::{Bill, LIST_PATH, join_with_dots, render_optional};
 use crate::{
-    computer::file_downloads,
+    file_downloads,
     framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path},
 };
 

@@ -8,7 +8,7 @@ use super::{
     totals::Totals,
 };
 use crate::{
-    computer::file_downloads,
+    file_downloads,
     framework::{PageContext, bdi, parts::*},
 };
 

@@ -4,9 +4,10 @@ use allod_api::{
     ChoicePreviewJson, ChoiceRequest, ChooseOffer, OfferSource, PreviewChoice, Text, Url, to_texts,
 };
 use allod_client::ClientError;
+use allod_formats::address::Address;
 use allod_messages::{
     answers,
-    fields::{FieldGroup, groups_of_fields, purpose, selector_label},
+    fields::{FieldGroup, groups_of_fields, is_own_address, purpose, selector_label},
     terms,
 };
 use allod_protocol::model::market::ComputedAnswer;
@@ -19,8 +20,8 @@ use super::{
 use crate::{
     computer::answers::not_computed,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, as_strs, bdi, marked, parts::*,
-        redirect,
+        Field, FormData, PageContext, PageError, PageResult, address::AddressForm, as_strs, bdi,
+        marked, parts::*, redirect,
     },
     terms::numbered,
 };
@@ -253,9 +254,16 @@ fn render_missing_form(
         .with_optional_param("terms", wanted.non_empty("terms"));
     let no = secondary_button_to(wish_path(id), "page-not-now");
 
+    // The address has a form of its own, which comes first.
+    let lacks_address = is_own_address(&preview.offer.asks) && typed.contains(&"contact/me/street");
     html! {
         (not_computed(&computed))
-        @if typed.is_empty() {
+        @if lacks_address {
+            (context.form(Url::new("/me").with_param("then", this_screen.as_str()), html! {
+                fieldset { (legend("wishes-page-missing")) (AddressForm::new(&Address::default())) }
+                (decision("wishes-page-missing-how", no, main_button("page-save")))
+            }))
+        } @else if typed.is_empty() {
             div.actions { (no) }
         } @else {
             (context.form(Url::new("/set/again").with_param("then", this_screen.as_str()), html! {

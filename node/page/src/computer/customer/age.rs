@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 
 use super::{load_customer, subpath};
 use crate::framework::{
-    FormData, PageContext, PageError, PageResult, Routes, customer_path, parts::*, redirect,
+    FormData, PageContext, PageError, PageResult, Routes, customer_names::petname_text,
+    customer_path, parts::*, redirect,
 };
 
 pub fn routes() -> Routes {
@@ -74,5 +75,5 @@ async fn save_check(context: PageContext, id: String, sent: FormData) -> PageRes
     context
         .call_or_redirect(GiveToPeer::new(&peer.id, record, fields), &here)
         .await?;
-    Ok(context.redirect_with_success(&here, say_about("checked-saved", &peer.peer)))
+    Ok(context.redirect_with_success(&here, say_about("checked-saved", &petname_text(&peer.peer))))
 }

@@ -4,7 +4,7 @@
 use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, TimeBound};
 use allod_messages::fields::{ME, find_schema, groups_of_selectors};
-use allod_protocol::step::command::Delivery;
+use allod_protocol::{model::postal::LINE_NAMES, step::command::Delivery};
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
@@ -19,22 +19,10 @@ use crate::{
 };
 
 const HERE: &str = "/shop/leak";
-/// The fields of the things that are offered one by one. A name may be lent whole or in its parts.
-const OFFERED: [&str; 13] = [
-    "name",
-    "given_name",
-    "family_name",
-    "street",
-    "address_extra",
-    "post_office_box",
-    "postcode",
-    "city",
-    "region",
-    "country",
-    "email",
-    "phone",
-    "birthday",
-];
+/// The fields that are offered before the address, and after it. A name may be lent whole or in its
+/// parts.
+const NAME_FIELDS: [&str; 3] = ["name", "given_name", "family_name"];
+const OTHER_FIELDS: [&str; 3] = ["email", "phone", "birthday"];
 /// The value of the box that stands for every field of a person's own details.
 const EVERYTHING: &str = "everything";
 /// The inputs of the form that have one value.
@@ -70,7 +58,9 @@ async fn show_empty_form(context: PageContext) -> PageResult {
 
 fn show_form(context: &PageContext, sent: &FormData) -> PageResult {
     let ticked = sent.values("what");
-    let offered = groups_of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
+    let fields = NAME_FIELDS.iter().chain(&LINE_NAMES).chain(&OTHER_FIELDS);
+    let selectors = Vec::from_iter(fields.map(|field| format!("{ME}/{field}")));
+    let offered = groups_of_selectors(&locale(), &selectors);
     let checkbox = |id: &str, value: &str, label: Markup| {
         Choice::checkbox("what", id, value)
             .checked(ticked.contains(&value))

@@ -6,8 +6,8 @@ use maud::{Markup, html};
 use super::{load_customer, render_identity, subpath};
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, customer_path, parts::*,
-        redirect, warning_span,
+        Choice, Field, FormData, PageContext, PageResult, Routes, customer_names::petname_text,
+        customer_path, parts::*, redirect, warning_span,
     },
     peers::name_field,
 };
@@ -20,8 +20,13 @@ pub fn routes() -> Routes {
         .get_post("/customers/{id}/end", ask_to_end, end)
 }
 
-fn render_words(peer: &PeerJson) -> Markup {
-    html! { ol.words lang="en" { @for word in &peer.words { li { (word) } } } }
+/// Renders the six words that the customer's receipt shows too.
+pub fn render_words(peer: &PeerJson) -> Markup {
+    html! {
+        ol.words lang="en" aria-label=(say_text("page-serve-words")) {
+            @for word in &peer.receipt_words { li { (word) } }
+        }
+    }
 }
 
 /// Renders the disclosures of a customer's screen with their six words and the form for their name.
@@ -40,7 +45,7 @@ async fn ask_number(context: PageContext, id: String) -> PageResult {
 }
 
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
-    let name = &peer.peer;
+    let name = &petname_text(&peer.peer);
     context.sheet("page-serve-link").show(html! {
         (heading(say_about("page-serve-link-title", name), render_identity(peer)))
         (context.form(subpath(peer, "number"), html! {
@@ -76,7 +81,11 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
     } else {
         return Ok(context.redirect_with_success(
             customer_path(&peer.id),
-            msg!("page-serve-linked", peer = &peer.peer, number),
+            msg!(
+                "page-serve-linked",
+                peer = &petname_text(&peer.peer),
+                number
+            ),
         ));
     };
     context.flash = Some(why);
@@ -88,7 +97,7 @@ async fn unlink(context: PageContext, id: String) -> PageResult {
     context.call(SetPeerCustomer::new(&peer.id)).await?;
     Ok(context.redirect_with_success(
         customer_path(&peer.id),
-        say_about("page-serve-unlinked", &peer.peer),
+        say_about("page-serve-unlinked", &petname_text(&peer.peer)),
     ))
 }
 
@@ -110,7 +119,7 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
 
 async fn ask_to_end(context: PageContext, id: String) -> PageResult {
     let peer = load_customer(&context, &id).await?;
-    let title = msg!("page-end-title", peer = &peer.peer);
+    let title = msg!("page-end-title", peer = &petname_text(&peer.peer));
     let consequences = [
         (Icon::TakeBack, "page-serve-end-loans"),
         (Icon::Message, "page-serve-end-silence"),
@@ -129,5 +138,8 @@ async fn ask_to_end(context: PageContext, id: String) -> PageResult {
 async fn end(context: PageContext, id: String) -> PageResult {
     let peer = load_customer(&context, &id).await?;
     context.call(ForgetPeer::new(&peer.id)).await?;
-    Ok(context.redirect_with_success("/customers", say_about("page-ended", &peer.peer)))
+    Ok(context.redirect_with_success(
+        "/customers",
+        say_about("page-ended", &petname_text(&peer.peer)),
+    ))
 }

@@ -1,9 +1,6 @@
 //! What a customer lends or has lent, and the screen that shows the values.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    hash::{DefaultHasher, Hash, Hasher},
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListGrants, PeerJson, ReadLent, ReadLentJson,
@@ -15,17 +12,17 @@ use allod_messages::{
     purpose_id,
 };
 use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
-use axum::{http::StatusCode, response::IntoResponse};
 use maud::{Markup, Render, html};
 
 use super::{
-    back_to_customer, group_into_details, load_customer, record, render_lent_values,
+    back_to_customer, group_into_details, label::Label, load_customer, record, render_lent_values,
     render_purpose, subpath,
 };
 use crate::framework::{
-    Choice, FormData, LINES_PER_PAGE, PageContext, PageError, PageResult, Routes, Tab, bdi,
-    customer_path, history::render_marks, labelled_control, list_peer_details,
-    open_grants::is_grant_open, parts::*, redirect, timestamp_of,
+    Choice, FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Tab,
+    address::incomplete_tag, bdi, customer_names::petname_text, customer_path,
+    history::render_marks, labelled_control, lapse, list_peer_details, open_grants::is_grant_open,
+    parts::*, redirect, timestamp_of,
 };
 
 /// How many lent values are shown at once.
@@ -35,8 +32,13 @@ pub fn routes() -> Routes {
     Routes::new().get_post("/customers/{id}/values", refresh_values, show_values)
 }
 
-/// Renders the running loans, and the form that shows their values.
-pub fn render_running(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+/// Renders the customer's label, the running loans, and the form that shows all their values.
+pub fn render_running(
+    context: &PageContext,
+    peer: &PeerJson,
+    loans: &[&GrantJson],
+    label: &Label,
+) -> Markup {
     let card = Card::new("page-serve-lends").id("lent");
     if loans.is_empty() {
         let ask = html! {
@@ -46,23 +48,36 @@ pub fn render_running(context: &PageContext, peer: &PeerJson, loans: &[&GrantJso
         };
         return card
             .part(empty_state(Icon::Person, "page-has-nothing", ask))
+            .padded(label.render_actions(context, peer, &customer_path(&peer.id)))
             .render();
     }
 
     let shown = loans.iter().take(LINES_PER_PAGE);
-    card.part(rows(shown.map(|loan| running_row(loan))))
+    card.padded(label.render_values())
+        .padded(label.render_actions(context, peer, &customer_path(&peer.id)))
+        .part(rows(shown.map(|loan| running_row(loan, loans))))
         .part(render_values_form(context, peer, loans))
         .render()
 }
 
-fn running_row(loan: &GrantJson) -> Row {
+fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
+    let for_purpose = loans.iter().filter(|other| other.purpose == loan.purpose);
+    let all_selectors = Vec::from_iter(for_purpose.flat_map(|other| &other.selectors));
+    let is_incomplete = fields::is_incomplete_address(&loan.selectors)
+        && fields::is_incomplete_address(&all_selectors);
+    let lapses = timestamp_of(&loan.lapses);
     let until = match timestamp_of(&loan.until) {
         None => say("page-serve-no-end"),
         until => locale().until(until),
     };
     let row = Row::plain(render_marks(&loan.selectors))
-        .line(html! { (render_purpose(&loan.purpose)) ", " (until) });
+        .line(html! { (render_purpose(&loan.purpose)) ", " (until) })
+        .below(lapse::line(lapses))
+        .end(html! { @if is_incomplete { (incomplete_tag()) } });
 
+    if lapse::is_past(lapses) {
+        return row.end(lapse::state_tag(lapses));
+    }
     if timestamp_of(&loan.lease_until).is_some_and(|until| until < now()) {
         return row
             .line("page-serve-unheard")
@@ -78,7 +93,8 @@ fn running_row(loan: &GrantJson) -> Row {
 
 /// Renders the form that names a purpose. It offers a choice only if the loans have several.
 fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
-    let mut purposes: BTreeSet<&str> = loans.iter().map(|loan| loan.purpose.as_str()).collect();
+    let readable = loans.iter().filter(|loan| !loan.has_lapsed(now()));
+    let mut purposes: BTreeSet<&str> = readable.map(|loan| loan.purpose.as_str()).collect();
     purposes.retain(|purpose| locale().has(&purpose_id(purpose)));
     let Some(first) = purposes.first() else {
         return Markup::default();
@@ -95,10 +111,10 @@ fn render_values_form(context: &PageContext, peer: &PeerJson, loans: &[&GrantJso
                 }
             }))
         }
-        (footnote(say_about("page-serve-show-counts", &peer.peer)))
+        (footnote("counter-told"))
         div.inline {
             (labelled_control("reason", &say("page-serve-show-why"), note))
-            (main_button("label-show"))
+            (secondary_button("label-show"))
         }
     })
 }
@@ -111,7 +127,7 @@ pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) 
         .take(LINES_PER_PAGE);
     let waiting = html! {
         @if !waits_for.is_empty() {
-            (footnote(msg!("page-serve-waits", peer = &peer.peer, systems = join_all_names(waits_for))))
+            (footnote(msg!("page-serve-waits", peer = &petname_text(&peer.peer), systems = join_all_names(waits_for))))
         }
     };
 
@@ -157,50 +173,25 @@ fn ended_row(grant: &GrantJson) -> Row {
     }
 }
 
-/// A digest of the customer's running loans for this purpose, which changes when their values do.
-/// It is `None` if there is no such loan.
-async fn loans_digest(
-    context: &PageContext,
-    peer: &PeerJson,
-    purpose: &str,
-) -> Result<Option<String>, PageError> {
-    let mut loans = context.list_all(ListGrants::new().peer(&peer.id)).await?;
-    loans.retain(|loan| {
-        loan.direction == GrantDirection::Held && loan.purpose == purpose && is_grant_open(loan)
-    });
-    if loans.is_empty() {
-        return Ok(None);
-    }
-
-    let mut digest = DefaultHasher::new();
-    for loan in &loans {
-        (
-            &loan.grant,
-            &loan.selectors,
-            timestamp_of(&loan.last_delivery),
-        )
-            .hash(&mut digest);
-    }
-    Ok(Some(format!("{:x}", digest.finish())))
-}
-
-/// Keeps an open screen of values true. They are read again only after a change, since each reading
-/// counts as a use. Once nothing is lent any more, the customer's screen takes its place.
+/// Keeps an open screen of values true. Once nothing is lent any more, the customer's screen takes
+/// its place.
 async fn refresh_values(context: PageContext, id: String, shown: FormData) -> PageResult {
     if !context.is_refresh() {
         return Ok(redirect(customer_path(&id)));
     }
-    let peer = load_customer(&context, &id).await?;
-    match loans_digest(&context, &peer, shown.value("purpose")).await? {
-        None => Ok(redirect(customer_path(&id))),
-        Some(digest) if digest == shown.value("shown") => {
-            Ok(StatusCode::NO_CONTENT.into_response())
-        }
-        Some(_) => show_values(context, id, shown).await,
+
+    let request = ListGrants::new().peer(&id).direction(GrantDirection::Held);
+    let loans = context.list_all(request).await?;
+    let is_shown = |loan: &GrantJson| loan.purpose == shown.value("purpose") && is_grant_open(loan);
+    if loans.iter().any(is_shown) {
+        show_values(context, id, shown).await
+    } else {
+        Ok(redirect(customer_path(&id)))
     }
 }
 
-/// Shows what is lent for one purpose, which counts as one use.
+/// Shows what is lent for one purpose. That counts as one use for each employee and day, and once
+/// more with a note for the customer.
 async fn show_values(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = load_customer(&context, &id).await?;
     let here = customer_path(&peer.id);
@@ -208,12 +199,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         return Ok(context.redirect_with_message(&here, "page-asking-no-purpose"));
     };
 
-    // It is taken before the values, so that a change in between is not missed.
-    let digest = loans_digest(&context, &peer, wanted).await?;
-    let refresh = Url::new(&subpath(&peer, "values"))
-        .with_param("purpose", wanted)
-        .with_param("reason", sent.value("reason"))
-        .with_optional_param("shown", digest.as_deref());
+    let refresh = Url::new(&subpath(&peer, "values")).with_param("purpose", wanted);
     let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
     let ReadLentJson {
         values,
@@ -221,7 +207,9 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         is_cut,
     } = context
         .call_or_redirect(
-            ReadLent::new(&peer.id, wanted).reason(sent.value("reason")),
+            ReadLent::new(&peer.id, wanted)
+                .reason(sent.value("reason"))
+                .shown(true),
             &here,
         )
         .await?;
@@ -252,9 +240,9 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     };
     let only_for = msg!("page-serve-values-only", purpose = render_purpose(wanted));
 
-    context.screen(Tab::Customers, &peer.peer).show(html! {
+    context.screen(Tab::Customers, petname_text(&peer.peer)).show(html! {
         (back_to_customer(&peer))
-        (heading(bdi(&peer.peer), only_for))
+        (heading(bdi(&petname_text(&peer.peer)), only_for))
         div.stack data-refresh=(refresh.as_str()) { (values_card(&peer, &contact, &lent).padded(remarks)) }
     })
 }
@@ -276,6 +264,8 @@ fn values_card(peer: &PeerJson, contact: &[FieldJson], lent: &[FieldJson]) -> Ca
     } else {
         record::render_comparison(contact, &details, lent)
     };
-    card.part(values)
-        .footer(footnote(say_about("page-serve-values-counted", &peer.peer)))
+    card.part(values).footer(footnote(say_about(
+        "page-serve-values-counted",
+        &petname_text(&peer.peer),
+    )))
 }

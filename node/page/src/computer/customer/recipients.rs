@@ -1,28 +1,21 @@
-//! Screens on which a company lists its recipients, and hands one of them what a customer lends.
+//! The screen on which a company lists its recipients.
 
-use allod_api::{
-    AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson,
-    RemoveRecipient,
-};
+use allod_api::{AddRecipient, ListRecipients, RemoveRecipient};
 use allod_messages::fields;
 use allod_protocol::model::path::ONLY_FOR;
-use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
-use super::{
-    back_to_customer, group_into_details, load_customer, render_lent_values, render_purpose,
-    subpath,
-};
+use super::render_purpose;
 use crate::{
     computer::tabs::for_a_company,
     framework::{
         Choice, Field, FormData, PageContext, PageResult, Routes, Select, Tab,
         ask_form::{self, PURPOSES},
-        bdi, customer_path,
+        bdi,
         history::render_marks,
         list_peer_details,
         parts::*,
-        redirect, warning_span,
+        warning_span,
     },
 };
 
@@ -32,7 +25,6 @@ pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, list, add)
         .post("/shop/recipients/remove", remove)
-        .get_post("/customers/{id}/passed", redirect_to_customer, pass_on)
 }
 
 async fn list(context: PageContext) -> PageResult {
@@ -136,74 +128,4 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
         .call_or_redirect(RemoveRecipient::new(sent.value("name")), HERE)
         .await?;
     Ok(context.redirect_with_success(HERE, msg!("recipients-removed", name = sent.value("name"))))
-}
-
-/// Renders the card of a customer's screen with a button for each recipient that these running loans name.
-pub fn render_card(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
-    let live = |loan: &GrantJson| {
-        let is_lent = |selector: &str| loan.selectors.iter().any(|lent| lent == selector);
-        Vec::from_iter(
-            loan.recipients
-                .iter()
-                .filter_map(|one| one.clone().restricted_to(is_lent)),
-        )
-    };
-    let all = RecipientJson::merge_all(&Vec::from_iter(loans.iter().copied().flat_map(live)));
-
-    if all.is_empty() {
-        return Markup::default();
-    }
-
-    Card::new("recipients-hand-over")
-        .id("recipients")
-        .part(rows(all.iter().map(|recipient| recipient_row(context, peer, recipient))))
-        .footer(html! { @if context.may_serve() { (footnote(say_about("recipients-show-how", &peer.peer))) } })
-        .render()
-}
-
-fn recipient_row(context: &PageContext, peer: &PeerJson, recipient: &RecipientJson) -> Row {
-    let name = &recipient.name;
-    let show = html! { (hidden_field("to", name)) button.quiet { span { (msg!("recipients-show", name)) } } };
-
-    let mut row = Row::new(html! { (bdi(name)) " " (muted_text(bdi(&recipient.site))) })
-        .badge(icon_badge(Tone::Plain, Icon::Truck))
-        .below(render_marks(&recipient.selectors));
-    if !recipient.passed.is_empty() {
-        row = row.line(msg!("recipients-last", day = recipient.passed_at));
-    }
-    row.action(context.post_form(subpath(peer, "passed"), show))
-}
-
-async fn redirect_to_customer(_: PageContext, id: String) -> Response {
-    redirect(customer_path(&id))
-}
-
-/// The answer to a form is never refreshed, so it is reported once.
-async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = load_customer(&context, &id).await?;
-    let name = sent.value("to");
-    let here = customer_path(&peer.id);
-    let read = context
-        .call_or_redirect(PassOn::new(&peer.id, name), &here)
-        .await?;
-    let fields = Vec::from_iter(read.values.into_iter().map(|one| FieldJson {
-        path: one.path,
-        r#type: one.r#type,
-        value: one.value,
-        ..FieldJson::default()
-    }));
-
-    let values = Card::untitled()
-        .part(render_lent_values(
-            &group_into_details(&fields),
-            str::to_owned,
-        ))
-        .padded(html! { @if read.is_cut { (footnote("page-serve-values-cut")) } })
-        .footer(footnote(say_about("recipients-show-how", &peer.peer)));
-
-    context.sheet(&peer.peer).show(html! {
-        (back_to_customer(&peer))
-        (headline(msg!("recipients-values", name)))
-        div data-still { (values) }
-    })
 }

@@ -9,6 +9,7 @@ use allod_api::{
     ShowCancelling, Text, Url, Who,
 };
 use allod_client::ClientError;
+use allod_formats::address::{Address, Line};
 use allod_messages::{
     insights::figures::{full_name, price},
     letters::contracts,
@@ -328,13 +329,12 @@ impl Cancellation<'_> {
         };
 
         if kind.is_tenancy() {
-            let [street, postcode, city] =
-                ["street", "postcode", "city"].map(|name| own_detail(&self.card, name));
-            let home = format!("{street}, {postcode} {city}");
-            field(
-                with_hint("letter-home", "letter-home-hint"),
-                if street.is_empty() { "" } else { &home },
-            )
+            let home = Address::from_fn(|name| own_detail(&self.card, name));
+            let mut suggestion = String::new();
+            if !home.get(Line::Street).is_empty() {
+                suggestion = home.one_line(lang());
+            }
+            field(with_hint("letter-home", "letter-home-hint"), &suggestion)
         } else if self.known.contracts.len() > 1 {
             // The remembered number may be that of another contract with this company.
             field(say("letter-number"), "")

@@ -17,7 +17,7 @@ use super::{
     load_letter, mail, path_below, render_file_field,
 };
 use crate::{
-    computer::file_downloads,
+    file_downloads,
     framework::{
         Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, marked, parts::*, redirect,
         warning_span,

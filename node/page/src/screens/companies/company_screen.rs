@@ -76,7 +76,6 @@ async fn show_company(context: &PageContext, peer: &PeerJson) -> PageResult {
         (breaches::why_form(context, name, &totals))
         (added.folds)
         (connection::connection_fold(peer))
-        (pairing::six_words(peer))
     };
     let main = html! {
         @if !open_asks.is_empty() { (card(asks::needs(&open_asks))) }
@@ -86,16 +85,17 @@ async fn show_company(context: &PageContext, peer: &PeerJson) -> PageResult {
         (age_checks::kept_by(context, peer).await?)
         (added.main_cards)
         (load_requests_card(context, peer, added.requests).await?)
-        (grants::gift::held(&held))
+        (grants::gift::held(context, &held))
         (card(folds))
     };
     let aside = html! {
+        (pairing::receipt::row(context, peer))
         (added.side_cards)
         (load_shared_card(context, name, &held).await?)
         (load_activity_card(context, name).await?)
     };
 
-    let notice = connection::render_notice(context, peer);
+    let notice = connection::render_notice(context, peer).await?;
     context.screen(Tab::Companies, name).show(html! {
         (back_link("/companies", "page-place-companies"))
         (render_header(context, peer, added.menu_items))

@@ -1,13 +1,13 @@
 //! The state of the connection with a company, and the sheets that rename it or end it.
 
-use allod_api::{ForgetPeer, OptionalWord, PeerJson, RenamePeer, ResumePeer};
+use allod_api::{ForgetPeer, OptionalWord, PeerJson, RenamePeer, ResumeLoans, ResumePeer};
 use allod_protocol::step::command::{NodeKind, PeerState};
 use maud::{Markup, html};
 
 use crate::{
     framework::{
-        FormData, OpenGrants, PageContext, PageResult, bdi, company_path, concerns,
-        history::render_marks, parts::*, redirect,
+        FormData, OpenGrants, PageContext, PageError, PageResult, bdi, company_path, concerns,
+        customer_names::petname_text, history::render_marks, parts::*, redirect,
     },
     markets,
     peers::{self, lost_relationship, undelivered_revocations},
@@ -15,15 +15,28 @@ use crate::{
 };
 
 /// Renders the one notice with all that is wrong with a connection. It is empty for an ordinary one.
-pub(super) fn render_notice(context: &PageContext, peer: &PeerJson) -> Markup {
+pub(super) async fn render_notice(
+    context: &PageContext,
+    peer: &PeerJson,
+) -> Result<Markup, PageError> {
+    let state = if crate::resume::is_unreached(context, peer).await? {
+        Some(Notice::new(
+            Icon::Clock,
+            say_about("restore-unreached", &peer.peer),
+        ))
+    } else {
+        state_notice(context, peer)
+    };
     let notices = [
         lost_relationship::notice(peer),
         undelivered_revocations::notice(peer),
-        state_notice(context, peer),
+        state,
         peers::doubt_notice(context, peer),
         markets::offer(context, peer),
     ];
-    html! { (Notice::render_joined(notices.into_iter().flatten())) (lost_relationship::explanation_fold(peer)) }
+    Ok(
+        html! { (Notice::render_joined(notices.into_iter().flatten())) (lost_relationship::explanation_fold(peer)) },
+    )
 }
 
 /// Returns the notice that a company is paused, frozen, gone, out of reach or misbehaving, unless
@@ -101,13 +114,18 @@ pub(super) async fn rename(context: PageContext, name: String, sent: FormData) -
 }
 
 pub(super) async fn resume(context: PageContext, name: String) -> PageResult {
-    context.call(ResumePeer::new(&name)).await?;
-
     let here = company_path(&name);
+    let is_restored = context.load_peer(&name).await?.state == PeerState::Restored;
+    if is_restored && !context.is_company() {
+        context.call(ResumeLoans::new([&name])).await?;
+        return Ok(context.redirect_with_success(here, "restore-resumed"));
+    }
+
+    context.call(ResumePeer::new(&name)).await?;
     Ok(if context.load_peer(&name).await?.is_paused() {
         context.redirect_with_message(here, say_about("resume-still-paused", &name))
     } else {
-        context.redirect_with_success(here, say_about("page-resumed", &name))
+        context.redirect_with_success(here, say_about("page-resumed", &petname_text(&name)))
     })
 }
 

@@ -13,10 +13,12 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        Holding, OpenGrants, PageContext, PageError, bdi, company_path, list_own_details,
-        open_grants::is_grant_open, parts::*, revoke_path, selector_covers,
+        Holding, OpenGrants, PageContext, PageError, address::incomplete_tag, bdi, company_path,
+        lapse, list_own_details, open_grants::is_grant_open, parts::*, revoke_path,
+        selector_covers,
     },
     grants::values,
+    screens::addresses,
 };
 
 /// How many of one company's values its page shows.
@@ -38,13 +40,18 @@ pub(super) async fn load_card(
         .and_then(|holding| describe_shared_conditions(&lent, holding));
 
     let value_rows = groups.iter().take(VALUES_SHOWN).map(|group| {
-        let row = value_row(name, group, totals);
+        let mut row = value_row(name, group, totals);
+        if !context.is_company() && fields::is_own_address(&group.selectors) {
+            row = with_address_link(row, name, &lent, group);
+        }
         match (&shared_conditions, group.selectors.first()) {
             (None, Some(selector)) => row.below(describe_conditions(&lent, selector)),
             _ => row,
         }
     });
+    let lapse_line = lapse::line_for_lender(context, lapse::first(given));
     let pending = html! {
+        @if !lapse_line.0.is_empty() { p { (lapse::state_tag(lapse::first(given))) " " (lapse_line) } }
         (undelivered_line(peer, given))
         (unconfirmed_line(name, given))
         (ended_early_line(name, given, holding.as_ref()))
@@ -74,12 +81,12 @@ pub(super) async fn load_card(
 }
 
 /// Groups the values, but never joins parts whose purposes or ends differ, nor the current part of
-/// an address with a part that was lent once.
+/// an address with a part that was lent once. A line that is also lent apart from its address shows
+/// both in the address and by itself.
 fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> Vec<FieldGroup> {
     let following = lent.following_changes();
-    let mut by_loan = BTreeMap::<_, Vec<_>>::new();
-    for (selector, value) in values {
-        let is_fixed = fields::is_of_address(selector) && following.holders(selector).is_empty();
+    let key_of = |selector: &String| {
+        let is_fixed = fields::is_of_address(selector) && following.purposes(selector).is_empty();
         let lent_once_at = lent
             .grants
             .iter()
@@ -87,10 +94,29 @@ fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> V
             .max_by_key(|grant| grant.from)
             .filter(|grant| grant.mode == Mode::Once)
             .map(|grant| grant.from);
-        by_loan
-            .entry((lent_once_at, describe_conditions(lent, selector).0))
-            .or_default()
-            .push((selector.as_str(), value.as_ref()));
+        (lent_once_at, describe_conditions(lent, selector).0)
+    };
+
+    let mut by_loan = BTreeMap::<_, Vec<_>>::new();
+    for (selector, value) in values {
+        let field = (selector.as_str(), value.as_ref());
+        by_loan.entry(key_of(selector)).or_default().push(field);
+    }
+
+    // These come last, since a row shows the conditions of its first selector.
+    for (line, value) in values.iter().filter(|(it, _)| fields::is_of_address(it)) {
+        let (kind, id, _) = fields::split_path(line);
+        let street = format!("{kind}/{id}/street");
+        let is_lent_with_street = lent
+            .grants
+            .iter()
+            .any(|grant| grant.selectors.contains(line) && grant.selectors.contains(&street));
+        let own_key = key_of(line);
+        let street_key = key_of(&street);
+        if is_lent_with_street && own_key.0 == street_key.0 && own_key.1 != street_key.1 {
+            let field = (line.as_str(), value.as_ref());
+            by_loan.entry(street_key).or_default().push(field);
+        }
     }
 
     let mut groups = Vec::new();
@@ -103,6 +129,21 @@ fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> V
         }
     }
     groups
+}
+
+/// Adds to the row of an address the link that completes it, or else the one that chooses another.
+fn with_address_link(row: Row, peer: &str, lent: &OpenGrants, group: &FieldGroup) -> Row {
+    let loans = fields::loans_to_complete(lent.grants.iter().map(AsRef::as_ref));
+    if let Some(loan) = loans.first() {
+        let link = link_to(addresses::completion_path(loan), "address-complete");
+        return row.line(html! { (incomplete_tag()) " " (link) });
+    }
+
+    let following = lent.following_changes();
+    if following.purposes(&group.selectors[0]).is_empty() {
+        return row;
+    }
+    row.line(link_to(addresses::choice_path(peer), "address-other"))
 }
 
 fn value_row(peer: &str, group: &FieldGroup, totals: &UseTotalsJson) -> Row {

@@ -18,7 +18,7 @@ const VIEW_ROUTES: &[&str] = &[
     "GET /customers",
     "GET /customers/{id}",
     "GET /customers/{id}/values",
-    // It changes nothing. It is a form so that reloading the screen does not count as another use.
+    // It changes nothing. It is a form so that reloading the screen does not send its note again.
     "POST /customers/{id}/values",
     "GET /customer-list/row/{id}",
     "GET /code",
@@ -37,6 +37,7 @@ const SERVE_ROUTES: &[&str] = &[
     "POST /customers/{id}/invoice",
     "GET /customers/{id}/passed",
     "POST /customers/{id}/passed",
+    "POST /customers/{id}/ready",
     "POST /customers/{id}/age",
     "GET /messages",
     "GET /messages/{id}",

@@ -1,7 +1,7 @@
 //! The markets and the clock of the courier's tests.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, HashSet},
     time::{Duration, Instant},
 };
 
@@ -20,12 +20,12 @@ use data_encoding::{BASE64, HEXLOWER};
 
 use super::{DIAL, PEER};
 use crate::market::{
-    client::MarketError,
+    client::{MarketError, Reader},
     courier::{
         machine::Courier,
         messages::{Call, LinkCommand, Order, Outcome},
     },
-    json::{BoxPage, Item, Opened, ProblemCode, ReadResponse},
+    json::{BoxPage, Item, ProblemCode, ReadResponse, ReaderState},
 };
 
 pub const ANA: usize = 0;
@@ -56,6 +56,10 @@ pub fn route(market: &str) -> MarketRoute {
     }
 }
 
+/// How many posts a reader has got of each of its boxes, or `None` once it was told that the box is
+/// missing.
+type Positions = BTreeMap<BoxName, Option<usize>>;
+
 pub struct World {
     pub now: Instant,
     pub offices: [Courier; 2],
@@ -63,6 +67,11 @@ pub struct World {
     /// The reads that wait, each with its caller. They never time out.
     pub waiting: Vec<(usize, MarketUrl, Call)>,
     dead: BTreeSet<MarketUrl>,
+    pub readers: BTreeMap<BoxName, Positions>,
+    /// Whether the markets have room for readers.
+    pub has_room: bool,
+    /// How often a call has named a box, to read or to open it.
+    pub named: usize,
     /// Whether the markets store every post twice.
     pub repeats: bool,
     /// Whether the markets answer every read at once.
@@ -90,6 +99,9 @@ impl World {
             boxes,
             waiting: Vec::new(),
             dead,
+            readers: BTreeMap::new(),
+            has_room: true,
+            named: 0,
             repeats: false,
             is_crowded: false,
             calls: [0; 2],
@@ -276,30 +288,41 @@ impl World {
         Some(match call {
             Call::Read {
                 number,
+                reader,
                 boxes,
                 wait,
             } => {
-                let mail = alive.map(|()| self.mail(market, boxes));
-                (wait.is_zero() || self.is_crowded || mail != Ok(ReadResponse::default()))
-                    .then_some(Outcome::Read {
-                        number: *number,
-                        mail,
-                    })?
+                let mail = alive.map(|()| self.mail(market, reader, boxes));
+                let is_empty = mail.as_ref().is_ok_and(|mail| {
+                    let goes_on = mail.reader.as_ref().is_some_and(|reader| !reader.restarted);
+                    goes_on && mail.boxes.is_empty() && mail.missing.is_empty()
+                });
+                if is_empty && !wait.is_zero() && !self.is_crowded {
+                    return None;
+                }
+                Outcome::Read {
+                    number: *number,
+                    mail,
+                }
             }
-            Call::Open(secret) => {
-                self.boxes
-                    .entry((market.clone(), secret.name()))
-                    .or_default();
+            Call::Open(secrets) => {
+                let names: Vec<_> = secrets.iter().map(BoxSecret::name).collect();
+                self.named += names.len();
+                for name in &names {
+                    self.boxes.entry((market.clone(), *name)).or_default();
+                }
                 Outcome::Opened {
-                    name: secret.name(),
-                    opened: alive.map(|()| Opened { created: true }),
+                    names,
+                    refused: alive.map(|()| HashSet::new()),
                 }
             }
             Call::Close(secret) => {
                 self.boxes.remove(&(market.clone(), secret.name()));
                 Outcome::Closed
             }
-            Call::Post { to, post, sender } => {
+            Call::Post {
+                to, post, sender, ..
+            } => {
                 self.posted_bytes += post.len();
                 let missing = MarketError::Refused {
                     code: ProblemCode::NotFound,
@@ -316,26 +339,53 @@ impl World {
         })
     }
 
-    fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> ReadResponse {
-        let mut mail = ReadResponse::default();
+    fn mail(
+        &mut self,
+        market: &MarketUrl,
+        reader: &Reader,
+        boxes: &[(BoxSecret, Option<String>)],
+    ) -> ReadResponse {
+        let known = self.readers.remove(&reader.secret.name());
+        let restarted = known.is_none() && reader.after.is_some();
+        let mut positions = known.unwrap_or_default();
+        for name in &reader.forget {
+            positions.remove(name);
+        }
+        self.named += boxes.len();
         for (secret, after) in boxes {
-            let name = HEXLOWER.encode(&secret.name().0);
             let after = after.as_ref().map_or(0, |at| at.parse().unwrap());
-            match self.boxes.get(&(market.clone(), secret.name())) {
-                None => mail.missing.push(name),
-                Some(posts) if posts.len() > after => {
-                    let items = posts[after..].iter().map(|post| Item {
+            positions.insert(secret.name(), Some(after));
+        }
+
+        let mut mail = ReadResponse::default();
+        for (name, position) in &mut positions {
+            let posts = self.boxes.get(&(market.clone(), *name));
+            let name = HEXLOWER.encode(&name.0);
+            let after = std::mem::replace(position, posts.map(Vec::len));
+            match (posts, after) {
+                (None, None) => {}
+                (None, Some(_)) => mail.missing.push(name),
+                (Some(posts), after) => {
+                    let items = posts.iter().skip(after.unwrap_or(0)).map(|post| Item {
                         id: String::new(),
                         body: BASE64.encode(post),
                     });
-                    mail.boxes.push(BoxPage {
-                        name,
-                        items: items.collect(),
-                        next: posts.len().to_string(),
-                    });
+                    let items: Vec<_> = items.collect();
+                    if !items.is_empty() {
+                        let next = posts.len().to_string();
+                        mail.boxes.push(BoxPage { name, items, next });
+                    }
                 }
-                Some(_) => {}
             }
+        }
+
+        if self.has_room {
+            self.readers.insert(reader.secret.name(), positions);
+            mail.reader = Some(ReaderState {
+                next: "next".to_owned(),
+                remembered: true,
+                restarted,
+            });
         }
         mail
     }

@@ -25,3 +25,16 @@ fn to_latin(letter: char) -> char {
         .find(|(other, _)| *other == letter)
         .map_or(letter, |(_, latin)| latin)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn another_script_an_accent_or_a_hyphen_makes_no_other_name() {
+        for copy in ["C\u{43e}rner Shop", "CORNER-SHOP", "Córner Sh\u{3bf}p"] {
+            assert_eq!(look_alike_key(copy), look_alike_key("Corner Shop"));
+        }
+        assert_ne!(look_alike_key("Corner Shed"), look_alike_key("Corner Shop"));
+    }
+}

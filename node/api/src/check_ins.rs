@@ -1,0 +1,138 @@
+//! A person's way from a company's code to a loan: the preview of its request, and her check-in.
+
+pub use allod_protocol::step::command::CheckInState;
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{Delivery, Mode, OwnCheckInView},
+};
+
+use crate::{AskDetailJson, AskJson, DomainJson, DoneJson, ErrorBody, Items, OrText, Time, Word};
+
+/// The id of the refusal that says that an invitation has no preview, and must be accepted.
+pub const NO_PREVIEW: &str = "no-preview";
+
+operations! {
+    /// On a person's node: fetches what a company's code or invitation asks for, and checks the site
+    /// that it names. The company does not learn who asks, and nothing is connected. The invitation
+    /// of a person or a device is refused with the id `no-preview`.
+    POST "/v1/previews" PreviewCode(
+        /// The counter code or invitation, `ALLOD:…`, or a link or a message that holds it.
+        text: String,
+    ) {
+        /// The markets that may be contacted, as for `POST /v1/accept`. They then count as accepted
+        /// for later codes.
+        markets: Vec<String>,
+    } -> PreviewJson;
+
+    /// One of the last 8 previews since the node was unlocked, with the values that would leave
+    /// now. Nobody is contacted.
+    GET "/v1/previews/{id}" ShowPreview[id] -> PreviewJson;
+
+    /// Connects with the company of a preview unless it is known, tells it that the person is there,
+    /// and lends. It answers once that is stored, and the node then tries to send it for three days.
+    /// The invitation of an unknown company is refused, since its words must be compared.
+    POST "/v1/previews/{id}/check-in" CheckIn[id] {
+        /// The selectors of the request that are lent. Without any, nothing is.
+        lend: Vec<String>,
+        /// RFC 3339; as asked unless given.
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
+        /// `follow`, `once` or `reference`; as asked unless given.
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
+        /// The record whose address the company gets, such as `address/office`.
+        address: Option<String>,
+        /// The terms to lend under; the person's default unless given.
+        terms: Option<String>,
+        /// Lends under the company's own terms, as the preview has them. It overrules `terms`.
+        accept_terms: bool,
+    } -> OwnCheckInJson;
+
+    /// The person's latest check-in with each company, newest first.
+    GET "/v1/own-check-ins" ListOwnCheckIns -> Items<OwnCheckInJson>;
+
+    /// Tries at once to send the check-ins that wait.
+    POST "/v1/own-check-ins/retry" RetryCheckIns -> DoneJson;
+
+    /// Drops a check-in that has not connected yet, or that has failed. A loan that was made has to
+    /// be revoked instead.
+    DELETE "/v1/own-check-ins/{person}" CancelCheckIn[person] -> DoneJson;
+
+    /// The markets that codes may name without a further question, besides the node's own.
+    GET "/v1/accepted-markets" ListAcceptedMarkets -> Items<AcceptedMarketJson>;
+
+    /// Asks again before a code contacts this market. Relationships that use it go on.
+    POST "/v1/accepted-markets/remove" RemoveAcceptedMarket(market: String) -> DoneJson;
+}
+
+json_structs! {
+    /// What a company's code or invitation shows before the person has answered.
+    pub struct PreviewJson {
+        id: String,
+        /// The id of the relationship, or the one that it will have.
+        person: String,
+        /// Our name for the company if it is `known`. Otherwise its own, which nothing proves.
+        name: String,
+        /// It has proved the key of a company that we are connected with.
+        known: bool,
+        /// It comes from an invitation, and not from a counter code.
+        invitation: bool,
+        /// The account that an invitation says it is for.
+        account?: Option<String>,
+        /// The site that it names, as checked when it was fetched.
+        domain?: Option<DomainJson>,
+        addresses: Vec<String>,
+        markets: Vec<String>,
+        /// What it asks for, and the values that would leave.
+        request?: Option<AskDetailJson>,
+        /// The selectors of `request` that it has already, for that purpose and those recipients.
+        lent?: Vec<String>,
+    }
+
+    /// A check-in of our own.
+    pub struct OwnCheckInJson from check_in: OwnCheckInView {
+        /// The id of the relationship, or the one that it will have.
+        person: String = check_in.person.to_full_string(),
+        /// Our name for the company, or its own until it is connected.
+        name: String,
+        /// The relationship exists.
+        connected: bool = check_in.peer.is_some(),
+        /// The short number by which the company knows the person. It proves nothing.
+        number?: Option<u16>,
+        words?: Vec<String>,
+        at: Time,
+        /// `connecting`, `awaiting_terms`, `sent` or `failed`.
+        state: Word<CheckInState> as String,
+        /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
+        delivery: Word<Delivery> as String,
+        /// The request that it answers.
+        ask?: Option<AskJson> = check_in.ask.map(Into::into),
+        /// The selectors that it lends.
+        lend: Vec<String>,
+        until: Option<Time>,
+        grants: Vec<String>,
+        /// Why it failed.
+        error?: Option<serde_json::Value> as Option<ErrorBody> = None,
+    }
+
+    /// A market that the person accepted for a code.
+    pub struct AcceptedMarketJson {
+        market: String,
+    }
+}
+
+impl PreviewJson {
+    /// The company's addresses and markets, and the domain that it names.
+    #[must_use]
+    pub fn hosts(&self) -> Vec<String> {
+        let domain = self.domain.iter().map(|domain| &domain.name);
+        let hosts = self.addresses.iter().chain(&self.markets).chain(domain);
+        hosts.cloned().collect()
+    }
+
+    /// Whether the person must compare six words before she can lend, as with a first invitation.
+    #[must_use]
+    pub const fn needs_words(&self) -> bool {
+        self.invitation && !self.known
+    }
+}

@@ -1,0 +1,53 @@
+//! What a company's screens show of the customers whom it serves: their names and their labels.
+
+use crate::{DoneJson, Items, ReadLentJson};
+
+operations! {
+    /// The names of those of these customers who connected without one: that in the company's own
+    /// record, or else the one that they lend now. A lent name counts as one use for each employee
+    /// and day. It covers all shards.
+    POST "/v1/customers/names" ShowCustomerNames(
+        /// Whole ids, 200 at most. One that is unknown, or has no such name, is left out.
+        people: Vec<String>,
+    ) -> Items<KnownNameJson>;
+
+    /// On a company's node: the name, address, phone and email that a customer lends, for the
+    /// purpose that has most of them. Each counts as one use for each employee and day.
+    POST "/v1/peers/{name}/label" ShowLabel[name] -> AddressLabelJson;
+
+    /// Between shards: says that a customer of another shard has used an invitation of this one.
+    POST "/v1/pairings/{id}/claim" ClaimPairing[id](
+        /// The customer's whole id.
+        person: String,
+        /// The customer's name on that shard.
+        peer: String,
+        /// The six words of the customer's receipt.
+        words: Vec<String>,
+    ) -> DoneJson;
+
+    /// Between shards: gives a customer the labels of an invitation that they used. A customer who
+    /// has an account or a number keeps it.
+    POST "/v1/peers/{name}/adopt-labels" AdoptPeerLabels[name] {
+        account: Option<String>,
+        customer: Option<String>,
+    } -> DoneJson;
+}
+
+json_structs! {
+    /// The name of a customer who connected without one.
+    pub struct KnownNameJson {
+        /// The customer's whole id.
+        person: String,
+        name: String,
+        /// The customer lends it, so nobody has checked it, and it must not be stored. Otherwise it
+        /// is from the company's own record.
+        lent?: bool,
+    }
+
+    /// What a customer lends for a parcel or a call.
+    pub struct AddressLabelJson {
+        /// What it may be used for. It is absent if the customer lends nothing of the kind.
+        purpose?: Option<String>,
+        lent: ReadLentJson,
+    }
+}

@@ -1,0 +1,254 @@
+//! Lists the invoices that connected companies sent, with what is left to pay of each.
+//!
+//! It needs no bank statement and no file reader, so a phone runs it too. An invoice can replace or
+//! credit only another of the same sender.
+
+use allod_api::{INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices};
+use allod_formats::invoice::format_with_cents;
+use allod_messages::{fields::split_path, plain, record_text::text_in};
+use allod_protocol::{
+    model::value::Date,
+    sharing::gift::acceptance::{Decision, ListDecisions},
+};
+use rust_decimal::Decimal;
+use serde_json::Value as Json;
+
+use crate::{
+    index::with_index,
+    server::{Api, Reply, input::parse_kind},
+};
+
+/// The most invoices of one company, which alone decides how many it sends.
+const PER_COMPANY_MAX: u32 = 200;
+/// The most letters of a text that an answer has. The longest real one is a number of 40.
+const TEXT_MAX_CHARS: usize = 64;
+const FIELDS: [&str; 10] = [
+    "number",
+    "date",
+    "due",
+    "total",
+    "payable",
+    "currency",
+    "iban",
+    "refers_to",
+    "file_name",
+    "paid_by",
+];
+
+/// Handles `GET /v1/invoices`.
+pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<InvoiceJson>> {
+    let kind = parse_kind(INVOICE_KIND)?;
+    let mut senders = Vec::new();
+    for (giver, given_kind, _) in with_index(&api, |index| index.gift_counts()).await? {
+        if given_kind == INVOICE_KIND {
+            senders.push((giver, kind.clone()));
+        }
+    }
+    let mut decisions = api.output(ListDecisions(senders)).await?;
+    decisions.retain(|decision| decision.kind == kind && decision.accepted != Some(false));
+
+    let mut invoices = with_index(&api, move |index| {
+        let mut invoices = Vec::new();
+        for decision in &decisions {
+            let records = index.list_gifts(decision.giver, INVOICE_KIND, &FIELDS, PER_COMPANY_MAX);
+            invoices.extend(describe_all(decision, &records));
+        }
+        invoices
+    })
+    .await?;
+
+    invoices.sort_by(|one, other| other.date.cmp(&one.date));
+    invoices.sort_by_cached_key(|invoice| match invoice.state {
+        InvoiceState::Due => (false, invoice.due.is_none(), invoice.due.clone()),
+        _ => (true, true, None),
+    });
+    Ok(Items::single_page(invoices))
+}
+
+/// One invoice, with the numbers by which it is settled against the others of its sender.
+struct Paper {
+    json: InvoiceJson,
+    /// What it asks for by itself, or `None` if its amount is missing.
+    balance: Option<Decimal>,
+    left: Option<Decimal>,
+    is_credit: bool,
+    is_marked_paid: bool,
+    is_replaced: bool,
+}
+
+impl Paper {
+    fn new(sender: &Decision, record: &str, fields: &Json) -> Self {
+        let text = |name| {
+            let text = plain(&text_in(fields, name));
+            text.chars().take(TEXT_MAX_CHARS).collect::<String>()
+        };
+        let day = |name| Date::parse(&text(name)).map(|day| day.to_string());
+        let total = parse_amount(&text("total"));
+        let balance = parse_amount(&text("payable")).or(total);
+
+        let json = InvoiceJson {
+            invoice: split_path(record).1.to_owned(),
+            peer: sender.peer.clone(),
+            id: sender.giver.to_full_string(),
+            accepted: sender.accepted == Some(true),
+            number: text("number"),
+            date: day("date"),
+            due: day("due"),
+            total: total.map(format_with_cents),
+            currency: text("currency"),
+            iban: text("iban"),
+            refers_to: text("refers_to"),
+            file_name: text("file_name"),
+            ..InvoiceJson::default()
+        };
+        Self {
+            json,
+            balance,
+            left: balance,
+            is_credit: total.is_some_and(|total| total < Decimal::ZERO),
+            is_marked_paid: !text("paid_by").is_empty(),
+            is_replaced: false,
+        }
+    }
+
+    fn into_json(self) -> InvoiceJson {
+        let state = match self.left {
+            _ if self.is_replaced => InvoiceState::Replaced,
+            _ if self.is_marked_paid => InvoiceState::Paid,
+            Some(left) if left.is_zero() => InvoiceState::Settled,
+            Some(left) if left < Decimal::ZERO => InvoiceState::Credit,
+            _ => InvoiceState::Due,
+        };
+        InvoiceJson {
+            state,
+            left: self.left.map(format_with_cents),
+            ..self.json
+        }
+    }
+}
+
+/// Describes the invoices of one sender, after its corrections and credit notes.
+fn describe_all(sender: &Decision, records: &[(String, Json)]) -> Vec<InvoiceJson> {
+    let mut papers: Vec<Paper> = records
+        .iter()
+        .map(|(record, fields)| Paper::new(sender, record, fields))
+        .collect();
+    let targets: Vec<Option<usize>> = (0..papers.len())
+        .map(|index| find_target(&papers, index))
+        .collect();
+
+    for (index, target) in targets.iter().enumerate() {
+        let Some(target) = *target else { continue };
+        if papers[index].is_credit {
+            continue;
+        }
+        papers[target].is_replaced = true;
+
+        // A sender could make its corrections refer to each other in a circle.
+        let earlier = std::iter::successors(Some(target), |earlier| targets[*earlier]);
+        let mut earlier = earlier.take(targets.len());
+        if let Some(paid) = earlier.find(|earlier| papers[*earlier].is_marked_paid) {
+            let paid = papers[paid].balance.unwrap_or_default();
+            papers[index].left = papers[index].left.map(|left| left - paid);
+        }
+    }
+
+    for (index, target) in targets.iter().enumerate() {
+        let Some(target) = *target else { continue };
+        let is_open = !papers[target].is_marked_paid && !papers[target].is_replaced;
+        if let (Some(credit), Some(owed)) = (papers[index].left, papers[target].left)
+            && papers[index].is_credit
+            && is_open
+        {
+            let used = owed.min(-credit).max(Decimal::ZERO);
+            papers[target].left = Some(owed - used);
+            papers[index].left = Some(credit + used);
+        }
+    }
+    papers.into_iter().map(Paper::into_json).collect()
+}
+
+/// The index of the invoice that the one at `index` replaces or credits.
+fn find_target(papers: &[Paper], index: usize) -> Option<usize> {
+    let own = &papers[index].json;
+    if own.refers_to.is_empty() || own.refers_to == own.number {
+        return None;
+    }
+    papers.iter().position(|other| {
+        other.json.number == own.refers_to
+            && other.json.currency == own.currency
+            && !other.is_credit
+    })
+}
+
+/// Parses an amount. One so large that a sum could overflow is rejected.
+fn parse_amount(text: &str) -> Option<Decimal> {
+    text.parse::<Decimal>()
+        .ok()
+        .filter(|amount| amount.abs() < 1_000_000_000_000_i64.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::model::{id::RelationshipId, path::Kind};
+    use serde_json::json;
+
+    use super::*;
+
+    /// Describes invoices that are given as their number, total, `refers_to` and `paid_by`.
+    fn standing(invoices: &[[&str; 4]]) -> Vec<String> {
+        let sender = Decision {
+            peer: "Shop".to_owned(),
+            giver: RelationshipId::from_bytes([1; 16]),
+            kind: Kind::parse(INVOICE_KIND).unwrap(),
+            accepted: Some(true),
+        };
+        let text = |text: &str| json!({ "type": "text", "value": text });
+        let records = Vec::from_iter(invoices.iter().map(|[number, total, refers_to, paid_by]| {
+            let fields = json!({
+                "number": text(number),
+                "total": text(total),
+                "refers_to": text(refers_to),
+                "paid_by": text(paid_by),
+            });
+            (format!("invoice/{number}"), fields)
+        }));
+
+        describe_all(&sender, &records)
+            .into_iter()
+            .map(|invoice| format!("{:?} {}", invoice.state, invoice.left.unwrap_or_default()))
+            .collect()
+    }
+
+    #[test]
+    fn a_correction_replaces_its_invoice_and_asks_only_for_what_was_not_paid() {
+        let unpaid = [["2", "130", "1", ""], ["1", "100", "", ""]];
+        assert_eq!(standing(&unpaid), ["Due 130.00", "Replaced 100.00"]);
+
+        let paid = [
+            ["3", "90", "2", ""],
+            ["2", "130", "1", ""],
+            ["1", "100", "", "me"],
+        ];
+        assert_eq!(standing(&paid)[0], "Credit -10.00");
+
+        let circle = [
+            ["1", "5", "2", ""],
+            ["2", "5", "1", ""],
+            ["3", "lots", "3", ""],
+        ];
+        assert_eq!(
+            standing(&circle),
+            ["Replaced 5.00", "Replaced 5.00", "Due "]
+        );
+    }
+
+    #[test]
+    fn a_credit_note_lessens_an_unpaid_invoice_and_is_owed_back_after_a_paid_one() {
+        let unpaid = [["2", "-30", "1", ""], ["1", "100", "", ""]];
+        assert_eq!(standing(&unpaid), ["Settled 0.00", "Due 70.00"]);
+
+        let paid = [["2", "-30", "1", ""], ["1", "100", "", "me"]];
+        assert_eq!(standing(&paid), ["Credit -30.00", "Paid 100.00"]);
+    }
+}

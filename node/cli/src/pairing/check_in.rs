@@ -1,0 +1,209 @@
+//! The part of `accept` that previews a company's code, and checks in with one step.
+
+use std::time::Duration;
+
+use allod_api::{
+    AskDetailJson, CheckIn, CheckInState, ListOwnCheckIns, MaybeTime, NO_PREVIEW, OwnCheckInJson,
+    PAIRING_DEADLINE, PreviewCode, PreviewJson, TermsState, Text,
+};
+use allod_messages::{
+    fields::{groups_of_selectors, is_own_address},
+    locale::Locale,
+};
+use allod_protocol::{model::refusal::Code, step::command::Delivery};
+use clap::Args;
+use itertools::Itertools;
+
+use super::join_numbered;
+use crate::{
+    grants::{PreviewedHolder, preview_grant},
+    peers::descriptions::describe_stranger,
+    recipients::describe_for_ask,
+    rules::warn_of_flags,
+    terminal::{
+        CliError, CliResult, Consent, Session,
+        error::Failure,
+        formatting::safe_text,
+        screen::{end_if_json, eprint_line, eprint_lines, lang, print_message},
+    },
+    terms::change_lines,
+};
+
+/// How often the command looks whether a check-in has arrived. It then says that it has not.
+const LOOKS_MAX: usize = 100;
+const LOOK_EVERY: Duration = Duration::from_millis(100);
+
+#[derive(Args, Clone, Copy, Default)]
+pub struct LendArgs {
+    #[arg(long, conflicts_with_all = ["name", "moved"])]
+    pub lend: bool,
+    #[arg(long, requires = "lend")]
+    their_terms: bool,
+}
+
+/// Fetches the request of a code. Returns `None` for the invitation of a person or a device.
+pub async fn fetch_preview(
+    session: &Session,
+    text: &str,
+    markets: &[String],
+) -> CliResult<Option<PreviewJson>> {
+    let request = PreviewCode::new(text).markets(markets);
+    match session.call_within(request, PAIRING_DEADLINE).await {
+        Err(CliError::Failed(failure)) if failure.id == NO_PREVIEW => Ok(None),
+        other => other.map(Some),
+    }
+}
+
+/// Tells a company that the person is there. With `--lend`, it also lends what the company requires
+/// and lacks.
+pub async fn check_in(
+    session: &Session,
+    preview: &PreviewJson,
+    args: LendArgs,
+    consent: Consent,
+) -> CliResult {
+    let peer = &preview.name;
+    let identity = describe_stranger(peer, preview.domain.as_ref());
+    let lacking = lacking_selectors(preview);
+
+    let mut request = CheckIn::new(&preview.id);
+    if let Some(detail) = &preview.request
+        && args.lend
+        && !lacking.is_empty()
+    {
+        require_lendable(detail, &lacking, args)?;
+        if consent.has_human_reader() {
+            show_loan(detail, &lacking, &identity, consent)?;
+        }
+        consent.confirm(msg!("grant-ask", peer)).await?;
+        request = request.lend(&lacking).accept_terms(args.their_terms);
+    } else {
+        if consent.will_prompt() {
+            eprint_line(&identity);
+        }
+        consent.confirm(msg!("check-in-ask", peer)).await?;
+    }
+
+    let check_in = wait_for_arrival(session, session.call(request).await?).await?;
+    end_if_json(&check_in)?;
+    print_receipt(&check_in)?;
+    if !args.lend && !lacking.is_empty() {
+        let selectors = lacking.iter().map(safe_text).join(", ");
+        print_message(msg!("check-in-lacks", peer, selectors))?;
+    }
+    Ok(())
+}
+
+/// The required selectors that the company does not have. A sensitive one is never among them,
+/// since it needs a yes of its own.
+fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
+    let asked = preview.request.iter().flat_map(|it| &it.ask.selectors);
+    let required = asked.filter(|asked| asked.required && !asked.delicate);
+    let required = Vec::from_iter(required.map(|asked| &asked.selector));
+
+    // An address that lacks a line is lent again whole.
+    let mut groups = groups_of_selectors(&Locale::new(lang()), &required);
+    groups.retain(|group| group.selectors.iter().any(|it| !preview.lent.contains(it)));
+    groups
+        .into_iter()
+        .flat_map(|group| group.selectors)
+        .collect()
+}
+
+/// Fails if a detail has no value, or if the company's own terms were not accepted.
+fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: LendArgs) -> CliResult {
+    let has_value = |selector: &String| {
+        let mut values = detail.values.iter();
+        values.any(|value| value.selector.as_text() == selector || value.path == *selector)
+    };
+    for group in groups_of_selectors(&Locale::new(lang()), lacking) {
+        // The lines of an address may be empty, but not all of them.
+        let is_filled_in = if is_own_address(&group.selectors) {
+            group.selectors.iter().any(has_value)
+        } else {
+            group.selectors.iter().all(has_value)
+        };
+        if !is_filled_in {
+            let missing = group.selectors.iter().map(safe_text).join(", ");
+            let message = msg!("check-in-no-value", missing);
+            return Err(CliError::failed(Code::NotFound, message));
+        }
+    }
+
+    if let Some(under) = &detail.under
+        && under.state == TermsState::Differs
+    {
+        eprint_lines(change_lines(&under.changes));
+        if !args.their_terms {
+            let message = msg!("check-in-terms-differ", peer = &detail.ask.peer);
+            return Err(CliError::failed(Code::Conflict, message));
+        }
+    }
+    Ok(())
+}
+
+fn show_loan(
+    detail: &AskDetailJson,
+    lacking: &[String],
+    identity: &str,
+    consent: Consent,
+) -> CliResult {
+    let ask = &detail.ask;
+    eprint_lines(describe_for_ask(ask));
+    warn_of_flags(&detail.flags);
+
+    let mut values = detail.values.clone();
+    values.retain(|value| lacking.contains(value.selector.as_ref().unwrap_or(&value.path)));
+    let holder = PreviewedHolder {
+        name: &ask.peer,
+        identity,
+    };
+    let until = ask.until.timestamp();
+    preview_grant(holder, &values, &ask.purpose, until, &ask.mode, consent)
+}
+
+/// Waits a while for a check-in to arrive, and returns how far it has come. Fails if it has failed.
+async fn wait_for_arrival(
+    session: &Session,
+    mut check_in: OwnCheckInJson,
+) -> CliResult<OwnCheckInJson> {
+    for _ in 0..LOOKS_MAX {
+        if check_in.state == CheckInState::Failed {
+            return Err(Failure::from_json(&check_in.error.unwrap_or_default())?.into());
+        }
+        if check_in.delivery.known() >= Some(Delivery::Delivered) {
+            break;
+        }
+
+        tokio::time::sleep(LOOK_EVERY).await;
+        let mut all = session
+            .call(ListOwnCheckIns::new())
+            .await?
+            .items
+            .into_iter();
+        match all.find(|other| other.person == check_in.person) {
+            Some(newer) => check_in = newer,
+            None => break,
+        }
+    }
+    Ok(check_in)
+}
+
+fn print_receipt(check_in: &OwnCheckInJson) -> CliResult {
+    let id = match check_in.delivery.known() {
+        Some(Delivery::Queued) | None => "check-in-unsent",
+        Some(Delivery::Kept) => "check-in-kept",
+        Some(_) if check_in.lend.is_empty() => "check-in-here",
+        Some(_) => "check-in-lent",
+    };
+    print_message(msg!(id, peer = &check_in.name))?;
+
+    match check_in.number {
+        Some(number) => print_message(msg!(
+            "check-in-receipt",
+            number = number.to_string(),
+            words = join_numbered(check_in.words.iter().map(safe_text))
+        )),
+        None => Ok(()),
+    }
+}

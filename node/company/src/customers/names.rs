@@ -1,0 +1,204 @@
+//! The names and labels that a company's screens show of its customers.
+//!
+//! A customer who connects by a code sends no name, and the company stores none for them. A screen
+//! asks for it each time, so it is gone from every screen once it is taken back.
+
+use std::collections::HashMap;
+
+use allod_api::{
+    AddressLabelJson, Items, KnownNameJson, ReadLentJson, ShowCustomerNames, ShowLabel,
+};
+use allod_app::{
+    index::with_index,
+    relationships::overview::{read_lent_values, shown_today},
+    server::{Api, Reply, Routes, bad_parameter},
+    shards::OtherShards,
+};
+use allod_messages::record_text::name_in;
+use allod_protocol::{
+    model::{id::RelationshipId, path::Selector, postal, purpose::Purpose},
+    peer::petname::short_number_in,
+    sharing::audit,
+    step::command::{self, HeldGrantView, Mode, PersonView, Usage},
+};
+use futures::future::join;
+use itertools::Itertools;
+
+use super::roster::read_customers;
+
+/// The most customers in one request for names: more than a screen lists.
+const PEOPLE_MAX: usize = 200;
+/// The fields of a person's own contact that make up her name. The first is the whole name.
+const NAME_FIELDS: [&str; 3] = ["name", "given_name", "family_name"];
+/// What a label has besides the name and the address.
+const FURTHER_FIELDS: [&str; 3] = ["organisation", "phone", "email"];
+
+/// The routes of this module.
+pub fn routes() -> Routes {
+    routes!("customers", [customer_names, show_label])
+}
+
+fn own_selectors(fields: &[&str]) -> Vec<Selector> {
+    let parse = |field| format!("contact/me/{field}").parse();
+    fields
+        .iter()
+        .map(|field| parse(field).expect("it is a path"))
+        .collect()
+}
+
+fn label_selectors() -> Vec<Selector> {
+    [
+        own_selectors(&NAME_FIELDS),
+        postal::own_selectors(),
+        own_selectors(&FURTHER_FIELDS),
+    ]
+    .concat()
+}
+
+/// Chooses the purpose for which a screen reads the `wanted` selectors: among the grants that have
+/// any of them, that with most of a label. So a list and a label read the name from the same grant,
+/// and count it once.
+fn choose_purpose(view: &PersonView, wanted: &[Selector]) -> Option<Purpose> {
+    let label = label_selectors();
+    let count_among = |grant: &HeldGrantView, selectors: &[Selector]| {
+        let lent = grant.selectors.iter();
+        lent.filter(|selector| selectors.contains(selector)).count()
+    };
+    // A customer can make up a purpose, for which nothing may be read.
+    let is_known = |purpose: &Purpose| Purpose::all().any(|known| known == purpose.as_str());
+
+    view.grants
+        .iter()
+        .filter(|grant| grant.mode != Mode::Reference && is_known(&grant.purpose))
+        .filter(|grant| count_among(grant, wanted) > 0)
+        .max_by_key(|grant| count_among(grant, &label))
+        .map(|grant| grant.purpose.clone())
+}
+
+/// The name among the values of these grants. It is empty if they have none.
+pub(super) fn lent_name<'g>(grants: impl IntoIterator<Item = &'g HeldGrantView>) -> String {
+    let home = postal::home();
+    let fields: HashMap<_, _> = grants
+        .into_iter()
+        .flat_map(|grant| &grant.records)
+        .filter(|(record, _)| *record == home)
+        .flat_map(|(_, fields)| fields)
+        .map(|(field, value)| (field.as_str(), value))
+        .collect();
+
+    let [whole, parts @ ..] = NAME_FIELDS;
+    match fields.get(whole) {
+        Some(name) => name.to_string(),
+        None => parts.iter().filter_map(|part| fields.get(part)).join(" "),
+    }
+}
+
+async fn show_label(api: Api, ShowLabel { name }: ShowLabel) -> Reply<AddressLabelJson> {
+    let person = api.output(command::Peer { name }).await?.id;
+    let views = read_customers(&api, &[person], None, &Usage::NoValues).await?;
+    let wanted = label_selectors();
+    let Some(purpose) = views.first().and_then(|view| choose_purpose(view, &wanted)) else {
+        return Ok(AddressLabelJson {
+            purpose: None,
+            lent: ReadLentJson::default(),
+        });
+    };
+
+    let usage = shown_today(&api, String::new(), Some(wanted));
+    let purposes = Some(vec![purpose.clone()]);
+    Ok(AddressLabelJson {
+        purpose: Some(purpose.to_string()),
+        lent: read_lent_values(&api, person.to_full_string(), purposes, usage).await?,
+    })
+}
+
+async fn customer_names(
+    api: Api,
+    others: OtherShards,
+    request: ShowCustomerNames,
+) -> Reply<Items<KnownNameJson>> {
+    if request.people.len() > PEOPLE_MAX {
+        let why = format!("has more than {PEOPLE_MAX} ids");
+        return Err(bad_parameter("people", &why));
+    }
+    let people = request.people.iter().unique();
+    let people: Option<Vec<_>> = people.map(|id| RelationshipId::parse(id)).collect();
+    let people = people.ok_or_else(|| bad_parameter("people", "must be whole `c-` ids"))?;
+
+    let remote = others.forward_request::<Items<KnownNameJson>>();
+    let (own, remote) = join(local_names(&api, &people), remote).await;
+    let remote = remote.into_iter().flat_map(|(_, names)| names.items);
+    Ok(own?.into_iter().chain(remote).collect())
+}
+
+/// The names of those of these people who are this shard's, and connected without one.
+async fn local_names(api: &Api, people: &[RelationshipId]) -> Reply<Vec<KnownNameJson>> {
+    let mut nameless = read_customers(api, people, None, &Usage::NoValues).await?;
+    nameless.retain(|view| short_number_in(&view.name).is_some());
+
+    let mut names = recorded_names(api, nameless.iter().map(|view| view.id).collect()).await?;
+    nameless.retain(|view| {
+        let person = view.id.to_full_string();
+        names.iter().all(|known| known.person != person)
+    });
+    names.extend(lent_names(api, &nameless).await?);
+    Ok(names)
+}
+
+/// The names in the company's own records about these people.
+async fn recorded_names(api: &Api, people: Vec<RelationshipId>) -> Reply<Vec<KnownNameJson>> {
+    if people.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    let contacts = with_index(api, move |index| index.contacts_of(&people)).await?;
+    let mut names = Vec::new();
+    let mut viewed = Vec::new();
+    for (person, (_, fields)) in contacts {
+        let name = name_in(&fields);
+        if !name.is_empty() {
+            viewed.push(Some(person));
+            names.push(KnownNameJson {
+                person: person.to_full_string(),
+                name,
+                lent: false,
+            });
+        }
+    }
+
+    if api.login().is_some() {
+        api.run(audit::RecordView(viewed)).await?;
+    }
+    Ok(names)
+}
+
+/// Reads the names that these customers lend. Their views need no values.
+async fn lent_names(api: &Api, customers: &[PersonView]) -> Reply<Vec<KnownNameJson>> {
+    let wanted = own_selectors(&NAME_FIELDS);
+    let mut by_purpose = Vec::<(Purpose, Vec<RelationshipId>)>::new();
+    for view in customers {
+        let Some(purpose) = choose_purpose(view, &wanted) else {
+            continue;
+        };
+        match by_purpose.iter_mut().find(|(known, _)| *known == purpose) {
+            Some((_, people)) => people.push(view.id),
+            None => by_purpose.push((purpose, vec![view.id])),
+        }
+    }
+
+    let usage = shown_today(api, String::new(), Some(wanted));
+    let mut names = Vec::new();
+    for (purpose, people) in by_purpose {
+        for view in read_customers(api, &people, Some(vec![purpose]), &usage).await? {
+            let name = lent_name(&view.grants);
+            if !name.is_empty() {
+                names.push(KnownNameJson {
+                    person: view.id.to_full_string(),
+                    name,
+                    lent: true,
+                });
+            }
+        }
+    }
+    Ok(names)
+}

@@ -1,0 +1,200 @@
+//! Reads a recovery sheet, which has a home's 24 words and the markets that keep its backup.
+//!
+//! A sheet is plain text in any language, as it was saved, copied from a printout or typed:
+//!
+//! - If most of the numbers 1 to 24 stand before a word, those are the words, in whatever order
+//!   they come. Each URL is a market, and the rest is ignored.
+//! - Otherwise everything is a word, except numbers and the addresses of markets, which then need
+//!   no scheme.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::model::market::MarketUrl;
+use futures::future::join_all;
+use itertools::Itertools;
+use zeroize::Zeroizing;
+
+use crate::{
+    failure::{Failure, NodeRefusal},
+    restore::{UnlockedBackup, fetch_backup, read_backup},
+    system::Environment,
+};
+
+const WORD_COUNT: usize = 24;
+/// A home keeps its backup at three chosen markets and three of its own, at most.
+const SHEET_MARKETS_MAX: usize = 6;
+
+/// What a sheet says. Its words are checked only when they are used.
+pub struct RecoverySheet {
+    /// Separated by spaces.
+    pub words: Zeroizing<String>,
+    /// In the sheet's order.
+    pub markets: Vec<MarketUrl>,
+}
+
+/// The newest backup that the markets of a sheet have.
+pub struct FetchedBackup {
+    pub bytes: Vec<u8>,
+    /// The market that it comes from.
+    pub market: String,
+    /// All markets that had a backup which these words open, in the sheet's order.
+    pub holders: Vec<String>,
+}
+
+impl RecoverySheet {
+    /// Finds the words and the markets in a text.
+    #[must_use]
+    pub fn parse(text: &str) -> Self {
+        let mut numbered = BTreeMap::new();
+        let mut all_words = Vec::new();
+        let mut addresses = Vec::new();
+        let mut number = None;
+
+        for token in text.split(|letter: char| letter.is_whitespace() || letter == ',') {
+            let token = token.trim_start_matches('\u{feff}');
+            let rest = token.trim_start_matches(|letter: char| letter.is_ascii_digit());
+            if rest.len() < token.len() {
+                number = token[..token.len() - rest.len()].parse::<usize>().ok();
+            }
+
+            let word = rest.trim_matches(['.', ')', ':']);
+            if word.is_empty() {
+                continue;
+            }
+            let position = number.take();
+            if word.contains(['.', '/']) {
+                addresses.push(token.trim_end_matches('.'));
+                continue;
+            }
+            if let Some(position @ 1..=WORD_COUNT) = position {
+                numbered.entry(position).or_insert(word);
+            }
+            all_words.push(word);
+        }
+
+        if numbered.len() > WORD_COUNT / 2 {
+            all_words = numbered.into_values().collect();
+            addresses.retain(|address| address.contains("://"));
+        }
+        let markets = addresses.into_iter().filter_map(MarketUrl::parse).unique();
+        Self {
+            words: Zeroizing::new(all_words.join(" ")),
+            markets: markets.take(SHEET_MARKETS_MAX).collect(),
+        }
+    }
+
+    /// The words and the markets on one line, which [`Self::parse`] reads.
+    #[must_use]
+    pub fn to_line(&self) -> Zeroizing<String> {
+        Zeroizing::new(format!("{} {}", *self.words, self.markets.iter().join(" ")))
+    }
+
+    /// Asks all its markets for the backup, and returns the newest that its words open.
+    ///
+    /// # Errors
+    /// If the words are malformed or it names no market. If no market has such a backup, the
+    /// failure at the first one.
+    pub async fn fetch_backup(
+        &self,
+        environment: &'static dyn Environment,
+    ) -> Result<FetchedBackup, Failure> {
+        allod_crypto::Phrase::parse(&self.words).map_err(NodeRefusal::bad_phrase)?;
+        let fetches = self
+            .markets
+            .iter()
+            .map(|market| fetch_backup(environment, market.as_str(), &self.words))
+            .collect_vec();
+
+        let mut found = Vec::new();
+        let mut first_failure = None;
+        for fetched in join_all(fetches).await {
+            let dated = fetched.and_then(|(bytes, market)| {
+                let closed = read_backup(bytes.as_slice(), &market)?;
+                let opened = UnlockedBackup::new(closed, market.clone(), &self.words)?;
+                let created_at = opened.about.created_at;
+                drop(opened);
+                Ok((created_at, bytes, market))
+            });
+            match dated {
+                Ok(backup) => found.push(backup),
+                Err(failure) => first_failure = first_failure.or(Some(failure)),
+            }
+        }
+
+        let holders = found.iter().map(|(.., market)| market.clone()).collect();
+        match found.into_iter().max_by_key(|(created_at, ..)| *created_at) {
+            Some((_, bytes, market)) => Ok(FetchedBackup {
+                bytes,
+                market,
+                holders,
+            }),
+            None => Err(first_failure.unwrap_or_else(|| NodeRefusal::SheetWithoutMarket {}.into())),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words() -> Vec<String> {
+        ('a'..='x').map(|letter| format!("word{letter}")).collect()
+    }
+
+    #[track_caller]
+    fn assert_reads(text: &str, markets: &[&str]) {
+        let sheet = RecoverySheet::parse(text);
+        assert_eq!(*sheet.words, words().join(" "));
+        assert_eq!(
+            sheet.markets.iter().map(MarketUrl::as_str).collect_vec(),
+            markets
+        );
+    }
+
+    #[test]
+    fn a_saved_sheet_is_read_without_its_prose_and_the_apps_host() {
+        let list = (1..)
+            .zip(words())
+            .map(|(n, word)| format!("{n}. {word}"))
+            .join("\r\n");
+        assert_reads(
+            &format!(
+                "\u{feff}Fiche de secours\n{list}\nhttps://one.example\nhttps://two.example:8443\n\
+                 Ne tapez ces 24 mots que sur app.example."
+            ),
+            &["https://one.example", "https://two.example:8443"],
+        );
+    }
+
+    #[test]
+    fn the_two_columns_of_a_printout_are_read_by_their_numbers() {
+        let words = words();
+        let rows = (0..12).map(|row| {
+            format!(
+                "{} {} {}.{}",
+                row + 1,
+                words[row],
+                row + 13,
+                words[row + 12]
+            )
+        });
+        assert_reads(&rows.collect_vec().join("\n"), &[]);
+    }
+
+    #[test]
+    fn typed_words_need_no_numbers_and_their_market_no_scheme() {
+        let typed = words().join(", ");
+        assert_reads(&typed, &[]);
+        assert_reads(&format!("{typed}. 1st.example"), &["https://1st.example"]);
+        assert_reads(
+            &format!("http://127.0.0.1:80 {typed}"),
+            &["http://127.0.0.1:80"],
+        );
+    }
+
+    #[test]
+    fn a_sheet_makes_only_a_few_markets_be_called() {
+        let many = (0..100).map(|n| format!("https://m{n}.example")).join(" ");
+        assert_eq!(RecoverySheet::parse(&many).markets.len(), SHEET_MARKETS_MAX);
+    }
+}

@@ -1,0 +1,492 @@
+//! A customer's address as a label, and what staff do with it: copy or print it for a carrier, and
+//! say that the order is ready. The counter and the customer's screen both show it.
+//!
+//! Showing it counts as one use for each employee and day. Each copy or print for a carrier is a
+//! handover, so it is read again from the node, which reports it and returns only what that carrier
+//! may get.
+
+use std::{
+    hash::{DefaultHasher, Hash, Hasher},
+    time::Duration,
+};
+
+use allod_api::{
+    AddressLabelJson, FieldJson, GrantDirection, GrantJson, ListGrants, PassOn, PeerJson,
+    ReadLentJson, RecipientJson, SendMessage, ShowLabel, ShowThread, Url,
+};
+use allod_client::{Client, ClientError};
+use allod_formats::{
+    address::{Address, Country, Line},
+    time_text::now,
+};
+use allod_messages::{
+    fields::{self, FieldGroup, ME, split_path},
+    plain,
+};
+use allod_protocol::{
+    exchanges::threads::MessageState,
+    model::time::Timestamp,
+    step::command::{Mode, PeerState},
+};
+use axum::{http::StatusCode, response::IntoResponse};
+use itertools::Itertools;
+use maud::{Markup, html};
+
+use super::{group_into_details, load_customer, render_purpose, subpath};
+use crate::framework::{
+    FormData, PageContext, PageResult, Routes, address::incomplete_tag, bdi, calls::fetch_pages,
+    customer_names::petname_text, customer_path, is_refusal, labelled_control, lapse, marked,
+    open_grants::is_grant_open, parts::*, redirect, selector_covers, timestamp_of,
+};
+
+/// The fields that say to whom a parcel goes.
+const ADDRESSEE_FIELDS: [&str; 4] = ["name", "given_name", "family_name", "organisation"];
+/// The most carriers that get buttons, since a customer can name any number in her grants.
+const CARRIERS_SHOWN: usize = 8;
+/// A second "Order ready" within this time is a double tap.
+const REPEATED_WITHIN: Duration = Duration::from_secs(60);
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/customers/{id}/passed", refresh_sheet, show_sheet)
+        .post("/customers/{id}/ready", send_order_ready)
+}
+
+/// What a customer lends now.
+pub struct Label {
+    /// The running loans.
+    loans: Vec<GrantJson>,
+    /// The purpose for which `values` are lent, if there are any.
+    purpose: Option<String>,
+    values: LabelValues,
+    /// Why the node did not read the values, such as a disk too full to count the use.
+    refusal: Option<String>,
+}
+
+impl Label {
+    /// Fetches a customer's label with a client of their shard.
+    pub async fn load(
+        context: &PageContext,
+        client: &Client,
+        peer: &PeerJson,
+    ) -> Result<Self, ClientError> {
+        let loans = load_running_loans(client, peer).await?;
+        let mut label = Self {
+            loans,
+            purpose: None,
+            values: LabelValues::default(),
+            refusal: None,
+        };
+
+        match client.call(ShowLabel::new(&peer.id)).await {
+            Ok(AddressLabelJson { purpose, lent }) => {
+                label.purpose = purpose;
+                label.values = LabelValues::new(lent);
+            }
+            Err(ClientError::Rejected(error)) if is_refusal(&error) => {
+                label.refusal = Some(context.error_text(&error));
+            }
+            Err(error) => return Err(error),
+        }
+        Ok(label)
+    }
+
+    /// Whether it shows any lent value.
+    fn has_values(&self) -> bool {
+        !self.values.fields.is_empty()
+    }
+
+    /// Renders the values with their purpose and end. It is empty if there are none.
+    pub fn render_values(&self) -> Markup {
+        if let Some(refusal) = &self.refusal {
+            return paragraph(failure_text(bdi(refusal)));
+        }
+        if !self.has_values() {
+            return Markup::default();
+        }
+        let Some(purpose) = &self.purpose else {
+            return Markup::default();
+        };
+
+        let all = self.values.fields.iter().map(|field| field.path.as_str());
+        let mut paths = all.collect_vec();
+        if paths.iter().any(|path| is_on_label(path)) {
+            paths.retain(|path| is_on_label(path));
+        }
+        let until = self.render_end(&paths);
+
+        let address = self.values.address().lines(lang());
+        let lines = [self.values.addressee(), address].concat();
+        html! {
+            p.hint { (render_purpose(purpose)) ", " (until) }
+            p.value #label {
+                @for (place, line) in lines.iter().enumerate() {
+                    @if place > 0 { br; }
+                    (marked(bdi(&fields::shortened(line))))
+                }
+            }
+            @for detail in self.values.further_details() {
+                @let end = self.render_end(&detail.selectors);
+                p {
+                    (muted_text(bdi(&detail.label))) " " (marked(bdi(&fields::shortened(&detail.value))))
+                    @if end.0 != until.0 { " " span.hint { (end) } }
+                }
+            }
+        }
+    }
+
+    /// When the last loan of this path for the label's purpose ends, or `None` if one has no end.
+    fn end_of(&self, path: &str) -> Option<Timestamp> {
+        let mut latest = None;
+        for loan in &self.loans {
+            let is_lent = loan
+                .selectors
+                .iter()
+                .any(|lent| selector_covers(lent, path));
+            if is_lent && self.purpose.as_ref() == Some(&loan.purpose) {
+                let end = timestamp_of(&loan.until)?;
+                latest = latest.max(Some(end));
+            }
+        }
+        latest
+    }
+
+    /// Says until when these paths are lent. It gives one end only if all of them share it.
+    fn render_end(&self, paths: &[impl AsRef<str>]) -> Markup {
+        let ends: Vec<Option<Timestamp>> = paths
+            .iter()
+            .map(|path| self.end_of(path.as_ref()))
+            .collect();
+        let Some(first) = ends.iter().flatten().min().copied() else {
+            return say("page-serve-no-end");
+        };
+
+        let until = locale().until(Some(first));
+        if ends.iter().all(|end| locale().until(*end).0 == until.0) {
+            until
+        } else {
+            say(msg!("page-until-some", until))
+        }
+    }
+
+    /// Renders why there are no values, or that their address is incomplete. It is for a screen that
+    /// does not list the loans.
+    pub fn render_state(&self, peer: &PeerJson) -> Markup {
+        let lapses = lapse::first(&self.loans);
+        if self.has_values() || self.refusal.is_some() {
+            let is_shown = |loan: &&GrantJson| self.purpose.as_ref() == Some(&loan.purpose);
+            let loans = self.loans.iter().filter(is_shown);
+            let selectors = loans.flat_map(|loan| &loan.selectors).collect_vec();
+            html! { @if fields::is_incomplete_address(&selectors) { p { (incomplete_tag()) } } }
+        } else if peer.state == PeerState::Closed {
+            paragraph(tag(Tone::Plain, "customers-disconnected"))
+        } else if peer.is_paused() {
+            paragraph(tag(Tone::Ask, "customers-on-pause"))
+        } else if lapse::is_past(lapses) {
+            html! { p { (lapse::state_tag(lapses)) } (lapse::line(lapses)) }
+        } else {
+            paragraph(muted_text("counter-no-address"))
+        }
+    }
+
+    /// The carriers that the running loans name, each with what it may still get.
+    fn carriers(&self) -> Vec<RecipientJson> {
+        let mut named = Vec::new();
+        for loan in self.loans.iter().filter(|loan| !loan.has_lapsed(now())) {
+            let is_lent = |selector: &str| loan.selectors.iter().any(|lent| lent == selector);
+            let recipients = loan.recipients.iter().cloned();
+            named.extend(recipients.filter_map(|recipient| recipient.restricted_to(is_lent)));
+        }
+
+        let mut carriers = RecipientJson::merge_all(&named);
+        carriers.truncate(CARRIERS_SHOWN);
+        carriers
+    }
+
+    /// Whether a carrier may get more than a name, and still has the address if it was named for one.
+    fn has_label_for(&self, carrier: &RecipientJson) -> bool {
+        let has_address =
+            |it: &RecipientJson| it.selectors.iter().any(|line| fields::is_of_address(line));
+        let mut named = self.loans.iter().flat_map(|loan| &loan.recipients);
+        if named.any(|it| it.name == carrier.name && has_address(it)) {
+            return has_address(carrier);
+        }
+        carrier
+            .selectors
+            .iter()
+            .any(|selector| !is_on_label(selector))
+    }
+
+    /// Renders Copy and Print for each carrier, and "Order ready". They lead back to `return_path`.
+    pub fn render_actions(
+        &self,
+        context: &PageContext,
+        peer: &PeerJson,
+        return_path: &str,
+    ) -> Markup {
+        if !context.may_serve() || peer.state != PeerState::Paired {
+            return Markup::default();
+        }
+
+        let action = |screen| Url::new(&subpath(peer, screen)).with_param("then", return_path);
+        let carriers = self.carriers();
+        let with_label = carriers
+            .iter()
+            .filter(|carrier| self.has_label_for(carrier));
+        let has_more_than_name =
+            !self.values.address().is_empty() || !self.values.further_details().is_empty();
+        let is_for_own_use = carriers.is_empty() && has_more_than_name;
+        let buttons = |to: &str, copy: Markup, print: Markup, is_main: bool| {
+            context.actions_form(
+                action("passed"),
+                html! {
+                    (hidden_field("to", to))
+                    button.second[!is_main] data-copies=(say_text("counter-copied")) {
+                        (Icon::Truck) span aria-live="polite" { (copy) }
+                    }
+                    (value_button("print", "yes", print))
+                },
+            )
+        };
+
+        html! {
+            div.actions {
+                @for (place, RecipientJson { name, .. }) in with_label.enumerate() {
+                    @let print = with_screen_reader_text("counter-print", bdi(name));
+                    (buttons(name, say(msg!("counter-copy-for", name)), print, place == 0))
+                }
+                @if is_for_own_use { (buttons("", say("counter-copy"), say("counter-print"), true)) }
+                (context.post_form(action("ready"), secondary_button("counter-send-ready")))
+            }
+            @if is_for_own_use { (footnote("counter-no-carrier")) }
+            @for carrier in carriers.iter().filter(|carrier| !carrier.passed.is_empty()) {
+                (footnote(msg!("recipients-was-given", name = &carrier.name, day = carrier.passed_at)))
+            }
+        }
+    }
+}
+
+/// The values that a read returned.
+#[derive(Default)]
+struct LabelValues {
+    fields: Vec<FieldJson>,
+}
+
+impl LabelValues {
+    fn new(read: ReadLentJson) -> Self {
+        // Loans for two purposes may hold the same field.
+        let values = read.values.into_iter().unique_by(|lent| lent.path.clone());
+        let fields = values.map(|lent| FieldJson {
+            path: lent.path,
+            r#type: lent.r#type,
+            value: lent.value,
+            ..FieldJson::default()
+        });
+        Self {
+            fields: fields.collect(),
+        }
+    }
+
+    /// The text of a field of the customer's own contact. It is empty if that is not lent.
+    fn text(&self, name: &str) -> String {
+        let path = format!("{ME}/{name}");
+        let field = self.fields.iter().find(|field| field.path == path);
+        field.map_or_else(String::new, |field| {
+            fields::format_untyped(&locale(), &field.value)
+        })
+    }
+
+    /// The name and the organisation, as far as they are lent.
+    fn addressee(&self) -> Vec<String> {
+        let [whole, given, family, organisation] = ADDRESSEE_FIELDS.map(|name| self.text(name));
+        let name = if whole.is_empty() {
+            format!("{given} {family}").trim().to_owned()
+        } else {
+            whole
+        };
+
+        let mut lines = vec![name, organisation];
+        lines.retain(|line| !line.is_empty());
+        lines
+    }
+
+    fn address(&self) -> Address {
+        Address::from_fn(|name| self.text(name))
+    }
+
+    /// All that is neither the addressee nor the address, such as a phone number or a door code.
+    fn further_details(&self) -> Vec<FieldGroup> {
+        let mut further = self.fields.clone();
+        further.retain(|field| !is_on_label(&field.path));
+        group_into_details(&further)
+    }
+
+    /// The lines of a label that is sent from this country, and then the further details.
+    fn to_lines(&self, from: Option<&Country>) -> Vec<String> {
+        let addressee = self.addressee();
+        let addressee = addressee.iter().map(String::as_str).collect_vec();
+        let mut lines = self.address().label(&addressee, from, lang());
+        for FieldGroup { label, value, .. } in self.further_details() {
+            lines.push(say_text(msg!(
+                "counter-detail",
+                label = &label,
+                value = &value
+            )));
+        }
+        lines.iter().map(|line| plain(line)).collect()
+    }
+}
+
+/// Whether this is the path of the customer's name, organisation or a line of their address.
+fn is_on_label(path: &str) -> bool {
+    let (_, _, name) = split_path(path);
+    (ADDRESSEE_FIELDS.contains(&name) || Line::parse(name).is_some()) && fields::is_own_detail(path)
+}
+
+async fn load_running_loans(
+    client: &Client,
+    peer: &PeerJson,
+) -> Result<Vec<GrantJson>, ClientError> {
+    let request = ListGrants::new()
+        .peer(&peer.id)
+        .direction(GrantDirection::Held);
+    let mut loans = fetch_pages(client, allod_api::Request::to_call(&request), usize::MAX).await?;
+    loans.retain(|loan| loan.mode != Mode::Give && is_grant_open(loan));
+    Ok(loans)
+}
+
+/// A digest of the customer's running loans, which changes when their values do.
+async fn loans_digest(context: &PageContext, peer: &PeerJson) -> Result<String, ClientError> {
+    let mut digest = DefaultHasher::new();
+    for loan in load_running_loans(&context.client, peer).await? {
+        let delivered = timestamp_of(&loan.last_delivery);
+        (loan.grant, loan.selectors, delivered).hash(&mut digest);
+    }
+    Ok(format!("{:x}", digest.finish()))
+}
+
+/// Shows the label to copy or print. With a carrier in `to`, that is a handover. The script takes
+/// the text for the clipboard from this sheet.
+async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
+    let back = if context.query.has("then") {
+        context.query.return_path()
+    } else {
+        customer_path(&peer.id)
+    };
+    let own = context.load_fields_or_empty(ME).await?;
+    let own_country = LabelValues { fields: own }.text(Line::Country.name());
+
+    // It is taken before the values, so that a change in between is not missed.
+    let digest = loans_digest(&context, &peer)
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+    let carrier = sent.non_empty("to");
+    let read = match carrier {
+        Some(name) => {
+            context
+                .call_or_redirect(PassOn::new(&peer.id, name), &back)
+                .await?
+        }
+        None => {
+            context
+                .call_or_redirect(ShowLabel::new(&peer.id), &back)
+                .await?
+                .lent
+        }
+    };
+    if read.values.is_empty() {
+        return Ok(context.redirect_with_message(&back, failure_text("counter-no-address")));
+    }
+
+    let is_cut = read.is_cut;
+    let lines = LabelValues::new(read).to_lines(Country::find(&own_country));
+    let refresh = Url::new(&subpath(&peer, "passed"))
+        .with_param("shown", &digest)
+        .with_param("then", &back);
+    let title = match carrier {
+        Some(name) => say(msg!("recipients-values", name)),
+        None => say("counter-label"),
+    };
+
+    context.sheet("counter-label").show(html! {
+        (back_link(&back, "counter-back"))
+        div.unprinted { (heading(title, bdi(&petname_text(&peer.peer)))) }
+        div.stack data-refresh=(refresh.as_str()) {
+            @if sent.has("print") { (render_printable(&lines)) } @else { (render_copyable(&lines)) }
+        }
+        div.stack.unprinted {
+            @if is_cut { (footnote("page-serve-values-cut")) }
+            (footnote(if carrier.is_some() { "counter-handed-over" } else { "counter-no-carrier" }))
+        }
+    })
+}
+
+fn render_printable(lines: &[String]) -> Markup {
+    html! {
+        article.letter {
+            p.value #label { @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (bdi(line)) } }
+        }
+        div.actions data-print=(say_text("counter-print")) data-print-now {}
+    }
+}
+
+fn render_copyable(lines: &[String]) -> Markup {
+    let area = html! { textarea #label readonly rows=(lines.len()) { (lines.join("\n")) } };
+    html! {
+        div.part data-copy=(say_text("counter-copy")) data-copied=(say_text("counter-copied")) {
+            (labelled_control("label", &say("counter-label"), area))
+        }
+    }
+}
+
+/// Leaves an open sheet once its values have changed or were taken back. Reading them again would
+/// be another handover.
+async fn refresh_sheet(context: PageContext, id: String, shown: FormData) -> PageResult {
+    if !context.is_refresh() {
+        return Ok(redirect(customer_path(&id)));
+    }
+
+    let peer = load_customer(&context, &id).await?;
+    let digest = loans_digest(&context, &peer)
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+    if digest == shown.value("shown") {
+        Ok(StatusCode::NO_CONTENT.into_response())
+    } else {
+        Ok(redirect(shown.return_path()))
+    }
+}
+
+async fn send_order_ready(context: PageContext, id: String) -> PageResult {
+    let peer = load_customer(&context, &id).await?;
+    let back = context.query.return_path();
+    let text = say_text("counter-ready-text");
+
+    let newest = context
+        .call(ShowThread::new(&peer.id).limit(1))
+        .await?
+        .items;
+    let just_sent = newest.into_iter().find(|message| {
+        let is_recent = now().since(message.at.0) < REPEATED_WITHIN;
+        message.state != MessageState::Received && message.text == text && is_recent
+    });
+    let message = match just_sent {
+        Some(message) => message,
+        None => {
+            context
+                .call_or_redirect(SendMessage::new(&peer.id, text), &back)
+                .await?
+        }
+    };
+
+    let customer = petname_text(&peer.peer);
+    let state = say(message.state_message_id());
+    let outcome = say(msg!("counter-ready-outcome", customer = &customer, state));
+    let outcome = match message.state.known() {
+        Some(MessageState::Delivered) => success_text(outcome),
+        Some(MessageState::NotDelivered) => failure_text(outcome),
+        _ => html! { (outcome) " " (crate::threads::unnoticed_hint(&context)) },
+    };
+    Ok(context.redirect_with_message(back, outcome))
+}

@@ -1,0 +1,58 @@
+//! Says when a loan lapses, on the lender's screens and on the company's.
+//!
+//! A loan that is kept up to date lapses if the company hears nothing from the lender for too long.
+//! It has not ended: it can be read again as soon as the two are in contact.
+
+use allod_api::GrantJson;
+use allod_formats::time_text::now;
+use allod_messages::locale::timestamp_of;
+use allod_protocol::model::{limits::LEASE_MAX, time::Timestamp};
+use maud::{Markup, html};
+
+use super::{context::PageContext, parts::*};
+
+/// When the first of these grants lapses or lapsed, if one does before its end.
+pub fn first<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Timestamp> {
+    grants
+        .into_iter()
+        .filter_map(|grant| timestamp_of(&grant.lapses))
+        .min()
+}
+
+/// Whether this time of a lapse has come.
+pub fn is_past(lapses: Option<Timestamp>) -> bool {
+    lapses.is_some_and(|at| at < now())
+}
+
+/// Renders the sentence with the day on which a loan lapses or lapsed. It is empty without one.
+pub fn line(lapses: Option<Timestamp>) -> Markup {
+    let id = if is_past(lapses) {
+        "lapse-past"
+    } else {
+        "lapse-ahead"
+    };
+    html! { @if let Some(day) = lapses { span.hint.lapse { (msg!(id, day)) } } }
+}
+
+/// Works like [`line`] for a loan of the person's own. A computer renews its loans by itself, so it
+/// only speaks of a lapse that has happened.
+pub fn line_for_lender(context: &PageContext, lapses: Option<Timestamp>) -> Markup {
+    html! { @if context.is_phone() || is_past(lapses) { (line(lapses)) } }
+}
+
+/// Renders the tag "Lapsed" once this time has come.
+pub fn state_tag(lapses: Option<Timestamp>) -> Markup {
+    html! { @if is_past(lapses) { (tag(Tone::Bad, "lapse-tag")) } }
+}
+
+/// On a phone, says when a loan that is made now would lapse, if that is before its end `until`.
+/// Only a loan that `is_followed`, which means kept up to date, can lapse.
+pub fn before_lending(
+    context: &PageContext,
+    is_followed: bool,
+    until: Option<Timestamp>,
+) -> Markup {
+    let lapses = now().after(LEASE_MAX);
+    let is_cut_short = is_followed && until.is_none_or(|end| lapses < end);
+    html! { @if is_cut_short { (line_for_lender(context, Some(lapses))) } }
+}

@@ -1,0 +1,89 @@
+//! The words and the row for an invoice that a connected company sent.
+
+use allod_api::{INVOICE_KIND, InvoiceJson, InvoiceState};
+use allod_finance::days_between;
+use jiff::civil::Date;
+use maud::{Markup, html};
+use rust_decimal::Decimal;
+
+use crate::framework::{bdi, parts::*, record_path};
+
+/// The path of its record.
+pub fn record_of(invoice: &InvoiceJson) -> String {
+    format!("{INVOICE_KIND}/{}", invoice.invoice)
+}
+
+/// Formats an amount of this invoice, without its sign. `None` if it has no such amount.
+pub fn format_amount(invoice: &InvoiceJson, amount: Option<&str>) -> Option<String> {
+    let amount: Decimal = amount?.parse().ok()?;
+    Some(locale().money(amount.abs(), &invoice.currency))
+}
+
+/// Parses one of its days.
+pub fn day_of(day: Option<&str>) -> Option<Date> {
+    day?.parse().ok()
+}
+
+/// The day by which it must be paid, while something is left to pay.
+pub fn deadline(invoice: &InvoiceJson) -> Option<Date> {
+    match invoice.state {
+        InvoiceState::Due => day_of(invoice.due.as_deref()),
+        _ => None,
+    }
+}
+
+/// By how many days it is overdue, if it is.
+pub fn days_late(invoice: &InvoiceJson) -> Option<u64> {
+    let days = days_between(deadline(invoice)?, locale().day_ahead(0));
+    u64::try_from(days).ok().filter(|days| *days > 0)
+}
+
+/// Renders what it comes to, such as "€86.40 to pay".
+pub fn render_title(invoice: &InvoiceJson) -> Markup {
+    let left = format_amount(invoice, invoice.left.as_deref());
+    let total = format_amount(invoice, invoice.total.as_deref());
+    match (invoice.state, left, total) {
+        (InvoiceState::Due, Some(amount), _) => say(msg!("invoices-to-pay", amount)),
+        (InvoiceState::Credit, Some(amount), _) => say(msg!("invoices-owed", amount)),
+        (_, _, Some(amount)) => html! { (amount) },
+        (_, _, None) => say("documents-tag-no-amount"),
+    }
+}
+
+/// Renders who sent it, with its due day or else its date.
+pub fn render_line(invoice: &InvoiceJson) -> Markup {
+    html! {
+        (bdi(&invoice.peer))
+        @if let Some(day) = deadline(invoice) {
+            ", " (msg!("documents-due-on", day = locale().date_text(day)))
+        } @else if let Some(day) = day_of(invoice.date.as_deref()) {
+            ", " (locale().date_text(day))
+        }
+    }
+}
+
+/// The tag of its state, unless it is simply to be paid or refunded.
+pub fn state_tag(invoice: &InvoiceJson) -> Option<(Tone, Markup)> {
+    Some(match invoice.state {
+        InvoiceState::Paid => (Tone::Good, say("documents-tag-paid")),
+        InvoiceState::Settled => (Tone::Good, say("documents-tag-settled")),
+        InvoiceState::Replaced => (Tone::Plain, say("invoices-replaced")),
+        _ if !invoice.accepted => (Tone::Ask, say("invoices-not-accepted")),
+        InvoiceState::Due => {
+            let count = days_late(invoice)?;
+            (Tone::Bad, say(msg!("documents-days-late", count)))
+        }
+        InvoiceState::Credit => return None,
+    })
+}
+
+/// Returns its row, which leads to its screen.
+pub fn row(invoice: &InvoiceJson) -> Row {
+    let path = record_path(&record_of(invoice));
+    let title = render_title(invoice);
+    let mut row = Row::new(link_to(&path, title.clone())).line(render_line(invoice));
+    if let Some((tone, state)) = state_tag(invoice) {
+        row = row.tag(tone, state);
+    }
+    row.action(row_link(path, "page-today-view", title))
+}

@@ -1,0 +1,337 @@
+//! The sheet that a company's code opens: its request, or the question whether to say that she is
+//! there.
+//!
+//! Nothing has told the company who is looking. Only the sheet's button does, so saying no is a
+//! link.
+
+use allod_api::{
+    AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, TermsState, Url,
+};
+use allod_messages::fields::{is_of_address, is_own_address};
+use allod_protocol::step::command::PeerState;
+use maud::{Markup, html};
+
+use super::{receipt, scan};
+use crate::{
+    asks::{
+        loan_form::{Loan, LoanForm, Ticks},
+        requested_groups,
+    },
+    domain,
+    framework::{
+        FormData, PageContext, PageError, PageResult, Routes, Section, bdi, list_held_details,
+        look_alike::look_alike_key, parts::*, redirect,
+    },
+    peers, resume,
+};
+
+/// The fewest letters of a known name that are looked for inside a stranger's name.
+const CONTAINED_LETTERS_MIN: usize = 5;
+
+pub fn routes() -> Routes {
+    Routes::new().get_post("/previews/{id}", show, answer)
+}
+
+/// The path of a preview's sheet.
+pub fn path(id: &str) -> Url {
+    Url::new("/previews").segment(id)
+}
+
+/// A preview, without the part of its request that the company has already.
+struct Sheet {
+    preview: PreviewJson,
+    /// The company, if the person knows it.
+    company: Option<PeerJson>,
+}
+
+impl Sheet {
+    /// Loads a preview. One that the node has forgotten leads back to its code.
+    async fn load(context: &PageContext, id: &str) -> Result<Self, PageError> {
+        let Some(mut preview) = context.call_or_none(ShowPreview::new(id)).await? else {
+            return Err(match context.query.non_empty("text") {
+                Some(code) if context.is_phone() => {
+                    redirect(Url::new("/scanned").with_param("text", code))
+                }
+                _ => context.redirect_with_message("/connect", "page-connect-interrupted"),
+            }
+            .into());
+        };
+
+        if let Some(request) = &mut preview.request {
+            leave_out_lent(request, &mut preview.lent);
+        }
+        let company = if preview.known {
+            Some(context.load_peer(&preview.person).await?)
+        } else {
+            None
+        };
+        Ok(Self { preview, company })
+    }
+
+    /// The request, unless there is none or the company has all of it.
+    fn request(&self) -> Option<&AskDetailJson> {
+        let request = self.preview.request.as_ref();
+        request.filter(|request| !request.ask.selectors.is_empty())
+    }
+
+    /// Whether the company has nothing of its request yet, or lacks a required part.
+    fn needs_loan(&self) -> bool {
+        self.request().is_some_and(|request| {
+            let mut asked = request.ask.selectors.iter();
+            self.preview.lent.is_empty() || asked.any(|asked| asked.required)
+        })
+    }
+
+    async fn load_form<'f>(
+        &self,
+        context: &'f PageContext,
+        request: &'f AskDetailJson,
+    ) -> Result<LoanForm<'f>, PageError> {
+        let peer = self.company.as_ref().map(|company| company.id.as_str());
+        LoanForm::load(context, request, peer).await
+    }
+
+    /// Says what is known about who asks.
+    fn render_identity(&self) -> Markup {
+        let site = self.preview.domain.as_ref();
+        let is_denied = site.is_some_and(|site| site.state == DomainState::Denied);
+        match &self.company {
+            Some(company) if !is_denied => {
+                html! { (domain::identity(company)) " " (say("page-check-in-same")) }
+            }
+            _ => render_stranger(&self.preview),
+        }
+    }
+
+    /// Renders the account that an invitation names, and what holds up a known company's loans.
+    fn render_notices(&self, context: &PageContext) -> Markup {
+        let account = self.preview.account.as_ref();
+        let account =
+            account.map(|account| Notice::new(Icon::Person, msg!("page-words-account", account)));
+        let doubt = self.company.as_ref().and_then(|company| {
+            resume::waiting_notice(company).or_else(|| peers::doubt_notice(context, company))
+        });
+        Notice::render_joined(account.into_iter().chain(doubt))
+    }
+}
+
+/// Removes the selectors that the company has from its request. An address that lacks a line is
+/// asked for whole, and so leaves `lent`.
+fn leave_out_lent(request: &mut AskDetailJson, lent: &mut Vec<String>) {
+    let lacks_line = requested_groups(&request.ask, &[])
+        .iter()
+        .filter(|(group, _)| is_own_address(&group.selectors))
+        .any(|(group, _)| group.selectors.iter().any(|line| !lent.contains(line)));
+    if lacks_line {
+        lent.retain(|selector| !is_of_address(selector));
+    }
+
+    let asked = &mut request.ask.selectors;
+    asked.retain(|asked| !lent.contains(&asked.selector));
+}
+
+/// Renders the site that a company which is not connected has proved, or that it has proved none.
+pub fn render_stranger(preview: &PreviewJson) -> Markup {
+    let site = preview.domain.as_ref();
+    site.and_then(domain::render_check).unwrap_or_else(|| {
+        html! { (unverified_tag()) @if !preview.invitation { " " (say("page-ask-by-code")) } }
+    })
+}
+
+/// A petname without the number that tells it from an earlier one, such as the `-2` of `Shop-2`.
+pub(super) fn without_number(petname: &str) -> &str {
+    match petname.rsplit_once('-') {
+        Some((base, number)) if number.parse::<u64>().is_ok() => base,
+        _ => petname,
+    }
+}
+
+/// Whether the key of a claimed name contains that of a known one, which is long enough to tell.
+fn contains_name(claimed: &str, known: &str) -> bool {
+    let key = look_alike_key(without_number(known));
+    key.chars().count() >= CONTAINED_LETTERS_MIN && claimed.contains(key.as_str())
+}
+
+/// Warns if a stranger's name is, or contains, that of a company that the person is connected with.
+pub async fn load_namesake_notice(
+    context: &PageContext,
+    preview: &PreviewJson,
+) -> Result<Option<Notice>, PageError> {
+    if preview.known {
+        return Ok(None);
+    }
+
+    let claimed = look_alike_key(&preview.name);
+    let overview = context.load_overview().await?;
+    let running = || overview.companies.iter().filter(|(_, it)| !it.is_closed);
+    if let Some((name, _)) = running().find(|(name, _)| look_alike_key(name) == claimed) {
+        let text = say_about("page-check-in-namesake", name);
+        return Ok(Some(Notice::warning(text)));
+    }
+
+    let similar = running().find(|(name, _)| contains_name(&claimed, name));
+    Ok(similar.map(|(name, _)| Notice::warning(say_about("page-check-in-similar", name))))
+}
+
+async fn show(context: PageContext, id: String) -> PageResult {
+    let sheet = Sheet::load(&context, &id).await?;
+    let company = sheet.company.as_ref();
+    if company.is_some_and(|company| company.state == PeerState::Restored) {
+        return Ok(redirect(resume::HERE));
+    }
+
+    match sheet.request() {
+        Some(request) if sheet.needs_loan() || context.query.has("more") => {
+            show_request(&context, &sheet, request, None).await
+        }
+        _ => show_arrival(&context, &sheet).await,
+    }
+}
+
+/// Shows what a company asks for. If the form comes back with a mistake, it is filled in as it was
+/// `sent`.
+async fn show_request(
+    context: &PageContext,
+    sheet: &Sheet,
+    request: &AskDetailJson,
+    sent: Option<&FormData>,
+) -> PageResult {
+    let preview = &sheet.preview;
+    let form = sheet.load_form(context, request).await?;
+    let namesake = load_namesake_notice(context, preview).await?;
+    let ticks = if namesake.is_some() {
+        Ticks::None
+    } else {
+        Ticks::Required
+    };
+    let under = request.under.as_ref();
+    let has_other_terms = under.is_some_and(|under| under.state == TermsState::Differs);
+
+    let fields = html! {
+        (form.render(ticks, sent).await?)
+        @if has_other_terms { (hidden_field("accept_terms", "yes")) }
+        @if !preview.lent.is_empty() {
+            (footnote(msg!("page-check-in-has-too", things = list_held_details(&preview.lent))))
+        }
+        @if let Some(namesake) = namesake { (namesake) }
+        (context.section(Section::BeforeLending(&preview.hosts())).await?)
+        (render_carriers(context, preview))
+        (form.render_decision(secondary_button_to("/", "label-say-no")))
+        @if preview.known {
+            button.plain #here name="here" value="yes" formnovalidate { (say("page-check-in-only-here")) }
+        }
+    };
+
+    let title = msg!("page-lend-title", peer = &preview.name);
+    context
+        .sheet(&title)
+        .bad_request_if(sent.is_some())
+        .show(html! {
+            (heading(title, sheet.render_identity()))
+            (sheet.render_notices(context))
+            div data-still { (context.form(path(&preview.id), fields)) }
+        })
+}
+
+/// Names the app's host and the markets, unless the screen before has just done so.
+fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
+    if !context.is_phone() || context.query.has("agreed") {
+        return Markup::default();
+    }
+
+    let host = context.phone().browser().host;
+    let markets = join_all_names(preview.markets.iter().map(|url| scan::market_name(url)));
+    html! { p.hint.centred { (msg!("phone-app-from", host)) br; (msg!("phone-sent-through", markets)) } }
+}
+
+/// Asks whether to tell a known company that she is there, or to connect with one that asks for
+/// nothing.
+async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
+    let preview = &sheet.preview;
+    let (title, line, yes) = if preview.known {
+        (
+            "page-check-in-here-title",
+            "page-check-in-nothing-new",
+            "page-check-in-here",
+        )
+    } else {
+        ("page-by-code-title", "page-connect-lead", "label-connect")
+    };
+    let title = msg!(title, peer = &preview.name);
+
+    let mut has = Card::new("page-check-in-has");
+    if let Some(company) = &sheet.company {
+        has = has.part(receipt::load_loans(context, company).await?.facts);
+    }
+    if sheet.request().is_some() {
+        let more = path(&preview.id).with_param("more", "yes");
+        has = has.footer(link_to(more, "page-check-in-more"));
+    }
+
+    let no = secondary_button_to("/", "page-not-now");
+    let yes = html! { button #here name="here" value="yes" { (say(yes)) } };
+    context.sheet(&title).show(html! {
+        (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::Shop)).line(sheet.render_identity()))
+        (sheet.render_notices(context))
+        (has)
+        @if let Some(namesake) = load_namesake_notice(context, preview).await? { (namesake) }
+        (context.form(path(&preview.id), html! { (render_carriers(context, preview)) (decision(line, no, yes)) }))
+    })
+}
+
+async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+    let sheet = Sheet::load(&context, &id).await?;
+    let request = match sheet.request() {
+        Some(request) if !sent.has("here") => request,
+        // A form that is sent twice finds nothing left to lend.
+        _ => {
+            let check_in = context.call(CheckIn::new(&id)).await?;
+            return receipt::show_once_sent(&context, &check_in.person).await;
+        }
+    };
+
+    let form = sheet.load_form(&context, request).await?;
+    let here = path(&id);
+    let mistake = match form
+        .save(&sent, &sheet.preview.person, here.as_str())
+        .await?
+    {
+        Ok(loan) => match context.try_call(lending(&id, loan, &sent)).await {
+            Ok(check_in) => return receipt::show_once_sent(&context, &check_in.person).await,
+            Err(error) => failure_text(bdi(&context.refusal_text(&error)?)),
+        },
+        Err(mistake) => mistake,
+    };
+
+    // What she has typed may be stored by now.
+    context.flash = Some(mistake);
+    let sheet = Sheet::load(&context, &id).await?;
+    match sheet.request() {
+        Some(request) => show_request(&context, &sheet, request, Some(&sent)).await,
+        None => show_arrival(&context, &sheet).await,
+    }
+}
+
+fn lending(id: &str, loan: Loan, sent: &FormData) -> CheckIn {
+    CheckIn::new(id)
+        .lend(loan.selectors)
+        .address(loan.address)
+        .until(loan.until)
+        .mode(loan.mode)
+        .terms(sent.non_empty("terms"))
+        .accept_terms(sent.has("accept_terms"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{contains_name, look_alike_key};
+
+    #[test]
+    fn a_known_name_of_five_letters_is_found_inside_a_claimed_one() {
+        let claimed = look_alike_key("Corner Shop Lyon");
+        assert!(contains_name(&claimed, "Corner Shop"));
+        assert!(contains_name(&claimed, "Corner Shop-2"));
+        assert!(!contains_name(&claimed, "Shop"));
+        assert!(!contains_name(&claimed, "Corner Shed"));
+    }
+}

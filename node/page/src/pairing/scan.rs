@@ -1,0 +1,125 @@
+//! What follows the scan of a company's code: the consent to a new market, and the fetch of its
+//! request.
+//!
+//! Fetching tells nobody who asks, so a link may start it at a market that the person has accepted.
+//! Connecting always takes a tap of hers.
+
+use allod_api::{
+    ErrorBody, MARKETS_NOT_AGREED, NO_PREVIEW, PAIRING_DEADLINE, PreviewCode, PreviewJson,
+};
+use allod_client::ClientError;
+use allod_protocol::{
+    model::refusal::Code,
+    peer::pairing::invitation::{Scanned, parse_scanned},
+};
+use maud::{Markup, html};
+
+use super::{
+    Aim, accept, markets_question, refuse, render_code_form,
+    request_sheet::{self, load_namesake_notice, render_stranger},
+    retries,
+};
+use crate::framework::{PageContext, PageResult, bdi, parts::*, redirect};
+
+/// How a code has reached the page.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Source {
+    /// The person has put it into the form that connects.
+    Form,
+    /// It came as a link, which anybody can make.
+    Link,
+}
+
+/// Fetches the request of a code, and leads to its sheet. The person has just agreed to these
+/// `markets`.
+pub async fn open(
+    context: &PageContext,
+    typed: &str,
+    source: Source,
+    markets: &[&str],
+) -> PageResult {
+    let client = context.page.client().clone().with_lang(lang());
+    let request = PreviewCode::new(typed).markets(markets);
+    let preview = match client.call_within(request, PAIRING_DEADLINE).await {
+        Ok(preview) => Some(preview),
+        Err(ClientError::Rejected(error)) if error.id == NO_PREVIEW => None,
+        Err(ClientError::Rejected(error)) if error.code != Code::Locked => {
+            return explain(context, typed, markets, &error).await;
+        }
+        Err(error) => return Err(context.error_screen(&error)),
+    };
+
+    match preview {
+        Some(preview) if !preview.needs_words() => {
+            // A phone's tab may be reloaded at any time, and then finds the request again.
+            let url = request_sheet::path(&preview.id)
+                .with_optional_param("text", context.is_phone().then_some(typed))
+                .with_optional_param("agreed", (!markets.is_empty()).then_some("yes"));
+            Ok(redirect(url))
+        }
+        // Agreeing to a market is no yes to the connection.
+        _ if source == Source::Form && markets.is_empty() => {
+            accept(context, typed, Aim::Company, markets).await
+        }
+        preview => connect_question(context, typed, preview.as_ref()).await,
+    }
+}
+
+/// Shows why a code has brought no request, and what can be done about it.
+async fn explain(
+    context: &PageContext,
+    typed: &str,
+    markets: &[&str],
+    error: &ErrorBody,
+) -> PageResult {
+    if error.id == MARKETS_NOT_AGREED {
+        let named = Vec::from_iter(error.fact("markets").split(", "));
+        return markets_question(context, typed, Aim::Company, &named).await;
+    }
+
+    let why = context.error_text(error);
+    match parse_scanned(typed) {
+        Ok(Scanned::Code(_)) if error.code == Code::Unreachable => {
+            retries::question(context, typed, markets, bdi(&why))
+        }
+        Err(_) if error.id != "invitation-newer" => {
+            let why = say_text("page-connect-not-a-code");
+            refuse(context, typed, Aim::Company, why).await
+        }
+        _ => refuse(context, typed, Aim::Company, why).await,
+    }
+}
+
+/// Asks before an invitation is used, whose six words are compared next. That of a person has no
+/// `preview`.
+async fn connect_question(
+    context: &PageContext,
+    typed: &str,
+    preview: Option<&PreviewJson>,
+) -> PageResult {
+    let (title, identity, namesake) = match preview {
+        Some(preview) => (
+            msg!("page-by-code-title", peer = &preview.name),
+            render_stranger(preview),
+            load_namesake_notice(context, preview).await?,
+        ),
+        None => ("page-invitation-title".into(), Markup::default(), None),
+    };
+
+    let no = secondary_button_to("/", "page-not-now");
+    let form = html! {
+        (hidden_field("text", typed))
+        (hidden_field("connect", "yes"))
+        (decision("page-invitation-words", no, main_button("label-connect")))
+    };
+    context.sheet(&title).show(html! {
+        (heading(title, identity))
+        @if let Some(namesake) = namesake { (namesake) }
+        (render_code_form(context, form))
+    })
+}
+
+/// A market as screens name it, which is its URL without the usual `https://`.
+pub fn market_name(url: &str) -> &str {
+    url.strip_prefix("https://").unwrap_or(url)
+}

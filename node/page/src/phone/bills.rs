@@ -1,0 +1,288 @@
+//! A phone's bills, which are the invoices that connected companies sent: the list, one bill, and
+//! what Today says of them.
+//!
+//! A phone has no bank statements, so a bill is paid when the person says so. Anybody who is
+//! connected can send one, so it is neither late nor urgent until she has accepted its sender's bills.
+
+use allod_api::{
+    DOCUMENT_NEW_DAYS, INVOICE_KIND, InvoiceJson, InvoiceState, ListInvoices, PAID_BY_HAND,
+    RemovePath, SetFields, SetItemJson, Url, value_text,
+};
+use allod_client::ClientError;
+use allod_finance::days_between;
+use allod_formats::text::plain_lines;
+use allod_messages::{
+    bills::group_iban,
+    fields::{field_label, split_path},
+};
+use itertools::Itertools;
+use maud::{Markup, Render, html};
+
+use crate::{
+    domain::identity,
+    file_downloads,
+    framework::{
+        FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab,
+        bdi, call_with_index, company_page_link, news::interleave_by_sender, not_found_screen,
+        parts::*, record_path, removal_path,
+    },
+    gifts::{self, ITEMS_PER_GIVER},
+    invoices::{self, day_of, days_late, deadline, format_amount, record_of},
+};
+
+pub const HERE: &str = "/documents";
+/// How many bills get a row of their own on Today.
+const NAMED_MAX: usize = 20;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get(HERE, list_screen)
+        .get("/documents/{id}", bill_screen)
+        .post("/documents/{id}/paid", mark_paid)
+}
+
+/// The path of the bill whose record has this id.
+pub fn path(id: &str) -> Url {
+    Url::new(HERE).segment(id)
+}
+
+/// Returns an item for each bill that is open or new. Those of senders whom the person has not
+/// accepted come last.
+pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
+    let mut bills = reader.list_first_page(ListInvoices::new()).await?;
+    bills.retain(is_news);
+    let (accepted, offered): (Vec<_>, Vec<_>) = bills.iter().partition(|bill| bill.accepted);
+
+    let mut shown = interleave_by_sender(accepted, |bill| &bill.id);
+    let by_sender = offered.into_iter().sorted_by_key(|bill| &bill.id);
+    for (_, bills) in &by_sender.chunk_by(|bill| &bill.id) {
+        shown.extend(bills.take(ITEMS_PER_GIVER));
+    }
+    shown.truncate(NAMED_MAX);
+
+    let mut items = Vec::from_iter(shown.iter().map(|bill| bill_item(reader, bill)));
+    if shown.len() < bills.len() {
+        let name = msg!("documents-news-more", count = bills.len() - shown.len());
+        items.push(NewsItem::new(Rank::NewBill, name, HERE, Markup::default()));
+    }
+    Ok(items)
+}
+
+/// Whether something is left of a bill, or it came lately and was paid already.
+fn is_news(bill: &InvoiceJson) -> bool {
+    match bill.state {
+        InvoiceState::Due | InvoiceState::Credit => true,
+        InvoiceState::Settled => day_of(bill.date.as_deref())
+            .is_some_and(|day| days_between(day, locale().day_ahead(0)) <= DOCUMENT_NEW_DAYS),
+        InvoiceState::Paid | InvoiceState::Replaced => false,
+    }
+}
+
+fn bill_item(reader: &NewsContext, bill: &InvoiceJson) -> NewsItem {
+    let rank = match bill.state {
+        InvoiceState::Due if !bill.accepted => Rank::Waits,
+        InvoiceState::Due if days_late(bill).is_some() => Rank::Unpaid,
+        InvoiceState::Due => Rank::Due,
+        _ => Rank::NewBill,
+    };
+    let title = invoices::render_title(bill);
+    let mut item = NewsItem::new(
+        rank,
+        title,
+        path(&bill.invoice),
+        invoices::render_line(bill),
+    )
+    .icon(Icon::Bill)
+    .deadline(deadline(bill))
+    .money(bill.left.as_deref().unwrap_or_default())
+    .cause(&bill.invoice);
+
+    if !bill.accepted {
+        return item.sent_by(&bill.peer).untrusted();
+    }
+    if let Some((tone, state)) = invoices::state_tag(bill) {
+        item = item.tag(tone, state);
+    }
+    if bill.state == InvoiceState::Due {
+        let action = path(&bill.invoice).segment("paid");
+        item = item
+            .menu_item(reader.menu_button(action, "documents-mark-paid"))
+            .without_done_button();
+    }
+    item
+}
+
+async fn list_screen(context: PageContext) -> PageResult {
+    let bills = call_with_index(&context, ListInvoices::new()).await?.items;
+    let mut list = Card::untitled()
+        .part(rows(context.current_page(&bills).iter().map(invoices::row)))
+        .footer(context.pager(bills.len()));
+    if bills.is_empty() {
+        list = list.part(empty_state(Icon::Bill, "invoices-none", Markup::default()));
+    }
+
+    context
+        .screen(Tab::Bills, "documents-place")
+        .show(html! { (headline("documents-place")) (list) })
+}
+
+async fn bill_screen(context: PageContext, id: String) -> PageResult {
+    let bills = call_with_index(&context, ListInvoices::new()).await?.items;
+    let Some(bill) = bills.iter().find(|bill| bill.invoice == id) else {
+        return show_unlisted(context, &id).await;
+    };
+    let sender = context.load_peer(&bill.id).await?;
+
+    let menu =
+        Menu::new("documents-category-bill").link(removal_path(&record_of(bill)), "page-remove");
+    let header = PageHeader::new(company_page_link(&bill.peer))
+        .badge(letter_badge(&bill.peer))
+        .line(identity(&sender))
+        .menu(menu);
+    let mut details = Card::new("documents-category-bill")
+        .id("bill")
+        .part(render_facts(bill))
+        .padded(load_text(&context, bill).await?)
+        .footer(render_download(bill));
+    if let Some((tone, state)) = invoices::state_tag(bill) {
+        details = details.hint(tag(tone, state));
+    }
+
+    context.screen(Tab::Bills, "documents-category-bill").show(html! {
+        (back_link(HERE, "documents-place"))
+        (header)
+        (render_figures(bill))
+        (details)
+        @if bill.accepted { (render_paid_form(&context, bill)) } @else { (render_question(&context, bill)) }
+    })
+}
+
+/// Shows the record of a bill that is not listed, since it was refused or is too old.
+async fn show_unlisted(context: PageContext, id: &str) -> PageResult {
+    let record = format!("{INVOICE_KIND}/{id}");
+    if context.load_fields_or_empty(&record).await?.is_empty() {
+        return Ok(not_found_screen(context).await);
+    }
+    Ok(context.redirect_keeping_message(record_path(&record)))
+}
+
+/// The path of a bill's screen, if the record at this path is a bill that is listed.
+pub async fn screen_of(context: &PageContext, record: &str) -> Result<Option<Url>, PageError> {
+    let (kind, id, _) = split_path(record);
+    if kind != INVOICE_KIND {
+        return Ok(None);
+    }
+    let bills = call_with_index(context, ListInvoices::new()).await?.items;
+    Ok(bills
+        .iter()
+        .any(|bill| bill.invoice == id)
+        .then(|| path(id)))
+}
+
+fn render_figures(bill: &InvoiceJson) -> Markup {
+    let (label, amount) = match bill.state {
+        InvoiceState::Due => ("page-label-invoice-payable", &bill.left),
+        InvoiceState::Credit => ("documents-tag-credit", &bill.left),
+        _ => ("page-label-invoice-total", &bill.total),
+    };
+    let amount = format_amount(bill, amount.as_deref()).map(|amount| Figure::new(label, amount));
+
+    let due = deadline(bill).map(|day| {
+        let figure = Figure::new("page-label-invoice-due", locale().date_text(day));
+        if bill.accepted && days_late(bill).is_some() {
+            figure.late()
+        } else {
+            figure
+        }
+    });
+    figures(amount.into_iter().chain(due))
+}
+
+fn render_facts(bill: &InvoiceJson) -> Markup {
+    let is_open = matches!(bill.state, InvoiceState::Due | InvoiceState::Credit);
+    let mut total = String::new();
+    if is_open && bill.total != bill.left {
+        total = format_amount(bill, bill.total.as_deref()).unwrap_or_default();
+    }
+    let date = day_of(bill.date.as_deref()).map(|day| locale().date_text(day));
+
+    let values = [
+        ("total", &total),
+        ("number", &bill.number),
+        ("date", &date.unwrap_or_default()),
+        ("refers_to", &bill.refers_to),
+        ("iban", &group_iban(&bill.iban)),
+    ];
+    facts(html! {
+        @for (name, value) in values.into_iter().filter(|(_, value)| !value.is_empty()) {
+            (fact(field_label(&locale(), INVOICE_KIND, name).render(), bdi(value)))
+        }
+    })
+}
+
+/// Loads a bill's lines and its note, in the company's own words.
+async fn load_text(context: &PageContext, bill: &InvoiceJson) -> Result<Markup, PageError> {
+    let mut lines = Vec::new();
+    for name in ["lines", "text"] {
+        let path = format!("{}/{name}", record_of(bill));
+        for field in context.load_fields_or_empty(&path).await? {
+            match field.value.as_array() {
+                Some(items) => lines.extend(items.iter().map(value_text)),
+                None => lines.push(value_text(&field.value)),
+            }
+        }
+    }
+
+    let text = plain_lines(&lines.join("\n"));
+    Ok(
+        html! { @for line in text.lines().filter(|line| !line.is_empty()) { p.small { (bdi(line)) } } },
+    )
+}
+
+fn render_download(bill: &InvoiceJson) -> Markup {
+    let text = if bill.file_name.ends_with(".pdf") {
+        "invoices-save-pdf"
+    } else {
+        "label-download"
+    };
+    html! {
+        @if !bill.file_name.is_empty() { (secondary_action_row_to(file_downloads::link(&bill.invoice), text)) }
+    }
+}
+
+fn render_paid_form(context: &PageContext, bill: &InvoiceJson) -> Markup {
+    let controls = match bill.state {
+        InvoiceState::Due => submit("documents-mark-paid"),
+        InvoiceState::Credit => secondary_submit("documents-mark-settled"),
+        InvoiceState::Paid => {
+            html! { (hidden_field("undo", "yes")) (secondary_submit("documents-mark-unpaid")) }
+        }
+        InvoiceState::Replaced | InvoiceState::Settled => return Markup::default(),
+    };
+    context.form(path(&bill.invoice).segment("paid"), controls)
+}
+
+/// Asks, once for each company, whether the person accepts its bills.
+fn render_question(context: &PageContext, bill: &InvoiceJson) -> Markup {
+    let no = value_button("answer", "no", "label-say-no");
+    let yes = html! { button name="answer" value="yes" { (say("page-gifts-yes")) } };
+    let question = decision(say_about("invoices-accept", &bill.peer), no, yes);
+    context.form(gifts::path(&bill.id, INVOICE_KIND), question)
+}
+
+async fn mark_paid(context: PageContext, id: String, form: FormData) -> PageResult {
+    let record = format!("{INVOICE_KIND}/{id}");
+    if screen_of(&context, &record).await?.is_none() {
+        return Ok(not_found_screen(context).await);
+    }
+
+    let mark = format!("{record}/paid_by");
+    if form.has("undo") {
+        context.call_or_none(RemovePath::new(mark)).await?;
+        return Ok(context.redirect_with_success(path(&id), "invoices-is-unpaid"));
+    }
+
+    let marked = SetFields::new(vec![SetItemJson::new(mark, PAID_BY_HAND)]);
+    context.call(marked).await?;
+    Ok(context.redirect_with_success(HERE, "invoices-is-paid"))
+}

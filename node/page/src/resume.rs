@@ -1,0 +1,165 @@
+//! The screen that shows all loans which a restore has paused and resumes them in one step, and
+//! what other screens say while they wait.
+
+use allod_api::{DoubtJson, PeerJson, ResumeLoans, ShowResumption};
+use allod_protocol::step::command::{GrantState, PeerState};
+use maud::{Markup, html};
+
+use crate::{
+    framework::{
+        FormData, Holding, NewsItem, OpenGrants, PageContext, PageError, PageResult, Rank, Routes,
+        bdi, company_path, history::render_marks, parts::*, revoke_path,
+    },
+    peers,
+};
+
+pub const HERE: &str = "/resume";
+/// How many companies that have yet to confirm her Today lists.
+const WAITING_SHOWN: usize = 5;
+
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, resume_sheet, resume)
+}
+
+/// The companies whose loans a restore has paused.
+struct PausedLoans {
+    /// She has not resumed these.
+    undecided: Vec<Holding>,
+    /// The names of those that she has resumed, and that have not been reached since the restore.
+    unreached: Vec<String>,
+}
+
+impl PausedLoans {
+    async fn load(context: &PageContext) -> Result<Self, PageError> {
+        let mut open = OpenGrants::load_all(context).await?;
+        open.grants
+            .retain(|grant| grant.state == GrantState::Suspended);
+        let mut paused = Self {
+            undecided: Vec::new(),
+            unreached: Vec::new(),
+        };
+        if open.grants.is_empty() {
+            return Ok(paused);
+        }
+
+        let when_heard = context.call(ShowResumption::new()).await?.when_heard;
+        let overview = context.load_overview().await?;
+        for holding in open.by_company() {
+            match overview.companies.get(&holding.peer) {
+                Some(company) if when_heard.contains(&company.id) => {
+                    paused.unreached.push(holding.peer);
+                }
+                Some(company) if company.is_restored => paused.undecided.push(holding),
+                _ => {}
+            }
+        }
+        Ok(paused)
+    }
+}
+
+async fn resume_sheet(context: PageContext) -> PageResult {
+    let holdings = PausedLoans::load(&context).await?.undecided;
+    if holdings.is_empty() {
+        return Ok(context.redirect_keeping_message("/"));
+    }
+
+    let no = secondary_button_to("/", "page-not-now");
+    context.sheet("restore-resume-title").show(html! {
+        (headline("restore-resume-title"))
+        (card(rows(holdings.iter().map(holding_row))))
+        (context.form(HERE, html! {
+            @for holding in &holdings { (hidden_field("peer", &holding.peer)) }
+            (decision("restore-resume-line", no, main_button("restore-resume-all")))
+        }))
+    })
+}
+
+fn holding_row(holding: &Holding) -> Row {
+    let peer = &holding.peer;
+    Row::new(bdi(peer))
+        .badge(letter_badge(peer))
+        .below(render_marks(&holding.selectors))
+        .below(html! { span.hint.sentence { (holding.render_end()) } })
+        .action(row_link(
+            revoke_path(peer, &[]),
+            "page-take-back",
+            bdi(peer),
+        ))
+}
+
+/// Resumes the loans to the companies that were shown.
+async fn resume(context: PageContext, sent: FormData) -> PageResult {
+    context
+        .call_or_redirect(ResumeLoans::new(sent.values("peer")), HERE)
+        .await?;
+    Ok(context.redirect_with_success("/", "restore-resumed"))
+}
+
+/// Returns the notice about what her loans to a company wait for since her restore, if they do.
+pub fn waiting_notice(peer: &PeerJson) -> Option<Notice> {
+    if peer.state == PeerState::Restored {
+        let text = say_about("page-company-paused", &peer.peer);
+        return Some(Notice::new(Icon::Clock, text).link(HERE, "label-review"));
+    }
+    describe_wait(peer).map(|text| Notice::new(Icon::Clock, text))
+}
+
+/// Says until when a company holds back what she sends, if it has yet to confirm her.
+fn describe_wait(peer: &PeerJson) -> Option<Markup> {
+    let pause = peer
+        .doubts
+        .iter()
+        .find(|doubt| doubt.id == DoubtJson::WE_ARE_PAUSED)?;
+    let at = locale().day(&pause.at);
+    Some(say(msg!("page-doubt-we-are-paused", peer = &peer.peer, at)))
+}
+
+/// Whether she has resumed her loans to this peer, which has not been reached since the restore.
+pub async fn is_unreached(context: &PageContext, peer: &PeerJson) -> Result<bool, PageError> {
+    if peer.state != PeerState::Restored {
+        return Ok(false);
+    }
+    let resumption = context.call(ShowResumption::new()).await?;
+    Ok(resumption.when_heard.contains(&peer.id))
+}
+
+/// Loads Today's items: one for all paused loans, and one for each company whose resumed loans wait.
+pub async fn load_items(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
+    let paused = PausedLoans::load(context).await?;
+    let mut items = Vec::new();
+    if !paused.undecided.is_empty() {
+        let names = join_short_names(paused.undecided.iter().map(|holding| &holding.peer));
+        items.push(peers::pinned_item(
+            names,
+            HERE.to_owned(),
+            "page-paused-line",
+        ));
+    }
+    for name in paused.unreached.iter().take(WAITING_SHOWN) {
+        items.push(waiting_item(name, say_about("restore-unreached", name)));
+    }
+
+    let overview = context.load_overview().await?;
+    let unconfirmed: Vec<&str> = overview
+        .companies
+        .iter()
+        .filter(|(_, company)| company.has_paused_us && !company.is_doubted)
+        .filter(|(_, company)| {
+            let mut grants = company.grants.iter();
+            grants.any(|grant| grant.state == GrantState::Active)
+        })
+        .map(|(name, _)| name.as_str())
+        .take(WAITING_SHOWN)
+        .collect();
+    for peer in peers::views(context, &unconfirmed).await? {
+        items.extend(describe_wait(&peer).map(|line| waiting_item(&peer.peer, line)));
+    }
+    Ok(items)
+}
+
+fn waiting_item(name: &str, line: Markup) -> NewsItem {
+    NewsItem::new(Rank::Waits, bdi(name), company_path(name), line)
+        .icon(Icon::Clock)
+        .tag(Tone::Ask, "restore-waiting")
+        .without_done_button()
+}

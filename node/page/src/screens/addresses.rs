@@ -1,0 +1,303 @@
+//! Screens that change an address in one step, give a company another one, and lend it the lines
+//! that its loan lacks.
+
+use allod_api::{ChooseAddress, CompleteAddress, GrantJson, SetAddress, ShowGrant, Url};
+use allod_formats::address::{Address, Line};
+use allod_messages::fields::{self, ME, address_in, field_label, loans_to_complete, split_path};
+use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
+use itertools::Itertools;
+use maud::{Markup, Render, html};
+
+use crate::{
+    asks::purpose_fact,
+    framework::{
+        Field, FormData, LINES_PER_PAGE, NewsItem, OpenGrants, PageContext, PageError, PageResult,
+        Rank, Routes,
+        address::{AddressChoice, AddressForm, address_block, new_address_record},
+        bdi, company_path,
+        field_writing::render_saved,
+        load_versions, marked,
+        parts::*,
+        record_path, redirect, removal_path, timestamp_of,
+    },
+    recipients,
+};
+
+const PATH: &str = "/address";
+const CHOICE_PATH: &str = "/address/for";
+const COMPLETION_PATH: &str = "/address/complete";
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post(PATH, show_address, save_address)
+        .get_post(CHOICE_PATH, show_choice, choose)
+        .get_post(COMPLETION_PATH, show_completion, complete)
+}
+
+/// The screen that changes the address in this record.
+pub fn path(record: &str) -> Url {
+    Url::new(PATH).with_param("record", record)
+}
+
+/// The screen that chooses the address which this company gets.
+pub fn choice_path(peer: &str) -> Url {
+    Url::new(CHOICE_PATH).with_param("peer", peer)
+}
+
+/// The screen that lends the lines which this loan lacks.
+pub fn completion_path(loan: &GrantJson) -> Url {
+    Url::new(COMPLETION_PATH).with_param("loan", &loan.grant)
+}
+
+/// Shows the form of a record's address. Without a record, it adds an address.
+async fn show_address(context: PageContext, query: FormData) -> PageResult {
+    let record = query.value("record");
+    let address = load_address(&context, if record.is_empty() { ME } else { record }).await?;
+    let form = if record.is_empty() {
+        AddressForm::near(&address)
+    } else {
+        AddressForm::new(&address)
+    };
+    show_form(&context, record, &query, &form).await
+}
+
+/// Shows the empty form for a new home, which takes effect when it is saved.
+pub async fn show_move(context: PageContext) -> PageResult {
+    let form = AddressForm::near(&load_address(&context, ME).await?);
+    let query = FormData::from_pairs(&[("moving", "yes")]);
+    show_form(&context, ME, &query, &form).await
+}
+
+async fn load_address(context: &PageContext, record: &str) -> Result<Address, PageError> {
+    Ok(address_in(&context.load_fields_or_empty(record).await?))
+}
+
+/// Shows the sheet with an address's form. `sent` has its other fields.
+pub async fn show_form(
+    context: &PageContext,
+    record: &str,
+    sent: &FormData,
+    form: &AddressForm,
+) -> PageResult {
+    let is_new = record.is_empty();
+    if !is_new && !has_addresses(split_path(record).0) {
+        return Ok(redirect("/data"));
+    }
+
+    let (title, leave) = match record {
+        "" => ("page-add-address", "/data".to_owned()),
+        _ if sent.has("moving") => ("moving-title", "/".to_owned()),
+        _ => ("page-thing-address", record_path(record)),
+    };
+    let following = OpenGrants::load_all(context).await?.following_changes();
+    let peers = following.address_holders(record);
+    let line = html! {
+        @if !peers.is_empty() { (locale().say_about_peers("address-goes", &peers)) }
+    };
+
+    context.sheet(title).show(html! {
+        (headline(title))
+        (context.form(PATH, html! {
+            (hidden_field("record", record))
+            (hidden_field("moving", sent.value("moving")))
+            @if is_new { (Field::text("label", "address-label", sent.value("label"))) }
+            (form)
+            (decision(line, secondary_button_to(leave, "page-not-now"), main_button("page-save")))
+        }))
+        @if !is_new && !sent.has("moving") { (load_history(context, record).await?) }
+    })
+}
+
+/// The card with the earlier values of an address's lines, and the link that removes it.
+async fn load_history(context: &PageContext, record: &str) -> Result<Card, PageError> {
+    let mut lines = context.load_fields_or_empty(record).await?;
+    lines.retain(|field| fields::is_of_address(&field.path));
+    let Some(first) = lines.first() else {
+        return Ok(Card::untitled());
+    };
+
+    let mut earlier = Vec::new();
+    for field in &lines {
+        let versions = load_versions(context, field).await?;
+        earlier.extend(
+            versions
+                .into_iter()
+                .filter(|old| old.version != field.version),
+        );
+    }
+    let history = earlier.iter().sorted_by_key(|old| old.at).rev().map(|old| {
+        let (kind, _, name) = split_path(&old.path);
+        let value = bdi(&fields::format_field(&locale(), old));
+        Row::labelled(field_label(&locale(), kind, name).render(), value)
+            .end(muted_text(locale().when(&old.at).render()))
+    });
+
+    let removed = if split_path(record).0 == ADDRESS_KIND {
+        record
+    } else {
+        &first.path
+    };
+    let card = if earlier.is_empty() {
+        Card::untitled()
+    } else {
+        Card::new("label-history").id("history").part(rows(history))
+    };
+    Ok(card.padded(link_line(removal_path(removed), "page-remove")))
+}
+
+async fn save_address(mut context: PageContext, sent: FormData) -> PageResult {
+    let form = AddressForm::from_form(&sent);
+    let address = match form.read() {
+        Ok(address) => address,
+        Err(mistake) => {
+            context.flash = Some(mistake);
+            return show_form(&context, sent.value("record"), &sent, &form.with_mistake()).await;
+        }
+    };
+
+    let record = sent
+        .non_empty("record")
+        .map_or_else(new_address_record, str::to_owned);
+    let request = SetAddress::new(&record, address.to_map()).label(sent.non_empty("label"));
+    let written = context.call(request).await?;
+    Ok(context.redirect_with_message(record_path(&record), render_saved(&written, &[])))
+}
+
+async fn show_choice(context: PageContext, query: FormData) -> PageResult {
+    let peer = query.value("peer");
+    let choice = AddressChoice::load(&context, Some(peer)).await?;
+    render_choice(&context, peer, &choice, None)
+}
+
+fn render_choice(
+    context: &PageContext,
+    peer: &str,
+    choice: &AddressChoice,
+    sent: Option<&FormData>,
+) -> PageResult {
+    let title = msg!("address-for", peer);
+    let leave = secondary_button_to(company_path(peer), "page-not-now");
+    context.sheet(&title).show(html! {
+        (headline(title))
+        (context.form(choice_path(peer), html! {
+            div.card.asked { (choice.render(sent)) }
+            (decision("address-only-there", leave, main_button("page-save")))
+        }))
+    })
+}
+
+async fn choose(mut context: PageContext, sent: FormData) -> PageResult {
+    let peer = context.query.value("peer").to_owned();
+    let choice = AddressChoice::load(&context, Some(&peer)).await?;
+    match choice.save(&context, &sent).await? {
+        Ok(record) => {
+            context.call(ChooseAddress::new(&peer, record)).await?;
+            Ok(context.redirect_with_success(company_path(&peer), "page-saved"))
+        }
+        Err(mistake) => {
+            context.flash = Some(mistake);
+            render_choice(&context, &peer, &choice, Some(&sent))
+        }
+    }
+}
+
+/// A loan that lacks lines, with the address that it lends.
+struct Completion {
+    loan: GrantJson,
+    choice: AddressChoice,
+}
+
+impl Completion {
+    /// Loads the loan that the query names. If it lacks nothing any more, it leads to its company.
+    async fn load(context: &PageContext) -> Result<Self, PageError> {
+        let request = ShowGrant::new(context.query.value("loan")).brief(true);
+        let loan = context.call(request).await?.grant;
+        let given = context.load_given_grants(Some(&loan.peer)).await?;
+        if loans_to_complete(&given)
+            .iter()
+            .all(|other| other.grant != loan.grant)
+        {
+            return Err(redirect(company_path(&loan.peer)).into());
+        }
+
+        let choice = AddressChoice::load(context, Some(&loan.peer)).await?;
+        Ok(Self { loan, choice })
+    }
+
+    /// Whether she has to fill in the address first, because it lacks lines too.
+    fn needs_form(&self) -> bool {
+        self.choice.is_empty() || self.choice.address().get(Line::Country).is_empty()
+    }
+
+    fn show(&self, context: &PageContext, form: &AddressForm) -> PageResult {
+        let loan = &self.loan;
+        let title = msg!("address-complete-title", peer = &loan.peer);
+        let conditions = facts(html! {
+            @if !self.needs_form() { (fact("page-thing-address", marked(address_block(&self.choice.address())))) }
+            (purpose_fact(&loan.purpose))
+            (recipients::passed_to_fact(&loan.recipients))
+            (fact("page-ask-ends", render_end(loan)))
+        });
+        let no = secondary_button_to("/", "page-not-now");
+        let yes = html! { button #lend { (say("page-ask-lend")) } };
+
+        context.sheet(&title).show(html! {
+            (heading(title, "address-complete-why"))
+            (context.form(completion_path(loan), html! {
+                @if self.needs_form() { div.asked { (form) } }
+                (card(conditions))
+                (decision("page-lend-line", no, yes))
+            }))
+        })
+    }
+}
+
+fn render_end(loan: &GrantJson) -> Markup {
+    match timestamp_of(&loan.until) {
+        Some(end) => locale().date(end).render(),
+        None => say("page-ask-ends-taken"),
+    }
+}
+
+async fn show_completion(context: PageContext) -> PageResult {
+    let completion = Completion::load(&context).await?;
+    completion.show(&context, &AddressForm::new(&completion.choice.address()))
+}
+
+async fn complete(mut context: PageContext, sent: FormData) -> PageResult {
+    let completion = Completion::load(&context).await?;
+    if completion.needs_form() {
+        let form = AddressForm::from_form(&sent);
+        match form.read() {
+            Ok(address) => {
+                let record = completion.choice.record();
+                context
+                    .call(SetAddress::new(record, address.to_map()))
+                    .await?;
+            }
+            Err(mistake) => {
+                context.flash = Some(mistake);
+                return completion.show(&context, &form.with_mistake());
+            }
+        }
+    }
+
+    let loan = &completion.loan;
+    context.call(CompleteAddress::new(&loan.grant)).await?;
+    let done = say_about("address-completed", &loan.peer);
+    Ok(context.redirect_with_success(company_path(&loan.peer), done))
+}
+
+/// Returns an item of Today for each loan that lacks lines of the person's address.
+pub fn items_to_complete(lent: &OpenGrants) -> Vec<NewsItem> {
+    let item = |loan: &GrantJson| {
+        let path = completion_path(loan);
+        NewsItem::new(Rank::Waits, bdi(&loan.peer), &path, "address-complete-news")
+            .matter(format!("address/{}", loan.peer))
+            .icon(Icon::Home)
+            .action(path, "label-review")
+            .cause(&loan.grant)
+    };
+    let loans = loans_to_complete(lent.grants.iter().map(AsRef::as_ref));
+    loans.into_iter().take(LINES_PER_PAGE).map(item).collect()
+}

@@ -1,0 +1,93 @@
+//! The address of the phone's app, which our codes and invitations open.
+//!
+//! The engine only stores it. It is part of no code's text, and no node ever contacts it.
+
+use serde::{Deserialize, Serialize};
+
+use super::code::CodeRow;
+use crate::{
+    model::codec::Coded,
+    step::{
+        shared::{self, SharedKind},
+        store::StoreResult,
+        table::Key,
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+};
+
+/// The setting's row. It holds `None` once the address was removed.
+#[derive(Default, Serialize, Deserialize)]
+struct AppRow(Option<String>);
+
+impl Coded for AppRow {}
+
+impl AppRow {
+    fn key() -> Key {
+        Key::meta("app")
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Self::key(), self);
+        SHARED.note_changed(tx, "");
+    }
+}
+
+/// All shards of a company have one address.
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "app",
+    rank: 55,
+    ids: |tx| {
+        let row: Option<AppRow> = tx.get(&AppRow::key())?;
+        Ok(row.iter().map(|_| String::new()).collect())
+    },
+    read: |tx, _| {
+        let row: Option<AppRow> = tx.get(&AppRow::key())?;
+        Ok(row.map(|row| row.encode()))
+    },
+    adopt: |tx, _, bytes| {
+        let row = match bytes {
+            Some(bytes) => shared::decode(bytes)?,
+            None => AppRow::default(),
+        };
+        row.save(tx);
+        Ok(())
+    },
+};
+
+/// The app's URL. Earlier releases stored one with each code, so a home that has never set it has
+/// that of its newest code.
+pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Option<String>> {
+    if let Some(AppRow(url)) = tx.get(&AppRow::key())? {
+        return Ok(url);
+    }
+
+    let mut codes = CodeRow::load_all(tx)?;
+    codes.sort_by_key(|code| code.created_at);
+    Ok(codes.into_iter().rev().find_map(|code| code.legacy_app))
+}
+
+/// Returns the app's URL, if one is set.
+#[derive(Debug)]
+pub struct ShowAppAddress;
+
+impl Task for ShowAppAddress {
+    type Output = Option<String>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<String>> {
+        Ok(load(tx)?)
+    }
+}
+
+/// Sets the app's URL, which the caller has checked, or removes it.
+#[derive(Debug)]
+pub struct SetAppAddress(pub Option<String>);
+
+impl Task for SetAppAddress {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        AppRow(self.0).save(tx);
+        Ok(())
+    }
+}

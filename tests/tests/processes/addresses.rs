@@ -1,0 +1,127 @@
+//! An address on the page and in the terminal: typed, completed, moved, and replaced for one shop.
+
+use allod_harness::{Engine, Node, World, eventually, http::Http, pair, until};
+
+use crate::letters::has;
+
+const STREET: &str = "contact/me/street";
+
+fn page_of(node: &Node) -> Http {
+    Http::from_login_link(node.run("open")["url"].as_str().unwrap())
+}
+
+/// Posts a form to a path that has a query of its own.
+fn post(page: &mut Http, path: &str, form: &str) -> String {
+    let screen = page.get(path).body;
+    let (_, rest) = screen.split_once("token=").unwrap();
+    let (token, _) = rest.split_once('"').unwrap();
+    let path = format!("{path}&token={token}");
+    page.send("POST", &path, form).unwrap().body
+}
+
+#[test]
+fn she_completes_an_old_loan_moves_to_doha_and_gives_the_shop_her_office() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    let mut page = page_of(&ana);
+
+    let bristol =
+        "record=contact/me&country=GB&street=18+Weaver+Street&address_extra=Flat+3B&city=Bristol";
+    has(
+        &page.submit("/address", "/address", bristol).body,
+        &["Postcode", "so that post can reach", r#"value="Flat 3B""#],
+    );
+    page.submit(
+        "/address",
+        "/address",
+        &format!("{bristol}&postcode=BS1+4ZZ"),
+    );
+
+    // An earlier release lent these three lines.
+    let loan = "purpose=DeliveryOfGoods&until=never&follow=yes\
+        &lend=contact/me/street+contact/me/postcode+contact/me/city";
+    page.submit("/address", "/companies/shop/lend", loan);
+    shop.wait_for_value(STREET, "ana", "18 Weaver Street");
+    assert!(shop.read_lent("contact/me/address_extra", "ana").is_err());
+    has(&page.get("/").body, &["Has only part of your address"]);
+    ana.run("addresses shop --complete --yes");
+    shop.wait_for_value("contact/me/address_extra", "ana", "Flat 3B");
+    assert!(!page.get("/").body.contains("only part of your address"));
+
+    ana.run(
+        "rights moving --street 'Street 850' --city Doha --country Qatar --on 2024-01-15 --yes",
+    );
+    shop.wait_for_value("contact/me/city", "ana", "Doha");
+    for line in ["postcode", "address_extra"] {
+        assert!(
+            shop.read_lent(&format!("contact/me/{line}"), "ana")
+                .is_err()
+        );
+    }
+
+    let office = "other_address=yes&country=FR&street=7+rue+de+Siam&postcode=29200&city=Brest";
+    post(&mut page, "/address/for?peer=shop", office);
+    shop.wait_for_value(STREET, "ana", "7 rue de Siam");
+    assert_eq!(ana.get(STREET), "Street 850");
+    has(
+        &page.get("/companies/shop").body,
+        &["7 rue de Siam, 29200 Brest, France"],
+    );
+    assert!(!page.get("/data/contact/me").body.contains("take-back"));
+
+    ana.run("take-back shop contact/me/postcode --yes");
+    until("the whole address is gone", 60, || {
+        shop.read_lent("contact/me/country", "ana").is_err()
+    });
+}
+
+#[test]
+fn her_screens_show_the_address_that_the_shop_gets() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    let mut page = page_of(&ana);
+
+    let home = "record=contact/me&country=FR&street=Quai+Perrache&postcode=69002&city=Lyon";
+    page.submit(
+        "/address",
+        "/address",
+        &format!("{home}&address_extra=Attic"),
+    );
+    page.submit("/address", "/address", home);
+    let loan = "purpose=DeliveryOfGoods&until=never&lend=contact/me/street+contact/me/address_extra\
+        +contact/me/post_office_box+contact/me/postcode+contact/me/city+contact/me/region\
+        +contact/me/country";
+    page.submit("/address", "/companies/shop/lend", loan);
+    shop.wait_for_value(STREET, "ana", "Quai Perrache");
+    let lent_once = page.get("/companies/shop").body;
+    has(&lent_once, &["Quai Perrache"]);
+    assert!(!lent_once.contains("Attic"), "{lent_once}");
+
+    let office = "other_address=yes&country=FR&street=7+rue+de+Siam&postcode=29200&city=Brest";
+    post(&mut page, "/address/for?peer=shop", office);
+    let correction = page.get("/requests/correct?who=shop").body;
+    has(&correction, &["7 rue de Siam"]);
+    assert!(!correction.contains("Quai Perrache"), "{correction}");
+}
+
+#[test]
+fn a_request_for_three_lines_is_answered_with_the_flat_and_the_country() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/street=Quai contact/me/postcode=69002 contact/me/city=Lyon");
+
+    shop.run("ask ana contact/me/street contact/me/postcode contact/me/city --purpose delivery");
+    let ask = eventually("the request", 60, || ana.items("asks").pop());
+    ana.run(&format!("answer {} --yes", ask["ask"].as_str().unwrap()));
+    shop.wait_for_value(STREET, "ana", "Quai");
+
+    ana.run("set contact/me/address_extra=B contact/me/country=France");
+    shop.wait_for_value("contact/me/address_extra", "ana", "B");
+    shop.wait_for_value("contact/me/country", "ana", "France");
+}

@@ -1,0 +1,189 @@
+//! Tests of a shop's counter, and of what the shop calls a customer who came by its code.
+
+use allod_harness::{Engine, Node, World, control::request, eventually, until};
+use serde_json::Value;
+
+use crate::{
+    insights::{enter, read},
+    staff::Tablet,
+};
+
+const NAME: &str = "Ana Quillévéré";
+const SURNAME: &str = "Quillévéré";
+const ADDRESS: &str = "contact/me/street contact/me/postcode contact/me/city";
+/// Her name, street, postcode, city and country.
+const LENT_VALUES: u64 = 5;
+
+/// Makes a code that asks for a name and an address, which DPD may get. Returns its text.
+pub fn delivery_code(shop: &Node) -> String {
+    shop.run(&format!(
+        "recipients add DPD --site dpd.example --purpose delivery --gets contact/me/name {ADDRESS}"
+    ));
+    let asks = ADDRESS.replace("contact/", "--ask contact/");
+    let code = shop.run(&format!(
+        "code add --ask contact/me/name {asks} --purpose delivery"
+    ));
+    code["code"].as_str().unwrap().to_owned()
+}
+
+/// A person who has scanned the code and lent what it asks for, with her row in the shop's table.
+pub fn customer_by_code(world: &World, shop: &Node, code: &str) -> (Node, Value) {
+    let ana = world.person(NAME);
+    ana.run(&format!(
+        "set 'contact/me/name={NAME}' 'contact/me/street=18 quai Perrache' \
+         contact/me/postcode=69002 contact/me/city=Lyon contact/me/country=FR"
+    ));
+    ana.run(&format!("accept {code} --lend --yes"));
+    let row = eventually("her loan arrives", 60, || {
+        let mut rows = shop.items("customers").into_iter();
+        rows.find(|row| row["who"]["self_named"] == false && row["lent"][0].is_object())
+    });
+    (ana, row)
+}
+
+/// How many uses she was told of, once the report of a handover made now has arrived. That one is
+/// left out, and arrives after all earlier reports.
+fn uses_before_a_handover(ana: &Node, shop: &Node, id: &str) -> u64 {
+    let count = |is_passed: bool| -> u64 {
+        let lines = ana.items("used").into_iter();
+        lines
+            .filter(|line| line["passed_to"].is_string() == is_passed)
+            .map(|line| line["count"].as_u64().unwrap())
+            .sum()
+    };
+    let before = count(true);
+    shop.run(&format!("get --from {id} --for DPD"));
+    until("the handover is reported", 60, || count(true) > before);
+    count(false)
+}
+
+#[test]
+fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let (ana, row) = customer_by_code(&world, &shop, &delivery_code(&shop));
+    let id = row["who"]["person"].as_str().unwrap();
+    let screen = format!("/customers/{id}");
+    let receipt = ana.items("peers").remove(0);
+
+    for _ in 0..2 {
+        let mut page = enter(&shop);
+        let counter = read(&mut page, "/");
+        let number = format!("No. {}", receipt["number"]);
+        let word = receipt["receipt_words"][5].as_str().unwrap();
+        for part in [
+            &number,
+            word,
+            "New customer",
+            NAME,
+            "69002 Lyon",
+            "Copy for DPD",
+        ] {
+            assert!(counter.contains(part), "{part}: {counter}");
+        }
+        for path in [&screen, "/customers", "/activity"] {
+            assert!(read(&mut page, path).contains(NAME), "{path}");
+        }
+        assert_eq!(uses_before_a_handover(&ana, &shop, id), LENT_VALUES);
+        shop.kill_and_restart();
+    }
+
+    let (tablet, _) = Tablet::at(&shop);
+    let mut looking = tablet.hired(&shop, "Val", "view");
+    let mut serving = tablet.hired(&shop, "Sam", "serve");
+    let counter = looking.get("/").body;
+    assert!(counter.contains("Perrache") && !counter.contains("Copy for"));
+    assert!(!counter.contains("Order ready"));
+    assert_eq!(uses_before_a_handover(&ana, &shop, id), 3 * LENT_VALUES);
+
+    for form in ["to=DPD", "to=DPD&print=yes"] {
+        let sheet = serving.send("POST", &format!("{screen}/passed"), form).body;
+        assert!(sheet.contains("69002 LYON"), "{sheet}");
+    }
+    let audit = shop.items("audit --by Sam");
+    let handovers = audit.iter().find(|line| line["deed"] == "passed").unwrap();
+    assert_eq!(handovers["count"], 2);
+    assert_eq!(handovers["recipients"][0], "DPD");
+
+    for _ in 0..2 {
+        serving.send("POST", &format!("{screen}/ready"), "");
+    }
+    let thread = request(&ana, "GET", "/v1/peers/shop/messages", "").json();
+    assert_eq!(thread["items"][0]["text"], "Your order is ready.");
+    assert!(thread["items"][1].is_null(), "a double tap sends one");
+}
+
+#[test]
+fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let code = delivery_code(&shop);
+    let (ana, row) = customer_by_code(&world, &shop, &code);
+    let id = row["who"]["person"].as_str().unwrap();
+    let number = ana.items("peers")[0]["number"].to_string();
+    assert_eq!(row["who"]["name"], format!("customer-{number}"));
+    ana.run("message shop 'Please ring twice.'");
+
+    let mut page = enter(&shop);
+    let by_name = "/customers?q=quillevere";
+    let screens = [
+        "/".to_owned(),
+        "/activity".to_owned(),
+        "/messages".to_owned(),
+        format!("/messages/{id}"),
+        format!("/customers/{id}"),
+        format!("/customers?q={number}"),
+    ];
+    for path in screens.iter().map(String::as_str).chain([by_name]) {
+        let html = page.get(path).body;
+        let (head, body) = html.split_once("</title>").unwrap();
+        assert!(body.contains(SURNAME) && !head.contains(SURNAME), "{path}");
+    }
+
+    ana.run("take-back shop --yes");
+    until("it is taken back", 60, || {
+        shop.items("customers")[0]["lent"][0].is_null()
+    });
+    for path in screens.iter().map(String::as_str).chain(["/audit"]) {
+        let shown = read(&mut page, path);
+        assert!(shown.contains(&format!("No. {number}")), "{path}: {shown}");
+        assert!(
+            !shown.contains(SURNAME) && !shown.contains("Perrache"),
+            "{path}"
+        );
+    }
+    assert!(read(&mut page, by_name).contains("No customers match"));
+
+    let file = world.directory().join("customers.csv");
+    shop.run(&format!("customers --csv {}", file.display()));
+    let mut kept = vec![std::fs::read_to_string(file).unwrap()];
+    let peer = format!("peers show {id}");
+    let log = format!("log {id}");
+    for command in [
+        "customers",
+        "peers",
+        &peer,
+        &log,
+        "messages",
+        "audit",
+        "grants",
+    ] {
+        kept.push(shop.run(command).to_string());
+    }
+    for text in kept {
+        assert!(!text.contains(SURNAME), "{text}");
+    }
+
+    // The shop's own record names her, and her number outlasts a new petname.
+    shop.run("set contact/k7/name='Anne of the till' contact/k7/customer_number=K-7");
+    shop.run(&format!("peers customer {id} K-7 --yes"));
+    ana.run(&format!("accept {code} --yes"));
+    let counter = read(&mut page, "/");
+    assert!(
+        counter.contains("Scanned again") && counter.contains("Anne of the till"),
+        "{counter}"
+    );
+    shop.run(&format!("peers rename {id} Regular"));
+    let found = shop.items(&format!("customers --search {number}"));
+    assert_eq!(found[0]["who"]["name"], "Regular");
+}

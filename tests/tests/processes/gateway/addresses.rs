@@ -1,0 +1,38 @@
+//! An address as a shop's program reads it, before and after its loan has lapsed.
+
+use allod_harness::{Engine, World, until};
+use serde_json::json;
+
+use super::Shop;
+
+#[test]
+fn an_address_comes_with_its_label_and_is_listed_as_lapsed_once_she_is_silent() {
+    let world = World::new(Engine::Sled);
+    let shop = Shop::of(world.home("Cave", "vendor"));
+    let mut ana = world.person("Ana");
+    let path = format!("/v1/people/{}", shop.meets(&ana));
+    let key = shop.key("labels --scope read:delivery");
+    ana.run(
+        "set 'contact/me/street=5 Elm St' contact/me/postcode=94110 \
+         'contact/me/city=San Francisco' contact/me/region=CA contact/me/country=US",
+    );
+    ana.run(
+        "grant Cave contact/me/street contact/me/postcode contact/me/city \
+         --purpose delivery --lease 10s --yes",
+    );
+
+    let address = json!({
+        "label": ["5 Elm St", "SAN FRANCISCO, CA 94110", "UNITED STATES"],
+        "country_code": "US",
+        "incomplete": false,
+    });
+    until("the program reads her label", 60, || {
+        shop.get(&key, &path)["lent"][0]["address"] == address
+    });
+
+    ana.stop();
+    until("the loan is listed as lapsed", 60, || {
+        shop.get(&key, &path)["lapsed"][0]["since"].is_string()
+    });
+    assert_eq!(shop.get(&key, &path)["lent"], json!([]));
+}

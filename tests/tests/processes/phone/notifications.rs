@@ -1,0 +1,135 @@
+//! Installing the app, and Web Push in Firefox against a local push service.
+
+use allod_harness::{browser::Browser, until};
+use rusqlite::Connection;
+use serde_json::json;
+
+use super::{BUTTON, Counter, FRENCH, SHOP, jump, push_service::PushService, visit};
+
+/// The boxes for which the market has an endpoint.
+fn subscribed_boxes(counter: &Counter) -> i64 {
+    let file = counter.world.directory().join("market/market.sqlite");
+    let sql = "SELECT count(endpoint) FROM pushes WHERE NOT is_muted";
+    let database = Connection::open(file).unwrap();
+    database.query_row(sql, [], |row| row.get(0)).unwrap()
+}
+
+/// Leaves the app for a page of its site that runs none of it.
+fn close_app(counter: &Counter, phone: &Browser) {
+    phone.go(&format!("{}/icon.png", counter.site.url));
+}
+
+/// Waits for a notification, closes it, and returns its title and its text.
+fn take_notification(phone: &Browser) -> String {
+    phone.run_script(
+        "window.shown = null;
+         const timer = setInterval(async () => {
+           for (const registration of await navigator.serviceWorker.getRegistrations()) {
+             for (const notice of await registration.getNotifications()) {
+               window.shown = `${notice.title}: ${notice.body}`;
+               notice.close();
+               clearInterval(timer);
+             }
+           }
+         }, 100)",
+    );
+    let shown = phone.wait_for_value("window.shown");
+    shown.as_str().unwrap().to_owned()
+}
+
+#[test]
+#[ignore = "it needs the app and Firefox: cargo xtask full phone"]
+fn a_closed_app_is_woken_for_a_message_and_before_a_loan_lapses_until_she_mutes_or_says_no() {
+    let service = PushService::start();
+    let counter = Counter::with_market_options(&["--push-service", &service.url]);
+    let phone = Browser::firefox(counter.world.directory(), &service.firefox_preferences());
+    let customer = counter.lend(&phone);
+    assert!(service.state().keys.is_empty());
+    assert_eq!(subscribed_boxes(&counter), 0);
+
+    visit(&phone, "/install");
+    phone.wait_for_text("main", "Your browser’s maker learns");
+    until("Firefox connects", 60, || service.state().is_connected());
+    phone.follow("#notify");
+    until("the market has her endpoint", 60, || {
+        subscribed_boxes(&counter) == 1
+    });
+
+    close_app(&counter, &phone);
+    counter
+        .shop
+        .run(&format!("message {customer} 'Your order is ready.'"));
+    assert_eq!(
+        take_notification(&phone),
+        "Allod: Something new is waiting. Open Allod to see it."
+    );
+    assert_eq!(service.state().delivered, 1);
+
+    counter.open(&phone);
+    phone.wait_for_value("document.querySelector(\"a[data-to^='/messages/']\")");
+    visit(&phone, "/messages/");
+    phone.wait_for_text("main", "Your order is ready.");
+    for boxes in [0, 1] {
+        phone.click("main .more summary");
+        phone.follow("form[action*='mute'] button");
+        until("the market follows her muting", 60, || {
+            subscribed_boxes(&counter) == boxes
+        });
+    }
+
+    close_app(&counter, &phone);
+    counter.clock.set("+84d");
+    until("she is reminded", 60, || service.state().delivered == 2);
+    take_notification(&phone);
+
+    counter.open(&phone);
+    jump(&phone, "/install");
+    phone.follow("#stop");
+    until("neither knows her subscription", 60, || {
+        subscribed_boxes(&counter) == 0 && service.state().keys.is_empty()
+    });
+    assert_eq!(service.state().refused, []);
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn an_iphone_is_told_before_lending_and_then_led_to_its_home_screen() {
+    for language in [0, FRENCH] {
+        let counter = Counter::new();
+        let mut phone = counter.phone(language);
+        phone.audits = true;
+        phone.devtools(
+            "Page.addScriptToEvaluateOnNewDocument",
+            json!({ "source": "navigator.standalone = false; delete self.PushManager" }),
+        );
+        counter.connect(&phone, |_| ());
+        phone.wait_for_text("main", "Safari");
+        phone.follow("#lend");
+
+        visit(&phone, "/install");
+        phone.audit_screen("phone-move");
+        visit(&phone, "/settings/backup");
+        phone.follow(BUTTON);
+        let sheet = phone.texts("[data-copy] textarea").remove(0);
+        phone.follow("form[action^='/sheet'] button");
+        phone.find(".rows .tag");
+        phone.audit_screen("phone-move-backed-up");
+        visit(&phone, "/settings/start-again");
+        phone.click(BUTTON);
+        phone.find(".cover.tall");
+
+        // The emptied tab stands in for the installed app.
+        phone.devtools(
+            "Page.addScriptToEvaluateOnNewDocument",
+            json!({ "source": "navigator.standalone = true" }),
+        );
+        phone.go("about:blank");
+        phone.go(&counter.site.url);
+        phone.wait_for_text(".note", "Safari");
+        phone.audit_screen("phone-moving-in");
+        visit(&phone, "/first/restore");
+        phone.fill("#words", &sheet);
+        phone.follow(BUTTON);
+        phone.wait_for_text("main .rows", SHOP);
+    }
+}

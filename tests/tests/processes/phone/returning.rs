@@ -1,0 +1,166 @@
+//! A customer says no, lends, comes back, meets an impostor, and lends without a signal.
+
+use super::*;
+
+const NAME: &str = "contact/me/name";
+
+/// How many words a screen shows, without those in a closed disclosure or a list of options.
+fn count_words(phone: &Browser) -> u64 {
+    let count = phone.run_script(
+        "const main = document.querySelector('main');
+         const lists = [...main.querySelectorAll('select')].filter(list => list.checkVisibility());
+         lists.forEach(list => (list.hidden = true));
+         const words = main.innerText.match(/[\\p{L}\\p{N}]\\S*/gu).length;
+         lists.forEach(list => (list.hidden = false));
+         return words + lists.flatMap(list => list.selectedOptions[0].text.split(' ')).length",
+    );
+    count.as_u64().unwrap()
+}
+
+fn has(phone: &Browser, selector: &str) -> bool {
+    let script = format!("return document.querySelector({}) != null", json!(selector));
+    phone.run_script(&script) == true
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
+    let counter = Counter::new();
+    let shop = &counter.shop;
+    let mut phone = counter.phone(0);
+    phone.audits = true;
+
+    counter.scan(&phone, &counter.code);
+    phone.wait_for_text(".decide", "Already have Allod? Scan there.");
+    assert!(!has(
+        &phone,
+        "a[data-to*=restore], input:not([type=hidden])"
+    ));
+    let first_words = count_words(&phone);
+    phone.follow(BUTTON);
+    phone.wait_for_text("h1", SHOP);
+    let words = first_words + count_words(&phone);
+    // A year's loan has a sentence about its lapse, on top of about 110 words.
+    assert!(words <= 125, "{words} words come before a loan");
+    for token in ["name", "address-line1", "postal-code", "address-level2"] {
+        assert!(has(&phone, &format!("[autocomplete~={token}]")), "{token}");
+    }
+    fill_in_the_sheet(&phone);
+    phone.press_enter_on("[name=city]");
+    phone.follow(".decide .second");
+    phone.find("nav");
+    assert!(
+        shop.items("peers").is_empty(),
+        "a no tells the shop nothing"
+    );
+
+    // The market is accepted now, so the code opens the sheet. It has kept nothing that she typed.
+    counter.scan(&phone, &counter.code);
+    phone.wait_for_text("main", "Sent sealed through");
+    fill_in_the_sheet(&phone);
+    phone.follow("#lend");
+    phone.wait_for_text("#receipt", "Received");
+    phone.audit_screen("phone-receipt");
+    let customer = counter.customer();
+    let known = shop.run(&format!("peers show {customer}"));
+    assert_eq!(known["calls_itself"], "");
+    assert_eq!(known["receipt_words"], json!(phone.texts(".words li")));
+    let receipt = format!("No. {} {ANA}", known["number"]);
+    assert_eq!(phone.texts("#receipt .value"), [receipt.as_str()]);
+    shop.wait_for_value(NAME, &customer, ANA);
+
+    counter.scan(&phone, &code_of(shop, ""));
+    phone.wait_for_text("h1", "you’re here");
+    phone.audit_screen("phone-here");
+    phone.follow("#here");
+    phone.wait_for_text("#receipt", "Received");
+    assert_eq!(shop.items("grants").len(), 1);
+
+    let mut inviting = shop.spawn("invite --ask contact/me/email --purpose care --yes --json");
+    counter.scan(&phone, inviting.next_json()["invitation"].as_str().unwrap());
+    phone.fill("[name$='/email']", "ana@example.org");
+    phone.follow("#lend");
+    shop.wait_for_value("contact/me/email", &customer, "ana@example.org");
+
+    take_back(&phone);
+    shop.wait_for_refusal(NAME, &customer, "revoked");
+    jump(&phone, "/companies");
+    visit(&phone, "/companies/Corner");
+    visit(&phone, "/receipt/");
+    assert!(!phone.texts("main")[0].contains(ANA));
+
+    counter.scan(&phone, &counter.code);
+    phone.wait_for_text(".asked mark", ADDRESS[0].1);
+    phone.audit_screen("phone-ask-again");
+    phone.clicks.set(0);
+    phone.follow("#lend");
+    shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
+    assert_eq!(phone.clicks.get(), 1);
+    assert_eq!(shop.items("peers").len(), 1);
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked() {
+    let counter = Counter::new();
+    let mut phone = counter.phone(0);
+    phone.audits = true;
+    counter.lend(&phone);
+
+    let world = World::new(Engine::Sled);
+    let impostor = world.company(SHOP);
+    impostor.run(&format!("market add {} --yes", counter.market_url));
+    counter.scan(&phone, &code_of(&impostor, ""));
+    phone.wait_for_text(".note.bad", "can’t confirm that this is the");
+    phone.audit_screen("phone-namesake");
+    phone.follow("#lend");
+    phone.wait_for_text("#said", "Nothing was lent");
+    assert!(impostor.items("peers").is_empty());
+
+    // Once she wants to be asked again, no link reaches that market by itself.
+    jump(&phone, "/settings/markets");
+    phone.follow("[action*=ask-again] button");
+    counter.scan(&phone, &counter.code);
+    phone.wait_for_text("#markets", &counter.market_url);
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online() {
+    let counter = Counter::new();
+    let mut phone = counter.phone(0);
+    phone.audits = true;
+    let set_offline = |is_offline: bool| {
+        let conditions = json!({
+            "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1,
+        });
+        phone.devtools("Network.enable", json!({}));
+        phone.devtools("Network.emulateNetworkConditions", conditions);
+    };
+
+    // The first loan is cancelled, and only the second may arrive.
+    counter.connect(&phone, |_| ());
+    set_offline(true);
+    phone.follow("#lend");
+    phone.wait_for_text("#unsent", "Keep Allod open");
+    phone.audit_screen("phone-unsent");
+    phone.follow(".decide .second");
+    phone.wait_for_text("#said", "Nothing was lent");
+    set_offline(false);
+
+    counter.scan(&phone, &counter.code);
+    phone.click("[value$='/name']");
+    set_offline(true);
+    phone.follow("#lend");
+    phone.find("#unsent");
+    jump(&phone, "/");
+    phone.wait_for_text("#todo", "Not sent yet");
+    assert!(counter.shop.items("grants").is_empty());
+
+    phone.go("about:blank");
+    set_offline(false);
+    counter.open(&phone);
+    let customer = counter.customer();
+    counter.shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
+    counter.shop.wait_for_refusal(NAME, &customer, "no_grant");
+}
