@@ -79,13 +79,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # `older` is left out, since its story is no part of the repository.
-        part: [links, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted, models]
+        # `models` is left out, since nothing here installs Verifpal.
+        part: [links, older, update, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container: *debian
     steps:
       - uses: actions/checkout@v4
+        with:
+          # `older` and `update` build an earlier commit.
+          fetch-depth: 0
       - *micromamba
       - *tools
       - run: .ci/tools full

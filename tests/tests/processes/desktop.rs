@@ -213,7 +213,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
                 .env("LC_ALL", "C"),
         )
     };
-    shell("mkdir -p unpacked system/var/lib/dpkg system/home");
+    shell("mkdir -m 700 unpacked; mkdir -p system/var/lib/dpkg system/home");
     allod_xtask::package::make(binary(), &place.join("package"), 1).unwrap();
     assert_eq!(
         shell("cd package; sha256sum -c SHA256SUMS")
@@ -225,6 +225,9 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version")
             .starts_with("allod")
     );
+    assert_eq!(shell("stat -c %a unpacked").trim(), "700");
+    // Without the system's roots, no market and no website can be reached.
+    assert!(shell("dpkg-deb -f package/*.deb Depends").contains("ca-certificates"));
 
     let dpkg = |order: &str| {
         shell(&format!(

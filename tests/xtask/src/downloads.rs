@@ -1,6 +1,9 @@
 //! Checks a release's tag, and gathers what the other tasks made as its downloads.
 
-use std::{env, fs, path::PathBuf};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+};
 
 use crate::{
     package::install,
@@ -46,18 +49,25 @@ pub fn gather() -> Done {
     )?;
 
     for (task, name) in [("web", "app"), ("book", "book")] {
-        let site = made_by(task, task)?;
-        // With fixed times, owners and order, the same files give the same archive.
-        let mut tar = command(
-            "tar",
-            "--sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX -czf",
-        );
-        tar.arg(out.join(format!("allod-{name}-{VERSION}.tar.gz")));
-        shell::run(tar.arg(".").current_dir(site))?;
+        let archive = out.join(format!("allod-{name}-{VERSION}.tar.gz"));
+        pack_site(&made_by(task, task)?, &archive)?;
     }
 
     print!("{}", write_sums(&out)?);
     Ok(())
+}
+
+/// Packs a site for a web server.
+///
+/// The files keep their times. A server tells a changed file by its time and size, and the app's
+/// `sw.js` has the same size in each version. With a fixed time, no phone would get an update.
+fn pack_site(site: &Path, archive: &Path) -> Done {
+    let mut tar = command(
+        "tar",
+        "--sort=name --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX -czf",
+    );
+    tar.arg(archive).args(shell::names_in(site)?);
+    shell::run(tar.current_dir(site))
 }
 
 /// The file or folder that this task makes at this path below `target`. It must be there.
@@ -79,5 +89,20 @@ mod tests {
         for wrong in [VERSION, "v0.0.1", &format!("v{VERSION}-rc1"), ""] {
             assert!(check_tag(wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_packed_site_keeps_the_times_of_its_files_and_leaves_the_top_folder_alone() {
+        let place = env::temp_dir().join(format!("allod-site-{}", std::process::id()));
+        let site = place.join("site");
+        let archive = place.join("site.tar.gz");
+        shell::empty_folder(&site).unwrap();
+        shell::run(command("touch", "-d 2027-01-03T12:00Z sw.js").current_dir(&site)).unwrap();
+
+        pack_site(&site, &archive).unwrap();
+        let listed = shell::output(command("tar", "--utc -tvf").arg(&archive)).unwrap();
+        fs::remove_dir_all(place).unwrap();
+        assert_eq!(listed.lines().count(), 1, "{listed}");
+        assert!(listed.ends_with("2027-01-03 12:00 sw.js"), "{listed}");
     }
 }

@@ -159,7 +159,7 @@ impl Out {
             tar.arg(format!("gzip -{}", self.gzip_level))
                 .arg("-cf")
                 .arg(archive)
-                .arg(".")
+                .args(shell::names_in(&usr)?)
                 .current_dir(usr),
         )?;
         let deb = shell::has_tool("dpkg-deb")
@@ -329,7 +329,7 @@ Maintainer: The Allod project
 Section: utils
 Priority: optional
 Installed-Size: {size}
-Depends: libc6 (>= 2.{libc}), libgcc-s1
+Depends: libc6 (>= 2.{libc}), libgcc-s1, ca-certificates
 Recommends: xdg-utils, www-browser
 Description: Records about yourself, lent field by field, until you say stop
  A person runs Allod, and a company runs the same program. There is no server

@@ -3,7 +3,7 @@
 use std::{
     env,
     error::Error,
-    ffi::OsStr,
+    ffi::{OsStr, OsString},
     fs,
     path::{Path, PathBuf},
     process::{Command, Stdio},
@@ -116,6 +116,18 @@ pub fn empty_folder(folder: &Path) -> Done {
         fs::remove_dir_all(folder)?;
     }
     Ok(fs::create_dir_all(folder)?)
+}
+
+/// The names in a folder, sorted. An archive holds these and not `.`, since unpacking `.` changes
+/// who may open the folder in which it is unpacked.
+pub fn names_in(folder: &Path) -> Done<Vec<OsString>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        names.push(entry?.file_name());
+    }
+
+    names.sort();
+    Ok(names)
 }
 
 /// The files below a folder, sorted. Hidden folders and those named `target` are left out.
