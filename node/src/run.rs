@@ -206,6 +206,7 @@ impl Daemon {
         let (network, listen) =
             start_network(background.handle(), &dir, &settings, &config, &event_sender)?;
         reserve.refill();
+        reserve.refill_inodes();
 
         // Start the engine's thread, and the engine too if the vault is open.
         let clock = Clock::start();
@@ -229,7 +230,7 @@ impl Daemon {
             vault_file: Arc::clone(&vault_file),
             lease: lease.clone(),
             disk_watch: room,
-            reserve,
+            reserve: reserve.clone(),
         };
         let (engine, mut engine_exit, _) = driver.start(Handle::current());
         let unlocked = match vault {
@@ -274,7 +275,10 @@ impl Daemon {
             None => Ok(()),
         };
         let socket = match unlocked {
-            Ok(()) => taken_over.and_then(|()| Socket::bind(&socket_path)),
+            Ok(()) => taken_over.and_then(|()| {
+                let _inode = reserve.release_inode();
+                Socket::bind(&socket_path)
+            }),
             Err(_) => Err(engine_start_failure(&mut engine_exit).await),
         };
         let socket = match socket {

@@ -152,7 +152,9 @@ impl Driver {
 
         // Closing the store writes too.
         let released = running.driver.reserve.release(0);
+        let inode = running.driver.reserve.release_inode();
         drop(running);
+        drop(inode);
         drop(released);
 
         let _ = exit_sender.send(exit);
@@ -480,6 +482,7 @@ impl EngineThread {
             return Ok(());
         };
         let _released = self.driver.reserve.release(0);
+        let _inode = self.driver.reserve.release_inode();
         self.driver
             .vault_file
             .replace(machine.vault(), &mut *self.driver.rng)

@@ -1,5 +1,5 @@
-//! A file that reserves disk space, so that the owner can still start the node and revoke grants on
-//! a full disk.
+//! A file that reserves disk space, and empty spare files that reserve inodes, so that the owner
+//! can still start the node and revoke grants on a full disk.
 //!
 //! Space is released just before a write that needs it, and what is left is reserved again right
 //! after. Otherwise the program that fills the disk would get it. Nothing here returns an error. A
@@ -16,10 +16,18 @@ use allod_core::{
     disk_space::DiskSpace,
     limits::{RELEASED_FACTOR, RELEASED_MIN_BYTES, RESERVE_MAX_BYTES},
 };
-use allod_platform::{disk, file, home::Pinned};
+use allod_platform::{
+    disk, file,
+    home::{Pinned, create_directory},
+};
 
 /// The file's name in the home.
 pub const FILE: &str = "reserve";
+/// The name of the home's folder of spare files.
+pub const SPARE_FOLDER: &str = "spare";
+/// How many spare files a home keeps. While another program takes every inode that becomes free,
+/// each restart uses up one.
+const SPARE_FILES: usize = 16;
 /// The smallest allocation that is requested from the file system.
 const BLOCK_BYTES: u64 = 4_096;
 
@@ -35,6 +43,10 @@ pub struct DiskReserve {
 /// A guard for released space. Dropping it reserves what is left again.
 #[must_use]
 pub struct ReleasedSpace(Option<DiskReserve>);
+
+/// A guard for the inode of a spare file. Dropping it creates that file again, if an inode is free.
+#[must_use]
+pub struct ReleasedInode(Option<(DiskReserve, PathBuf)>);
 
 impl DiskReserve {
     /// The reserve of this home, whether or not its file exists.
@@ -89,6 +101,33 @@ impl DiskReserve {
         }
     }
 
+    /// Releases an inode for one new file, if the disk has none.
+    pub fn release_inode(&self) -> ReleasedInode {
+        if !self.is_enabled || !disk::has_no_free_inode(&self.home) || !self.is_home_in_place() {
+            return ReleasedInode(None);
+        }
+
+        for path in self.spare_files() {
+            if fs::remove_file(&path).is_ok() {
+                return ReleasedInode(Some((self.clone(), path)));
+            }
+        }
+        ReleasedInode(None)
+    }
+
+    /// Creates the spare files that are missing. It must not run while an inode is released, which
+    /// it would take.
+    pub fn refill_inodes(&self) {
+        if self.is_enabled
+            && self.is_home_in_place()
+            && create_directory(&self.home.join(SPARE_FOLDER)).is_ok()
+        {
+            for path in self.spare_files() {
+                create_spare_file(&path);
+            }
+        }
+    }
+
     /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
     #[must_use]
     pub fn reserved_bytes(&self) -> u64 {
@@ -124,14 +163,23 @@ impl DiskReserve {
     /// Opens the reserve file. It fails if the home has been moved or replaced.
     fn open(&self) -> io::Result<File> {
         // Never touch another home that has replaced ours, or the target of a symbolic link.
-        if self
-            .directory
-            .as_ref()
-            .is_some_and(|directory| !directory.is_in_place())
-        {
+        if !self.is_home_in_place() {
             return Err(ErrorKind::NotFound.into());
         }
         file::open_without_following(&self.home.join(FILE))
+    }
+
+    /// Whether the home has been neither moved nor replaced.
+    fn is_home_in_place(&self) -> bool {
+        self.directory
+            .as_ref()
+            .is_none_or(|directory| directory.is_in_place())
+    }
+
+    /// The paths of the spare files, whether or not they exist.
+    fn spare_files(&self) -> impl Iterator<Item = PathBuf> {
+        let folder = self.home.join(SPARE_FOLDER);
+        (0..SPARE_FILES).map(move |number| folder.join(number.to_string()))
     }
 }
 
@@ -141,6 +189,21 @@ impl Drop for ReleasedSpace {
             reserve.allocate_free_space();
         }
     }
+}
+
+impl Drop for ReleasedInode {
+    fn drop(&mut self) {
+        if let Some((reserve, path)) = &self.0
+            && reserve.is_home_in_place()
+        {
+            create_spare_file(path);
+        }
+    }
+}
+
+/// Creates an empty file, unless it exists or no inode is free.
+fn create_spare_file(path: &Path) {
+    drop(file::private().create_new(true).open(path));
 }
 
 #[cfg(test)]
@@ -193,6 +256,7 @@ mod tests {
         fs::rename(&home, outside.path().join("away")).unwrap();
         fs::create_dir(&home).unwrap();
         reserve.refill();
-        assert!(!home.join(FILE).exists());
+        reserve.refill_inodes();
+        assert_eq!(fs::read_dir(&home).unwrap().count(), 0);
     }
 }

@@ -11,6 +11,8 @@ use std::path::Path;
 pub use self::system::allocate;
 /// The bytes that this process may still use on the disk under `dir`, and the size of that disk.
 pub use self::system::free_and_whole_bytes;
+/// Whether the disk under `dir` has a limited number of inodes, and none is left for a new file.
+pub use self::system::has_no_free_inode;
 /// Whether a file takes disk space for its whole length, which a sparse file does not.
 pub use self::system::is_allocated;
 

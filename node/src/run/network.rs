@@ -66,7 +66,13 @@ pub fn start_network(
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
                     // A shard's home has no disk reserve.
-                    let _released = (!listens_later).then(|| DiskReserve::for_home(dir).release(0));
+                    let reserve = if listens_later {
+                        DiskReserve::disabled()
+                    } else {
+                        DiskReserve::for_home(dir)
+                    };
+                    let _released = reserve.release(0);
+                    let _inode = reserve.release_inode();
                     ports.save(dir).with_path(dir)?;
                 }
                 return Ok((network, listen));

@@ -185,7 +185,9 @@ fn open_using_reserve(
 
     for _ in 0..ATTEMPTS {
         let snapshot_bytes = allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE;
-        let _released = DiskReserve::for_home(dir).release(snapshot_bytes);
+        let reserve = DiskReserve::for_home(dir);
+        let _released = reserve.release(snapshot_bytes);
+        let _inode = reserve.release_inode();
         match allod_store::open(settings.store.engine, &store_dir, if_missing) {
             Err(StoreFault::Full) => {}
             outcome => return outcome.map_err(start_failure),

@@ -15,6 +15,7 @@ use allod_harness::{
 on_both_engines![
     a_full_disk_is_told_in_plain_words_and_loses_nothing,
     on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets,
+    with_no_free_inode_she_removes_starts_and_takes_back,
     without_its_reserve_a_node_says_what_it_does_not_know,
 ];
 
@@ -29,7 +30,8 @@ impl SmallDisk {
         require_tools(&["mount"]);
         let mut mount = Command::new("mount");
         mount
-            .args(["-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs"])
+            .args(["-t", "tmpfs", "-o", "size=32m,nr_inodes=256,mode=700"])
+            .arg("tmpfs")
             .arg(&place);
         assert!(
             mount.output().is_ok_and(|output| output.status.success()),
@@ -50,6 +52,14 @@ impl SmallDisk {
             .open(self.0.join("other"))
             .unwrap();
         while other.write_all(&[1; 65_536]).is_ok() {}
+    }
+
+    /// Another program takes every inode that is free.
+    fn take_inodes(&self) {
+        for number in 0..256 {
+            drop(File::create(self.0.join(format!("other-{number}"))));
+        }
+        assert!(File::create(self.0.join("one-more")).is_err());
     }
 
     /// Waits until the node has refilled its reserve, so that no other program can take the space.
@@ -193,6 +203,42 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     disk.free();
     alice.run("set thing/new/a=1");
     assert_eq!(reserve_bytes(&alice), 8 << 20);
+}
+
+fn with_no_free_inode_she_removes_starts_and_takes_back(engine: Engine) {
+    let world = World::new(engine);
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
+    let shop = world.company("shop");
+    let from = pair(&shop, &alice).scanner;
+    alice.run("set thing/old/a=1");
+    let paths = ["thing/one/a", "thing/two/a"];
+    let grants = paths.map(|path| {
+        alice.run(&format!("set {path}=value"));
+        let grant = lent_grant_id(&alice.run(&format!("grant shop {path} --purpose care --yes")));
+        shop.wait_for_value(path, &from, "value");
+        grant
+    });
+
+    // A removal replaces the vault, which takes a new file.
+    let vault = alice.home.join("vault");
+    let vault_before = fs::read(&vault).unwrap();
+    disk.take_inodes();
+    alice.run("remove thing/old --yes");
+    until("the vault is replaced", 20, || {
+        fs::read(&vault).unwrap() != vault_before
+    });
+
+    for (round, grant) in grants.iter().enumerate() {
+        if round == 0 {
+            assert_eq!(alice.stop().0, 0);
+        } else {
+            alice.kill();
+        }
+        disk.take_inodes();
+        alice.start();
+        alice.run(&format!("revoke {grant}"));
+        shop.wait_for_refusal(paths[round], &from, "revoked");
+    }
 }
 
 fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {

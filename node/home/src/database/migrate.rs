@@ -142,11 +142,12 @@ impl Move {
 
         // The vault goes first, since the rows are useless without it.
         let vault = dir.join(vault_file::FILE);
-        let local_files: [PathBuf; 4] = [
+        let local_files: [PathBuf; 5] = [
             home::temporary_path(&vault),
             vault,
             dir.join(STORE),
             dir.join(disk_reserve::FILE),
+            dir.join(disk_reserve::SPARE_FOLDER),
         ];
         for path in &local_files {
             home::remove(path).with_path(dir)?;

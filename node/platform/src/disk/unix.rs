@@ -20,6 +20,12 @@ fn in_bytes(stats: StatVfs) -> (u64, u64) {
     (free, whole)
 }
 
+#[must_use]
+pub fn has_no_free_inode(dir: &Path) -> bool {
+    // A file system without a limit, such as Btrfs, reports zero for both.
+    rustix::fs::statvfs(dir).is_ok_and(|stats| stats.f_files > 0 && stats.f_favail == 0)
+}
+
 pub fn device_id(dir: &Path) -> Option<u64> {
     dir.metadata().map(|metadata| metadata.dev()).ok()
 }

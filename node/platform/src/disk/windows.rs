@@ -31,6 +31,12 @@ pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
     Some((free, whole))
 }
 
+/// NTFS makes room for more files as long as it has space.
+#[must_use]
+pub fn has_no_free_inode(_: &Path) -> bool {
+    false
+}
+
 pub fn device_id(dir: &Path) -> Option<u64> {
     win32::identity(dir).map(|(volume, _)| volume.into()).ok()
 }
