@@ -1,6 +1,6 @@
 //! `allod market serve` as a process. The market's own crate tests its rules.
 
-use std::{collections::HashSet, time::Duration};
+use std::{collections::HashSet, net::Ipv4Addr, time::Duration};
 
 use allod_harness::{
     BackgroundCommand, Engine, Node, World,
@@ -98,13 +98,15 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
     }
     assert!(missing.is_empty(), "{missing:?}");
 
+    // The log names neither the proxy nor a caller behind it.
+    let far = Ipv4Addr::new(203, 0, 113, 77);
+    caller.open(far.to_bits()).await.unwrap();
     market.signal("TERM");
-    assert_eq!(
-        (
-            market.wait_for_exit().0,
-            market.stderr_text().contains("127.0.0.1")
-        ),
-        (0, false)
+    assert_eq!(market.wait_for_exit().0, 0);
+    let log = market.stderr_text();
+    assert!(
+        !log.contains("127.0.0.1") && !log.contains(&far.to_string()),
+        "{log}"
     );
 }
 

@@ -91,6 +91,28 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
 }
 
 #[tokio::test]
+async fn no_file_holds_the_address_of_a_caller() {
+    let (_, mut market, mine) = with_a_box().await;
+    let address = std::net::Ipv4Addr::new(203, 0, 113, 77);
+    let from = address.to_string();
+    market.open(&secret(1), &from).await.unwrap();
+    for post in [kept(1, b"is stored"), choice(1), frame(b"x")] {
+        market.post(&mine, &post, &from).await.unwrap();
+    }
+    market.stop().await;
+
+    let mut stored = Vec::new();
+    for file in std::fs::read_dir(&market.config.home).unwrap() {
+        stored.extend(std::fs::read(file.unwrap().path()).unwrap());
+    }
+    let holds = |bytes: &[u8]| stored.windows(bytes.len()).any(|window| window == bytes);
+    assert!(holds(b"is stored"));
+    assert!(!holds(from.as_bytes()));
+    assert!(!holds(&address.to_bits().to_be_bytes()));
+    assert!(!holds(&address.to_bits().to_le_bytes()));
+}
+
+#[tokio::test]
 async fn a_cursor_of_a_lost_disk_starts_over() {
     let (_, mut market, mine) = with_a_box().await;
     market.post(&mine, &choice(1), HOME).await.unwrap();

@@ -171,3 +171,30 @@ fn the_nonce_of_a_read_from_another_peer_is_passed_over_like_any_unknown_one() {
         "the read still waits for its own peer"
     );
 }
+
+#[test]
+fn what_we_sign_is_the_same_whichever_value_we_lend() {
+    let log_after_lending = |city: &str| {
+        let (mut ours, peers) = two();
+        sets(&mut ours, CITY, city);
+        lends_as(&mut ours, &peers[0], CITY, Mode::Once);
+        ours.sees(|tx| {
+            let relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            let own = log::load_own(tx, &relationship).unwrap();
+            let own_log = relationship.id.scope(own.log);
+            (1..own.next_sequence)
+                .map(|sequence| log::load_wire_entry(tx, own_log, sequence).unwrap())
+                .collect::<Option<Vec<_>>>()
+                .unwrap()
+        })
+    };
+
+    // Both nodes draw the same random numbers, so only the value differs.
+    let mut paris = log_after_lending("Paris");
+    let mut lille = log_after_lending("Lille");
+    assert_ne!(paris, lille);
+    for entry in paris.iter_mut().chain(&mut lille) {
+        entry.payload.clear();
+    }
+    assert_eq!(paris, lille, "headers, signatures and bodies");
+}
