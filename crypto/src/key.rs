@@ -109,7 +109,7 @@ impl Drop for SecretKey {
     }
 }
 
-opaque_debug!(ExtractedKey, SecretKey);
+opaque_debug!(ExtractedKey, KeyedHmac, SecretKey);
 
 /// HKDF-SHA256 (RFC 5869) over concatenated parts.
 ///
@@ -129,20 +129,41 @@ pub fn hkdf(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]], out: &mut [u8]) {
 
 /// HMAC-SHA256 over concatenated parts.
 pub fn hmac32(key: &SecretKey, parts: &[&[u8]]) -> [u8; 32] {
-    let mut mac =
-        Hmac::<Sha256>::new_from_slice(key.expose()).expect("HMAC takes a key of any length");
-    for part in parts {
-        mac.update(part);
-    }
-    mac.finalize().into_bytes().into()
+    KeyedHmac::new(key).hmac32(parts)
 }
 
 /// The first 16 bytes of [`hmac32`], for tags and pseudonyms.
 pub fn hmac16(key: &SecretKey, parts: &[&[u8]]) -> [u8; 16] {
-    let mac = Zeroizing::new(hmac32(key, parts));
-    let mut truncated = [0; 16];
-    truncated.copy_from_slice(&mac[..16]);
-    truncated
+    KeyedHmac::new(key).hmac16(parts)
+}
+
+/// HMAC-SHA256 that has hashed its key already, which is half the work of a short tag.
+///
+/// It is as secret as that key, and like any hash in progress it is not wiped. So it belongs on the
+/// stack, for as long as one task computes its tags.
+pub struct KeyedHmac(Hmac<Sha256>);
+
+impl KeyedHmac {
+    /// Hashes the key.
+    pub fn new(key: &SecretKey) -> KeyedHmac {
+        KeyedHmac(Hmac::new_from_slice(key.expose()).expect("HMAC takes a key of any length"))
+    }
+
+    /// As [`hmac16`].
+    pub fn hmac16(&self, parts: &[&[u8]]) -> [u8; 16] {
+        let mac = Zeroizing::new(self.hmac32(parts));
+        let mut truncated = [0; 16];
+        truncated.copy_from_slice(&mac[..16]);
+        truncated
+    }
+
+    fn hmac32(&self, parts: &[&[u8]]) -> [u8; 32] {
+        let mut mac = self.0.clone();
+        for part in parts {
+            mac.update(part);
+        }
+        mac.finalize().into_bytes().into()
+    }
 }
 
 /// SHA-256 over concatenated parts. The caller must add the lengths of variable parts.
@@ -228,6 +249,15 @@ mod tests {
             ),
             tag[..16]
         );
+    }
+
+    #[test]
+    fn a_keyed_hmac_remembers_nothing_of_earlier_tags() {
+        let key = SecretKey::from_bytes([7; 32]);
+        let keyed = KeyedHmac::new(&key);
+        for text in [b"one", b"two", b"one"] {
+            assert_eq!(keyed.hmac16(&[text]), hmac16(&key, &[text]));
+        }
     }
 
     #[test]

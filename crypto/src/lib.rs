@@ -71,7 +71,7 @@ pub mod xwing;
 pub use backup::{BackupError, BackupHeader, BackupOpener, BackupSealer, PartPosition};
 pub use chain::ChainValue;
 pub use identity::{AgreementIdentity, BadSignature, NonContributory, SigningIdentity, VerifyKey};
-pub use key::{ExtractedKey, SecretKey, ct_eq, hkdf, hmac16, hmac32, sha256};
+pub use key::{ExtractedKey, KeyedHmac, SecretKey, ct_eq, hkdf, hmac16, hmac32, sha256};
 pub use noise::HandshakeError;
 pub use pairing::{
     Bundle, BundleSecrets, Invitation, InvitationError, Paired, PairingRefused, Sas,

@@ -13,7 +13,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_with_prefix};
+use allod_crypto::{Domain, KeyedHmac, Padding, Vault, Zeroizing, open, seal_with_prefix};
 use rand_core::CryptoRng;
 
 use self::packs::OpenPacks;
@@ -194,6 +194,8 @@ pub struct Tx<'a> {
     /// Plaintext of rows that this step wrote.
     written_cache: PlaintextCache,
     packs: OpenPacks,
+    /// The vault's index key, prepared at the first tag.
+    index_hmac: OnceCell<KeyedHmac>,
     heavy_bytes: Cell<usize>,
     /// Caches whether this is a company's home, which is checked for every record that is sent.
     pub(crate) is_company_cache: OnceCell<bool>,
@@ -253,6 +255,7 @@ impl<'a> Tx<'a> {
             committed_cache: PlaintextCache::default(),
             written_cache: PlaintextCache::default(),
             packs: OpenPacks::default(),
+            index_hmac: OnceCell::new(),
             heavy_bytes: Cell::new(0),
             is_company_cache: OnceCell::new(),
         }
@@ -552,7 +555,7 @@ impl<'a> Tx<'a> {
         // No part holds a zero byte, so that parts cannot run into each other.
         let kind = record.kind.as_str().as_bytes();
         let id = record.id.as_str().as_bytes();
-        hmac16(self.vault.index_key(), &[b"record", &[0], kind, &[0], id])
+        self.blind(&[b"record", &[0], kind, &[0], id])
     }
 
     /// A keyed hash of a kind's name, which replaces the name in store keys.
@@ -582,7 +585,7 @@ impl<'a> Tx<'a> {
     /// A keyed hash, for store keys, of the name by which a scanner refers to an invitation or a
     /// counter code.
     pub(crate) fn invitation_tag(&self, name: &[u8; 16]) -> [u8; 16] {
-        hmac16(self.vault.index_key(), &[b"invitation", &[0], name])
+        self.blind(&[b"invitation", &[0], name])
     }
 
     /// A keyed hash, for store keys, of the reason that a holder gives for reading a lent value.
@@ -615,7 +618,7 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub(crate) fn value_tag(&self, value: &Value) -> [u8; 8] {
         let plain = Zeroizing::new(value.encode());
-        truncate_tag(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
+        truncate_tag(self.blind(&[b"value", &[0], &plain]))
     }
 
     /// A keyed hash, for store keys, of a `text` by which an import recognises a record of this
@@ -623,15 +626,19 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub(crate) fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();
-        hmac16(
-            self.vault.index_key(),
-            &[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()],
-        )
+        self.blind(&[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()])
     }
 
     /// Blinds a text with the vault's index key. `label` keeps the tags of different uses apart.
     fn tag(&self, label: &[u8], text: &str) -> [u8; 16] {
-        hmac16(self.vault.index_key(), &[label, &[0], text.as_bytes()])
+        self.blind(&[label, &[0], text.as_bytes()])
+    }
+
+    /// The HMAC of these parts under the vault's index key.
+    fn blind(&self, parts: &[&[u8]]) -> [u8; 16] {
+        self.index_hmac
+            .get_or_init(|| KeyedHmac::new(self.vault.index_key()))
+            .hmac16(parts)
     }
 }
 

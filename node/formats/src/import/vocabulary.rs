@@ -28,6 +28,15 @@ static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
         .filter_map(|(sign, measure)| Some((normalise_name(sign, "")?, *measure)))
         .collect()
 });
+/// Each name of a month with its number, sorted by name. Any cell with a few digits is looked up.
+static MONTHS: LazyLock<Vec<(&str, u8)>> = LazyLock::new(|| {
+    let mut months = Vec::new();
+    for (names, month) in WORDS.dates.months.iter().zip(1_u8..) {
+        months.extend(names.iter().map(|name| (name.as_str(), month)));
+    }
+    months.sort_unstable();
+    months
+});
 
 /// The content of `words.toml`, which explains each list.
 #[derive(Debug, Deserialize)]
@@ -338,19 +347,15 @@ pub(super) fn is_currency(measure: &str) -> bool {
 /// at least three letters, and fit only one month.
 pub(super) fn parse_month(word: &str) -> Option<u8> {
     let plain = normalise_name(word, "").filter(|plain| plain.len() >= 3)?;
-    let exact = (1..)
-        .zip(&WORDS.dates.months)
-        .find(|(_, names)| names.contains(&plain));
-    if let Some((month, _)) = exact {
-        return Some(month);
-    }
+    let start = MONTHS.partition_point(|(name, _)| *name < plain.as_str());
+    let mut fitting = MONTHS[start..]
+        .iter()
+        .take_while(|(name, _)| name.starts_with(plain.as_str()));
 
-    let begins = |names: &Vec<String>| names.iter().any(|name| name.starts_with(&plain));
-    let mut found = (1..)
-        .zip(&WORDS.dates.months)
-        .filter(|(_, names)| begins(names));
-    let (month, _) = found.next()?;
-    found.next().is_none().then_some(month)
+    // A whole name sorts before the longer ones that begin with it.
+    let &(name, month) = fitting.next()?;
+    let is_unambiguous = name == plain.as_str() || fitting.all(|(_, other)| *other == month);
+    is_unambiguous.then_some(month)
 }
 
 /// Whether this word may appear between the parts of a date.
@@ -398,10 +403,12 @@ mod tests {
             ("Dez", 12),
             ("août", 8),
             ("ene", 1),
+            ("červen", 6),
+            ("červenec", 7),
         ] {
             assert_eq!(parse_month(word), Some(number), "{word}");
         }
-        for word in ["jui", "ma", "Bahn", ""] {
+        for word in ["jui", "červ", "ma", "Bahn", "zzz", ""] {
             assert_eq!(parse_month(word), None, "{word}");
         }
     }

@@ -1,5 +1,5 @@
-//! Writes the records of one file, in pages of one engine step each. Only the current page is
-//! decoded.
+//! Writes the records of one file, in pages of one engine step each. Only two pages are decoded at a
+//! time: one while the engine works on the other.
 
 use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
 use allod_core::{
@@ -21,6 +21,7 @@ use allod_protocol::{
         ImportProgress, ImportedView, PlannedRecord,
     },
 };
+use futures::future::join;
 
 use crate::{
     books,
@@ -86,10 +87,13 @@ impl ImportWriter {
         let order = plan_order(api, &records, self.dry_run).await?;
         let mut rest = &order[..];
         let mut whole_max = None;
-        while !rest.is_empty() {
-            let page = take_page(&records, &mut rest, whole_max);
-            let were_whole = self.write_page(api, page, &mut total).await?;
-            whole_max = were_whole.then_some(order.len() / IMPORT_STEPS_MIN);
+        let mut page = take_page(&records, &mut rest, whole_max);
+        while !page.items.is_empty() {
+            let writing = self.write_page(api, page, &mut total);
+            let decoding = async { take_page(&records, &mut rest, whole_max) };
+            let (were_whole, next_page) = join(writing, decoding).await;
+            whole_max = were_whole?.then_some(order.len() / IMPORT_STEPS_MIN);
+            page = next_page;
         }
 
         let release_memory = move || {
@@ -127,7 +131,7 @@ impl ImportWriter {
 
     /// Imports a page in one step of the engine, and adds its counts to `total`. Returns whether
     /// all its records took the fast path for new records, on which nobody is notified of single
-    /// fields. The next page may then be larger.
+    /// fields. Later pages may then be larger.
     async fn write_page(
         &self,
         api: &Api,
@@ -218,12 +222,18 @@ async fn plan_order(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Qu
         return Ok(in_file_order.collect());
     }
 
-    let mut plan = Plan::new(dry_run);
-    for start in (0..records.len()).step_by(TAGGED_MAX) {
+    let items_from = |start: usize| {
         let end = records.len().min(start + TAGGED_MAX);
-        plan = api
-            .output(TagItems(plan, records.identifying_parts(start..end)))
-            .await?;
+        records.identifying_parts(start..end)
+    };
+    let mut plan = Plan::new(dry_run);
+    let mut items = items_from(0);
+    for start in (0..records.len()).step_by(TAGGED_MAX) {
+        let tagging = api.output(TagItems(plan, items));
+        let decoding = async { items_from(start + TAGGED_MAX) };
+        let (tagged, next_items) = join(tagging, decoding).await;
+        plan = tagged?;
+        items = next_items;
     }
 
     plan = blocking(move || Ok(plan.sort())).await?;
@@ -236,9 +246,9 @@ async fn plan_order(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Qu
 /// Takes as many records from the front of `rest` as fit one engine step, and returns them as a
 /// page. An oversized record gets its own page.
 ///
-/// `whole_max` is set if all records of the previous page took the cheap path for new records. This
-/// page may then exceed the limit on writes, until it has that many planned records. The limit on
-/// bytes always applies.
+/// `whole_max` is set if all records of the last written page took the cheap path for new records.
+/// This page may then exceed the limit on writes, until it has that many planned records. The limit
+/// on bytes always applies.
 pub(super) fn take_page(
     records: &Records,
     rest: &mut &[QueuedRecord],
