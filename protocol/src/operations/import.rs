@@ -541,7 +541,7 @@ impl Import {
         if self.consent == Consent::Missing && may_be_lent {
             let lent_changes = self.find_lent_changes(tx, writing, &new_values, &obsolete)?;
             if !lent_changes.is_empty() {
-                hold_back(&mut self.result.view, lent_changes);
+                report_held_back(&mut self.result.view, lent_changes);
                 return Ok(());
             }
         }
@@ -706,7 +706,7 @@ fn has_all_values(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResul
 
 /// Adds changes that wait for the user's consent to the report, up to [`HELD_BACK_MAX`]. Once the
 /// list is full, each further call is only counted.
-fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
+fn report_held_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
     if view.held_back.len() < HELD_BACK_MAX {
         view.held_back.extend(held);
         view.held_back.truncate(HELD_BACK_MAX);

@@ -7,8 +7,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    hold_back,
     holders::{FieldIs, Holders},
+    report_held_back,
 };
 use crate::{
     model::{
@@ -542,7 +542,7 @@ impl Undoing {
 
         let has_to_wait = !held.is_empty();
         if has_to_wait {
-            hold_back(&mut self.held, held);
+            report_held_back(&mut self.held, held);
         }
         Ok(has_to_wait)
     }

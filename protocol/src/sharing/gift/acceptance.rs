@@ -51,7 +51,7 @@ struct AnsweredRow([u8; 8]);
 struct EraRow {
     /// Grants from before this count were made and shown to the person when every gift counted.
     /// They are left unchanged.
-    loans_from: u64,
+    acceptance_needed_from: u64,
     /// The count up to which the giver of each gift is recorded.
     noted: u64,
 }
@@ -234,7 +234,7 @@ pub(super) fn was_ever_accepted_for(
 
 /// Whether the grant was made by an older release, in which gifts did not need to be accepted.
 fn predates_acceptance(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
-    Ok(load_era(tx)?.is_some_and(|era| grant.gifts_before < era.loans_from))
+    Ok(load_era(tx)?.is_some_and(|era| grant.gifts_before < era.acceptance_needed_from))
 }
 
 /// Whether the gift counter had reached `count` when the grant began. `None` means never.
