@@ -6,18 +6,22 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::{GrantId, RelationshipId},
+        id::{GrantId, LogId, RelationshipId},
         limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
         path::Selector,
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        capabilities::ignore_peer_too_old, case::Case, log, relationship::Relationship, watch_event,
+        capabilities::ignore_peer_too_old, case::Case, incarnation::former_logs, log,
+        relationship::Relationship, watch_event,
     },
-    sharing::grant::{Grant, hex, overlap},
+    sharing::{
+        downloads::Download,
+        grant::{Grant, hex, overlap},
+    },
     step::{
-        command::{Direction, Mode},
+        command::{Direction, Mode, PurgeState},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -29,6 +33,9 @@ use crate::{
 const PEERS_PER_PAGE: usize = 100;
 /// The most notices that are listed for one peer. Older ones stay in the log.
 pub const NOTICES_MAX: usize = 16;
+/// How many of our newest entries are searched for notices after a restore. The peer says where the
+/// search begins, so it needs a limit.
+const SEARCHED_ENTRIES_MAX: usize = 1_024;
 
 /// Notifies one page of peers. The output is the petnames of the affected peers, and the cursor of
 /// the next page.
@@ -36,7 +43,7 @@ pub const NOTICES_MAX: usize = 16;
 pub struct NotifyBreach {
     /// What may have leaked.
     pub selectors: Vec<Selector>,
-    /// Grants that ended before this time are not affected.
+    /// Grants whose copies were all gone before this time are not affected.
     pub since: Option<Timestamp>,
     /// What happened, for the lenders to read.
     pub text: String,
@@ -57,9 +64,10 @@ impl Task for NotifyBreach {
 
         Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
         let page = Relationship::load_page(tx, self.after, PEERS_PER_PAGE)?;
+        let files = Download::load_all(tx)?;
         let mut names = Vec::new();
         for peer in &page {
-            let affected = self.affected_selectors(tx, peer.id)?;
+            let affected = self.affected_selectors(tx, peer.id, &files)?;
             if !affected.is_empty() {
                 names.push(peer.petname.clone());
             }
@@ -88,6 +96,7 @@ impl NotifyBreach {
         &self,
         tx: &Tx<'_>,
         peer: RelationshipId,
+        files: &[Download],
     ) -> StoreResult<Vec<(GrantId, u16)>> {
         let mut affected = Vec::new();
         for grant in Grant::load_all_with(tx, peer)? {
@@ -103,7 +112,7 @@ impl NotifyBreach {
                     .selectors
                     .iter()
                     .any(|selector| overlap(selector, &lent.selector));
-                if was_held && is_named {
+                if is_named && (was_held || has_other_copy(tx, &grant, files)?) {
                     affected.push((grant.id, index));
                 }
             }
@@ -112,6 +121,53 @@ impl NotifyBreach {
         affected.sort();
         Ok(affected)
     }
+}
+
+/// Whether a system or a downloaded file may still hold values of this grant that we have dropped.
+fn has_other_copy(tx: &Tx<'_>, grant: &Grant, files: &[Download]) -> StoreResult<bool> {
+    for file in files {
+        if file.may_hold(tx, grant)? {
+            return Ok(true);
+        }
+    }
+    Ok(grant.purge == PurgeState::Awaited)
+}
+
+/// Sends our notices again that follow this entry in the logs that restores have ended, since the
+/// peer may lack them.
+pub(crate) fn resend_after(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    (known_log, known_sequence): (LogId, u64),
+) -> StepResult<()> {
+    let mut logs = former_logs(tx, peer)?;
+    logs.retain(|former| former.is_ours);
+    let Some(start) = logs.iter().position(|former| former.log == known_log) else {
+        return Ok(());
+    };
+
+    let newest_first = logs[start..]
+        .iter()
+        .rev()
+        .flat_map(|former| {
+            let sequences = (1..former.next_sequence).rev();
+            sequences.map(move |sequence| (former.log, sequence))
+        })
+        .take_while(|(id, sequence)| *id != known_log || *sequence > known_sequence);
+    let mut notices = Vec::new();
+    for (id, sequence) in newest_first.take(SEARCHED_ENTRIES_MAX) {
+        if let Some(notice) = log::load_body_as::<Notice>(tx, peer, id, sequence)?
+            && matches!(notice, Notice::Breach { .. })
+            && !notices.contains(&notice)
+        {
+            notices.push(notice);
+        }
+    }
+
+    for notice in notices.iter().take(NOTICES_MAX).rev() {
+        ignore_peer_too_old(log::append(tx, peer, notice, None))?;
+    }
+    Ok(())
 }
 
 /// A notice that we received.

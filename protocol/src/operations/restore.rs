@@ -27,6 +27,7 @@ pub(crate) use statement::{apply_statement, have_both_logs_begun, resume_grants}
 
 use crate::{
     dispatch::cases,
+    exchanges::breach,
     model::{
         id::{LogId, RelationshipId},
         limits::RESTORES_AHEAD_MAX,
@@ -288,6 +289,7 @@ fn prepare_relationship(
     );
 
     let statement = cases::build_statement(tx, relationship.id)?;
+    let ended = log::load_own(tx, &relationship)?;
     incarnation.replace_own_log(tx, &relationship)?;
     incarnation.awaits_peer = true;
     incarnation.save(tx, relationship.id);
@@ -298,6 +300,7 @@ fn prepare_relationship(
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
     }
+    breach::resend_after(tx, &relationship, (ended.log, ended.acknowledged))?;
 
     if kind == NodeKind::Company && relationship.can_be_dialled() {
         tx.put(

@@ -66,7 +66,7 @@ impl Coded for Marker {}
 
 impl Download {
     /// Loads the records of all downloaded files that have not been confirmed as deleted.
-    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+    pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = Vec::new();
         let mut after = None;
         while let Some((key, download)) = tx
@@ -78,6 +78,12 @@ impl Download {
             all.push(download);
         }
         Ok(all)
+    }
+
+    /// Whether the file may hold values of this grant, also if the grant has ended since.
+    pub(crate) fn may_hold(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+        Ok(self.purpose.as_ref() == Some(&grant.purpose)
+            && tx.has(&Key::download_person(self.id, grant.relationship))?)
     }
 
     fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     dispatch::cases,
-    exchanges::{rights, threads},
+    exchanges::{breach, rights, threads},
     model::id::GrantId,
     peer::{
         capabilities,
@@ -72,6 +72,12 @@ pub(crate) fn apply_statement(
         let erased_through = rights::last_erasure(tx, relationship.id)?;
         threads::resend_lost(tx, relationship, erased_through)?;
         watch_event::emit_for_peer(tx, relationship, "peer_restored");
+    }
+    // A restored peer's first entry acknowledges the last entry of ours in its backup.
+    let peer_log = log::load_peer(tx, relationship)?.log;
+    if let Some(first) = log::load_body(tx, relationship, peer_log, 1)? {
+        let known = (first.acknowledged.log, first.acknowledged.sequence);
+        breach::resend_after(tx, relationship, known)?;
     }
 
     if is_restored && !is_lending_to(tx, relationship)? && !needs_manual_resume(tx, relationship)? {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    exchanges::breach::NotifyBreach,
     model::id::RelationshipId,
     sharing::downloads::{BeginDownload, DownloadId, ForgetDownload, ListDownloads},
     step::{
@@ -10,19 +11,20 @@ use allod_protocol::{
         table::Table,
     },
 };
-use allod_sim::{World, network::NodeId, scenario::GrantOptions};
+use allod_sim::{World, connector::Connector, network::NodeId, scenario::GrantOptions};
 
 const CITY: &str = "contact/me/city";
 const ID: DownloadId = DownloadId::from_bytes([7; 16]);
 
 fn download(world: &mut World, shop: NodeId) -> RelationshipId {
-    let person = world.stored_grants(shop, Direction::Held)[0].relationship;
+    let grant = world.stored_grants(shop, Direction::Held).remove(0);
+    let person = grant.relationship;
     world.run_ok(
         shop,
         BeginDownload {
             id: ID,
             file: "round.csv".to_owned(),
-            purpose: None,
+            purpose: Some(grant.purpose),
         },
     );
 
@@ -35,6 +37,50 @@ fn download(world: &mut World, shop: NodeId) -> RelationshipId {
         },
     );
     person
+}
+
+/// Lets a day pass, and returns who is affected by a leak that begins then.
+fn affected_a_day_later(world: &mut World, shop: NodeId) -> Vec<String> {
+    world.run_for(Duration::from_secs(86_400));
+    let leak = NotifyBreach {
+        selectors: vec![CITY.parse().unwrap()],
+        since: Some(world.wall_clock(shop)),
+        text: "A laptop was stolen.".to_owned(),
+        dry_run: true,
+        after: None,
+    };
+    world.run_ok(shop, leak).0
+}
+
+#[test]
+fn a_leak_affects_a_former_lender_until_the_file_with_her_values_is_deleted() {
+    let mut world = World::seeded(303);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, CITY, "Paris");
+    let grant = world.grant(alice, shop, [CITY]);
+    world.settle();
+    download(&mut world, shop);
+    world.revoke(alice, &grant);
+    assert_eq!(affected_a_day_later(&mut world, shop), ["alice"]);
+
+    assert!(world.run_ok(shop, ForgetDownload(ID.short())));
+    assert!(affected_a_day_later(&mut world, shop).is_empty());
+}
+
+#[test]
+fn a_leak_affects_a_former_lender_until_each_system_has_dropped_her_values() {
+    let mut world = World::seeded(304);
+    let (alice, shop) = world.paired("alice", "shop");
+    let mut crm = Connector::register(&mut world, shop, "crm");
+    world.set(alice, CITY, "Paris");
+    let grant = world.grant(alice, shop, [CITY]);
+    world.settle();
+    crm.follow(&mut world);
+    world.revoke(alice, &grant);
+    assert_eq!(affected_a_day_later(&mut world, shop), ["alice"]);
+
+    crm.follow(&mut world);
+    assert!(affected_a_day_later(&mut world, shop).is_empty());
 }
 
 #[test]

@@ -441,6 +441,45 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
 }
 
 #[test]
+fn a_breach_notice_on_its_way_outlives_a_restore_of_either_side() {
+    for is_shop_restored in [true, false] {
+        let Night {
+            mut world,
+            alice,
+            shop,
+        } = Night::falls(7);
+        world.run_ok(shop, leak(IBAN));
+        world.settle();
+        let read = world.run_ok(alice, breach::ListBreaches).remove(0);
+        world.run_ok(alice, breach::MarkBreachDone(read.id));
+
+        let her_backup = backup(&world, alice);
+        world.stop(alice);
+        world.run_ok(shop, leak(CITY));
+        if is_shop_restored {
+            let its_backup = backup(&world, shop);
+            world.stop_and_restore(shop, its_backup);
+            world.start(alice);
+        } else {
+            world.stop_and_restore(alice, her_backup);
+        }
+        world.run_for(HOUR);
+        if is_shop_restored {
+            world.confirm_restore(alice, shop);
+        }
+
+        // The notice that she had read does not come again.
+        let views = world.run_ok(alice, breach::ListBreaches);
+        let listed = Vec::from_iter(views.iter().map(|view| {
+            let (_, selector) = &view.breach.affected[0];
+            (selector.text(), view.breach.is_done)
+        }));
+        let expected = [(CITY.to_owned(), false), (IBAN.to_owned(), true)];
+        assert_eq!(listed, expected, "{is_shop_restored}");
+    }
+}
+
+#[test]
 fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     let Night {
         mut world,
