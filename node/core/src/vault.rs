@@ -7,12 +7,15 @@ use rand_core::CryptoRng;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
-use crate::failure::{Failure, NodeRefusal};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    recovery_sheet::RecoverySheet,
+};
 
 /// The secret that opens a vault.
 pub enum VaultSecret {
     Passphrase(Zeroizing<String>),
-    /// The 24 words, as they were typed.
+    /// The 24 words, as they were typed, perhaps with numbers or commas.
     Phrase(Zeroizing<String>),
     /// No secret, for a vault without a passphrase.
     None,
@@ -40,7 +43,8 @@ impl VaultSecret {
                 )
             }
             Self::Phrase(words) => {
-                let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
+                let words = RecoverySheet::parse(words).words;
+                let phrase = Phrase::parse(&words).map_err(NodeRefusal::bad_phrase)?;
                 (locked.unlock_phrase(&phrase), NodeRefusal::WrongPhrase {})
             }
             Self::None => (locked.unlock_unprotected(), NodeRefusal::VaultDamaged {}),

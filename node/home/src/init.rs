@@ -331,6 +331,11 @@ mod tests {
         vault
             .unlock(&VaultSecret::Passphrase(text("open sesame")))
             .unwrap();
+        let numbered = (1..).zip(made.phrase.split(' '));
+        let numbered = Vec::from_iter(numbered.map(|(number, word)| format!("{number}. {word}")));
+        vault
+            .unlock(&VaultSecret::Phrase(text(&numbered.join(", "))))
+            .unwrap();
         vault.unlock(&VaultSecret::Phrase(made.phrase)).unwrap();
         assert_eq!(
             vault
