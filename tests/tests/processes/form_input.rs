@@ -7,6 +7,36 @@ use crate::insights::{enter, read};
 const MINE: &str = "/data/contact/me";
 
 #[test]
+fn an_added_detail_replaces_nothing_and_goes_to_no_company_unasked() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let shop = world.company("shop");
+    pair(&alice, &shop);
+    alice.run("set contact/me/phone=0611 contact/me/email=a@example.org");
+    alice.run("lend shop contact/me/phone --purpose care --yes");
+    let mut page = enter(&alice);
+    let mut add = |form: &str| {
+        let form = format!("record=contact/me&{form}");
+        page.submit(MINE, "/set", &form).body
+    };
+
+    let unlent = add("what=Email&is=b@example.org");
+    assert!(unlent.contains("This replaces") && !unlent.contains("will be sent to"));
+    assert_eq!(alice.get("contact/me/email"), "a@example.org");
+
+    let lent = add("what=Mobile&is=0722");
+    assert!(lent.contains("This replaces") && lent.contains("will be sent to"));
+    assert_eq!(alice.get("contact/me/phone"), "0611");
+
+    alice.run("remove contact/me/phone --yes");
+    let emptied = add("what=Mobile&is=0722");
+    assert!(!emptied.contains("This replaces") && emptied.contains("will be sent to"));
+
+    page.submit(MINE, "/set", "path=contact/me/phone&what=Mobile&value=0722");
+    assert_eq!(alice.get("contact/me/phone"), "0722");
+}
+
+#[test]
 fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
@@ -26,6 +56,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
         "country=France&birthday=03/04/1984",
     );
     assert!(page.get(MINE).body.contains("was saved as 3 April 1984"));
+    alice.run("remove contact/me/birthday --yes");
     page.submit(
         MINE,
         "/set",

@@ -150,14 +150,7 @@ async fn is_address_line(context: &PageContext, path: &str) -> Result<bool, Page
 /// Renders the form that changes a value, and says who gets the change.
 async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<Markup, PageError> {
     let following = OpenGrants::load_all(context).await?.following_changes();
-    let peers = Vec::from_iter(following.holders(&field.path).iter().map(|(peer, _)| *peer));
-    let line = html! {
-        @if !peers.is_empty() {
-            (locale().say_about_peers("page-change-goes", &peers))
-        } @else if context.is_company() {
-            (say("page-change-goes-customers"))
-        }
-    };
+    let line = render_who_gets_change(context, &following, &field.path);
 
     let text = editable_text(field);
     let is_long = text.len() > ONE_LINE_MAX || field.value.as_text().contains('\n');
@@ -174,6 +167,18 @@ async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<M
             (decision(line, leave, main_button("page-save")))
         },
     ))
+}
+
+/// Says who gets a change of the value at `path`, given the grants that follow changes.
+fn render_who_gets_change(context: &PageContext, following: &OpenGrants, path: &str) -> Markup {
+    let peers = Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer));
+    html! {
+        @if !peers.is_empty() {
+            (locale().say_about_peers("page-change-goes", &peers))
+        } @else if context.is_company() {
+            (say("page-change-goes-customers"))
+        }
+    }
 }
 
 /// A value as the reader would type it.
@@ -215,20 +220,56 @@ fn render_source(field: &FieldJson) -> Markup {
 }
 
 async fn set_value(context: PageContext, sent: FormData) -> PageResult {
+    match sent.non_empty("path") {
+        Some(path) => write_value(&context, &sent, path, sent.value("value")).await,
+        None => add_value(&context, &sent).await,
+    }
+}
+
+/// Adds a value to a record. The typed name may stand for a field that has a value or is lent, as
+/// "Mobile" does for the phone, so such a value is confirmed first.
+async fn add_value(context: &PageContext, sent: &FormData) -> PageResult {
     let record = sent.value("record");
-    let (path, value) = match sent.non_empty("path") {
-        Some(path) => (path.to_owned(), sent.value("value")),
-        None => (
-            format!(
-                "{record}/{}",
-                field_named(split_path(record).0, sent.value("what"))
-            ),
-            sent.value("is"),
-        ),
-    };
-    let then = record_path(&path);
-    let fields = [(path, value)];
-    let answer = write_labelled_fields(&context, &fields, sent.non_empty("what"), &then).await?;
+    let kind = split_path(record).0;
+    let name = field_named(kind, sent.value("what"));
+    let path = format!("{record}/{name}");
+    let value = sent.value("is");
+
+    let saved = context.load_fields_or_empty(record).await?;
+    let replaced = saved.iter().find(|field| field.path == path);
+    let following = OpenGrants::load_all(context).await?.following_changes();
+    if replaced.is_none() && following.holders(&path).is_empty() {
+        return write_value(context, sent, &path, value).await;
+    }
+
+    let label = field_label(&locale(), kind, &name);
+    let line = render_who_gets_change(context, &following, &path);
+    let leave = secondary_button_to(record_path(&path), "page-not-now");
+    context.sheet(&label).show(html! {
+        (headline(label.render()))
+        @if let Some(field) = replaced {
+            @let old = fields::format_field(&locale(), field);
+            (Notice::warning(say(msg!("page-add-replaces", value = &old))))
+        }
+        (context.form("/set", html! {
+            (hidden_field("path", &path))
+            (hidden_field("what", sent.value("what")))
+            (Field::text("value", "column-value", value))
+            (decision(line, leave, main_button("page-save")))
+        }))
+    })
+}
+
+/// Writes one value, under the label that was typed for it, if any.
+async fn write_value(
+    context: &PageContext,
+    sent: &FormData,
+    path: &str,
+    value: &str,
+) -> PageResult {
+    let then = record_path(path);
+    let fields = [(path.to_owned(), value)];
+    let answer = write_labelled_fields(context, &fields, sent.non_empty("what"), &then).await?;
     Ok(context.redirect_with_message(&then, render_saved(&answer, &fields)))
 }
 
