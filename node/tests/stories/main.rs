@@ -4,6 +4,7 @@ mod background_start;
 mod bank_downloads;
 mod demo;
 mod lending;
+mod mixed_versions;
 mod output_contract;
 mod records;
 mod revocation;

@@ -28,6 +28,8 @@ pub struct Node {
     pub environment: Vec<(String, String)>,
     /// The prefix of its daemon's command line, such as one for a network namespace.
     pub inside: Vec<String>,
+    /// The program of its commands and its daemon, if that is not the one under test.
+    pub program: Option<PathBuf>,
     engine: Engine,
     daemon: Option<BackgroundCommand>,
 }
@@ -42,6 +44,7 @@ impl Node {
             run_with: Vec::new(),
             environment: Vec::new(),
             inside: Vec::new(),
+            program: None,
             engine,
             daemon: None,
         }
@@ -78,7 +81,8 @@ impl Node {
     /// The command line of this home.
     #[must_use]
     pub fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(binary());
+        let program = self.program.as_deref().unwrap_or(binary());
+        let mut command = Command::new(program);
         command
             .arg("--home")
             .arg(&self.home)

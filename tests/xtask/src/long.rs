@@ -8,7 +8,7 @@ use std::{
 
 use crate::{
     models, planted,
-    shell::{self, Done, build_shipped, built, cargo, command, root},
+    shell::{self, Done, built, cargo, command, root},
     systems, tiers, web,
 };
 
@@ -162,11 +162,10 @@ fn update() -> Done {
 
 fn older() -> Done {
     let kept = kept()?;
-    build_shipped()?;
-    let story = root().join("../shared/checks/story");
+    let story = "test --workspace --test stories mixed_versions::";
     ["ALLOD_SHOP", "ALLOD_ALICE"]
         .iter()
-        .try_for_each(|side| shell::run(command(&story, "").env(side, &kept)))
+        .try_for_each(|side| shell::run(cargo(story).env(side, &kept)))
 }
 
 fn properties() -> Done {
