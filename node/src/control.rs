@@ -395,6 +395,7 @@ mod contract {
             "get /v1/peers/{name}",
             "post /v1/peers/{name}/rename",
             "post /v1/peers/{name}/moved",
+            "get /v1/unreachable",
             "get /v1/untold",
             "post /v1/peers/{name}/account",
             "post /v1/sync",

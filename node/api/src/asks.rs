@@ -174,6 +174,19 @@ json_structs! {
         /// Present if one of the person's own assistants asks. The values are then the texts that
         /// it would read.
         agent?: Option<AgentAskJson>,
+        /// The earlier connection that the asker may be posing as, until it is lent something.
+        namesake?: Option<NamesakeJson>,
+        /// The site that the asker names does not confirm it.
+        site_denies?: bool,
+    }
+
+    /// A connection whose name a newcomer has, or resembles.
+    #[derive(Clone)]
+    pub struct NamesakeJson {
+        /// Our name for that connection.
+        peer: String,
+        /// The two names look the same. Otherwise they are only similar.
+        same_name: bool,
     }
 
     /// Something to notice about an ask before answering it.
@@ -215,6 +228,14 @@ json_structs! {
         unable: u64,
         /// The shards that answer, and have had no part in this round.
         left_out?: Vec<u8>,
+    }
+}
+
+impl AskDetailJson {
+    /// Whether the asker may be posing as somebody else, so that nothing is chosen for the person.
+    #[must_use]
+    pub const fn may_be_impostor(&self) -> bool {
+        self.namesake.is_some() || self.site_denies
     }
 }
 

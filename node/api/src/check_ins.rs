@@ -7,8 +7,8 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskDetailJson, AskJson, DomainJson, DoneJson, ErrorBody, Items, OrText, Time, Word,
-    peers::list_hosts,
+    AskDetailJson, AskJson, DomainJson, DoneJson, ErrorBody, Items, NamesakeJson, OrText, Time,
+    Word, peers::list_hosts,
 };
 
 /// The id of the refusal that says that an invitation has no preview, and must be accepted.
@@ -79,6 +79,8 @@ json_structs! {
         name: String,
         /// It has proved the key of a company that we are connected with.
         known: bool,
+        /// The connection that it may be posing as, until it is lent something.
+        namesake?: Option<NamesakeJson>,
         /// It comes from an invitation, and not from a counter code.
         invitation: bool,
         /// The account that an invitation says it is for.

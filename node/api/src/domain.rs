@@ -76,6 +76,15 @@ impl DomainJson {
         display_domain(&self.name)
     }
 
+    /// Whether the site has answered, and does not name the key, or no longer does.
+    #[must_use]
+    pub fn is_denied(&self) -> bool {
+        matches!(
+            self.state.known(),
+            Some(DomainState::Denied | DomainState::Gone)
+        )
+    }
+
     /// Returns the message id for its state. `is_today` says whether it was last checked today. An
     /// unchecked domain has none, since showing it would make it look credible.
     pub fn message_id(&self, is_today: bool) -> Option<&'static str> {

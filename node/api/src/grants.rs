@@ -93,7 +93,8 @@ operations! {
 
     /// Who holds this field, or what this peer holds: both directions.
     GET "/v1/access" ShowAccess {
-        /// A field. This or `peer`, and not both
+        /// A field; `contact/me/address` also covers each line of the address. This or `peer`, and
+        /// not both
         path: Option<String>,
         /// A peer's name here
         peer: Option<String>,

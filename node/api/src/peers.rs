@@ -12,14 +12,20 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText,
-    ProposalJson, RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
+    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText, ProposalJson,
+    RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
     field::IntoField,
 };
 
 operations! {
     /// All peers.
     GET "/v1/peers" ListPeers -> Items<PeerJson>;
+
+    /// The companies that the node tried and failed to reach, and that probably still know it.
+    GET "/v1/unreachable" ListUnreachable {
+        /// The most companies to list, by name. 100 unless given.
+        limit: Option<usize>,
+    } -> Items<PeerJson>;
 
     /// The peers that have not heard that something was taken back.
     GET "/v1/untold" ListUntold -> Items<UntoldPeerJson>;
@@ -161,6 +167,8 @@ json_structs! {
         /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a
         /// backup, and what it lends is suspended.
         state: Word<PeerState> as String,
+        /// On a company's node: it has not been heard since the restore, so it can't be resumed yet.
+        away?: bool = peer.is_away,
         /// It is frozen since this home is an older copy than the peer knows.
         knows_newer?: bool,
         /// It may hold loans that another copy of this home has made. Taking back everything ends
@@ -240,11 +248,7 @@ impl PeerJson {
             .restore_check
             .as_ref()
             .is_some_and(|check| check.confirmed.is_none());
-        let is_warning = matches!(
-            domain.state.known(),
-            Some(DomainState::Denied | DomainState::Gone)
-        );
-        if is_restore_unconfirmed && !is_warning {
+        if is_restore_unconfirmed && !domain.is_denied() {
             None
         } else {
             Some(domain)

@@ -118,7 +118,8 @@ json_structs! {
         /// As `/v1/fields` gives it, or its written form as a text.
         #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
         value: Option<Value>,
-        /// Base64.
+        /// A file's content in Base64. Unless the field holds bytes, UTF-8 is read as text without
+        /// its final line ending.
         bytes?: Option<String>,
         /// On a company's node: whom the record is about, by an account, a name that the company
         /// typed, a `c-` id, `everybody` or `nobody`. It stays as it is unless given.

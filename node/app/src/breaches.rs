@@ -5,7 +5,11 @@ use allod_api::{BreachToldJson, CloseBreach, ListBreaches, ReportBreach, deliver
 use allod_protocol::exchanges::breach::{self, NotifyBreach};
 
 use crate::{
-    server::{Api, Reply, Routes, input::parse_selectors, parse_optional_timestamp},
+    server::{
+        Api, Reply, Routes,
+        input::{parse_asked_selectors, parse_selectors},
+        parse_optional_timestamp,
+    },
     shards::OtherShards,
 };
 
@@ -45,8 +49,12 @@ async fn report_breach(
 /// whom none was written.
 async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
     let since = parse_optional_timestamp(&request.since)?;
+    // `contact/me/address` stands for the lines of the address, and for a field that has this path.
+    let mut selectors = parse_selectors(&request.selectors)?;
+    selectors.extend(parse_asked_selectors(&request.selectors)?);
+
     let mut command = NotifyBreach {
-        selectors: parse_selectors(&request.selectors)?,
+        selectors,
         since,
         text: request.text,
         dry_run: request.dry_run,

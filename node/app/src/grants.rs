@@ -9,9 +9,13 @@ use allod_api::{
     UsedJson, convert_all, deliveries_json,
 };
 use allod_protocol::{
+    model::{
+        path::FieldPath,
+        postal::{self, Line},
+    },
     operations::view,
     sharing::{terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
-    step::command::{self, GrantState, Lending, Mode, OnMissingField, Page},
+    step::command::{self, GrantState, GrantView, Lending, Mode, OnMissingField, Page},
 };
 
 use crate::{
@@ -240,21 +244,13 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
 /// else all grants with `peer` in both directions.
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
     match (request.path, request.peer) {
-        #[cfg(not(target_arch = "wasm32"))]
-        (Some(path), None) if api.is_company() => {
-            let mut grants = crate::listings::collect_all(
-                &api,
-                view::stepwise::Access(parse_field_path(&path)?),
-            )
-            .await?;
+        (Some(path), None) => {
+            let mut grants = load_field_access(&api, parse_field_path(&path)?).await?;
+            if path == postal::WHOLE {
+                add_address_access(&api, &mut grants).await?;
+            }
             grants.sort_by_key(|grant| grant.from);
             Ok(Items::single_page(grants))
-        }
-        (Some(path), None) => {
-            api.answer(view::AccessField {
-                path: parse_field_path(&path)?,
-            })
-            .await
         }
         (None, peer @ Some(_)) => {
             api.answer(view::ListGrants {
@@ -269,4 +265,39 @@ async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
             "or else \"peer\" is needed, and not both",
         )),
     }
+}
+
+/// Loads the grants under which a field is or was lent.
+async fn load_field_access(api: &Api, path: FieldPath) -> Reply<Vec<GrantView>> {
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() {
+        return crate::listings::collect_all(api, view::stepwise::Access(path)).await;
+    }
+
+    api.output(view::AccessField { path }).await
+}
+
+/// Adds the grants under which a line of the home address is or was lent. The lines of a grant that
+/// still run, or that ended together, make one item.
+async fn add_address_access(api: &Api, grants: &mut Vec<GrantView>) -> Reply<()> {
+    for line in Line::ALL {
+        for grant in load_field_access(api, line.path_in(&postal::home())).await? {
+            let same = grants.iter_mut().find(|listed| {
+                listed.grant == grant.grant
+                    && listed.state == grant.state
+                    && listed.ended_at == grant.ended_at
+            });
+            let Some(listed) = same else {
+                grants.push(grant);
+                continue;
+            };
+
+            for selector in grant.selectors {
+                if !listed.selectors.contains(&selector) {
+                    listed.selectors.push(selector);
+                }
+            }
+        }
+    }
+    Ok(())
 }

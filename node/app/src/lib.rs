@@ -35,6 +35,7 @@ mod listings;
 mod log;
 pub mod market_backup;
 pub mod markets;
+mod namesakes;
 pub mod pairing;
 pub mod peers;
 pub mod records;

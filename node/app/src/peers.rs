@@ -1,9 +1,9 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, FollowMarkets, Items, ListChanges, ListPeers, ListUntold, PeerJson,
-    ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time,
-    UntoldPeerJson, to_texts,
+    ChangesJson, DomainJson, FollowMarkets, Items, ListChanges, ListPeers, ListUnreachable,
+    ListUntold, PeerJson, ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer,
+    SyncPeers, Time, UntoldPeerJson, to_texts,
 };
 use allod_core::{domain_file::format_key, failure::NodeRefusal, market::client::MarketError};
 use allod_protocol::{
@@ -23,7 +23,7 @@ use futures::future::join_all;
 use crate::{
     customer_numbers::renumber,
     markets::own_markets,
-    server::{Api, Reply, Routes},
+    server::{Api, Reply, Routes, parse_page},
 };
 
 /// A company may have too many for one step, in which nobody else would be served.
@@ -34,6 +34,7 @@ pub fn routes() -> Routes {
         "peers",
         [
             peers,
+            unreachable,
             untold,
             changes,
             peer,
@@ -184,6 +185,23 @@ async fn load_page_of_peers(
     let page = api.output(command::SomePeers { after, limit }).await?;
     let next = page.get(limit - 1).map(|last| last.id);
     Ok((page, next))
+}
+
+/// Handles `GET /v1/unreachable`.
+async fn unreachable(api: Api, request: ListUnreachable) -> Reply<Items<PeerJson>> {
+    let limit = parse_page(request.limit, None)?.limit;
+    if api.is_company() {
+        // Its peers may be too many for one step.
+        let all = peers(api, ListPeers::new()).await?.items.into_iter();
+        let companies = all.filter(PeerJson::is_unreachable_company);
+        return Ok(companies.take(limit).collect());
+    }
+
+    let companies = api.output(command::UnreachableCompanies { limit }).await?;
+    Ok(companies
+        .into_iter()
+        .map(|company| peer_json(&api, company))
+        .collect())
 }
 
 /// Handles `GET /v1/untold`, which lists the peers that have not yet received one of our

@@ -11,13 +11,14 @@ use allod_api::{
 };
 use allod_formats::time_text;
 use allod_messages::{
-    fields::{address_around, is_in_filled_address},
+    fields::{address_around, is_in_filled_address, with_address_lines},
     for_shell, plain,
     terms::mode_id,
 };
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
+        postal,
         refusal::{Code, Refusal},
     },
     step::command::AskState,
@@ -265,6 +266,7 @@ async fn show_ask(session: &Session, id: &str) -> CliResult {
     ))?;
     print_lines(crate::recipients::describe_for_ask(ask))?;
     warn_of_flags(&detail.flags);
+    descriptions::warn_of_namesake(detail.namesake.as_ref());
 
     let AskDetailJson {
         ask,
@@ -488,6 +490,11 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     if consent.has_human_reader() {
         eprint_lines(crate::recipients::describe_for_ask(&detail.ask));
         warn_of_flags(&detail.flags);
+        descriptions::warn_of_namesake(detail.namesake.as_ref());
+    }
+    if consent.yes && args.only.is_empty() && detail.may_be_impostor() {
+        let message = msg!("answer-may-be-impostor", peer, ask = args.ask);
+        return Err(CliError::failed(Code::Conflict, message));
     }
 
     let AskDetailJson {
@@ -651,11 +658,14 @@ fn eprint_ask_summary(ask: &AskJson) {
 pub async fn choose_selectors(
     ask: &AskJson,
     unset: &[&str],
-    only: Vec<String>,
+    mut only: Vec<String>,
     consent: Consent,
 ) -> CliResult<Vec<String>> {
     let asked = requested_selectors(ask).collect_vec();
     if !only.is_empty() {
+        if !asked.contains(&postal::WHOLE) {
+            only = with_address_lines(&only, |line| asked.contains(&line));
+        }
         let mut whole = allod_messages::fields::with_whole_addresses(&only);
         whole.retain(|selector| only.contains(selector) || asked.contains(&selector.as_str()));
         return Ok(whole);

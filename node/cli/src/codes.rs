@@ -89,7 +89,12 @@ async fn run_action(session: &Session, args: CodeArgs) -> CliResult {
 async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliResult {
     let code: CodeJson = response::parse(answer)?;
     let text = safe_text(code.qr_text());
-    let pictures = QrOutput::create(&text, args.png.as_deref(), args.svg.as_deref())?;
+    let pictures = QrOutput::create(&text, args.png.as_deref(), args.svg.as_deref());
+    if pictures.is_err() && matches!(args.action, Some(Action::Add { .. })) {
+        // Nobody has seen the new code, so it must not stay valid.
+        session.call(RemoveCode::new(&code.id)).await?;
+    }
+    let pictures = pictures?;
     end_if_json(answer)?;
 
     // A code that a restore has disabled gets no instructions.

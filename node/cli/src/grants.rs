@@ -9,16 +9,17 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
-    Lend, ListGrants, ListUses, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer,
-    ToldJson, UsedJson, Word, placeholder_id,
+    Lend, ListGrants, ListRecords, ListUses, OptionalWord, PreviewGrant, RevokedJson, ShowGrant,
+    ShowPeer, ToldJson, UsedJson, Word, placeholder_id,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
-use allod_messages::{Facts, for_shell, terms::mode_id};
+use allod_messages::{Facts, fields::with_address_lines, for_shell, terms::mode_id};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
         limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
+        postal,
         time::Timestamp,
     },
     step::command::{Delivery, DeliveryObstacle, GrantState, Mode, PurgeState, UnconfirmedPurge},
@@ -88,9 +89,19 @@ pub struct GrantArgs {
     consent: Consent,
 }
 
+impl GrantArgs {
+    fn is_gift(&self) -> bool {
+        self.mode.as_deref() == Some(Mode::Give.as_str())
+    }
+}
+
 /// Lends selectors to a peer, after a preview of the values and a confirmation.
 async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
-    if args.mode.as_deref() != Some(Mode::Give.as_str()) {
+    let is_gift = args.is_gift();
+    if args.selectors.iter().any(|text| text == postal::WHOLE) {
+        args.selectors = resolve_whole_address(session, &args).await?;
+    }
+    if !is_gift {
         args.selectors = allod_messages::fields::with_whole_addresses(&args.selectors);
     }
 
@@ -132,7 +143,6 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         )?;
     }
 
-    let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
     consent.confirm(msg!(question, peer = &args.peer)).await?;
 
@@ -154,6 +164,23 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         }
     }
     print_granted(answer)
+}
+
+/// Replaces `contact/me/address` with the lines of the home address, unless a field has that path.
+/// A gift has only the lines that have a value.
+async fn resolve_whole_address(session: &Session, args: &GrantArgs) -> CliResult<Vec<String>> {
+    let home = postal::home().to_string();
+    let records = session.call(ListRecords::new().prefix(&home)).await?.items;
+    let names = records.iter().flat_map(|record| &record.fields);
+    let own: Vec<String> = names.map(|name| format!("{home}/{name}")).collect();
+
+    let has_value = |path: &str| own.iter().any(|field| field == path);
+    if has_value(postal::WHOLE) {
+        return Ok(args.selectors.clone());
+    }
+
+    let is_wanted = |line: &str| !args.is_gift() || has_value(line);
+    Ok(with_address_lines(&args.selectors, is_wanted))
 }
 
 /// The peer that would hold a grant, as its preview names it.

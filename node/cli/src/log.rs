@@ -1,14 +1,16 @@
 //! The `log` command, which lists the entries exchanged with peers, newest last and without values.
 //!
 //! `--follow` reads again from the last page whenever the node reports an event, and skips entries
-//! already shown by their log and sequence. It misses an entry that arrives late and is dated
-//! before the last page. `--verify` makes the node check chains and signatures.
+//! already shown by their log and sequence. An entry that arrives late can be dated before that
+//! page, so the log of the event's peer is read from its start. `--verify` makes the node check
+//! chains and signatures.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use allod_api::{
     EntryDirection, EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs,
 };
+use allod_client::Event;
 use allod_messages::{Facts, Lang};
 use allod_protocol::{model::refusal::Code, step::command::VerifiedView};
 use clap::Args;
@@ -114,15 +116,38 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> CliR
     loop {
         print_new_entries(session, request, &mut cursor, &mut shown).await?;
 
-        if events.next().await.explain_error(session)?.is_none() {
+        let Some(first) = events.next().await.explain_error(session)? else {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
-        }
+        };
+        let batch = std::iter::once(first).chain(events.take_buffered());
+        let peers: BTreeSet<String> = batch.filter_map(|event| peer_of(&event)).collect();
 
-        events.clear_buffered();
         // A large company lists customer by customer, with a dot in its cursors. A new entry can
         // then be on any page.
         cursor.take_if(|cursor| cursor.contains('.'));
+        if request.peer.is_some() || page.after.is_some() {
+            cursor.clone_from(&page.after);
+        } else if cursor.is_some() {
+            for peer in peers {
+                let of_peer = ReadLog {
+                    peer: Some(peer),
+                    since: request.since.clone(),
+                    ..ReadLog::new()
+                };
+                match print_new_entries(session, &of_peer, &mut None, &mut shown).await {
+                    // The peer has been renamed or removed since the event.
+                    Err(CliError::Failed(failure)) if failure.code == Code::NotFound => {}
+                    outcome => outcome?,
+                }
+            }
+        }
     }
+}
+
+/// The name of the peer that an event is about.
+fn peer_of(event: &Event) -> Option<String> {
+    let data: Value = serde_json::from_str(&event.data).ok()?;
+    data["peer"].as_str().map(str::to_owned)
 }
 
 /// Prints the entries from `cursor` on whose log and sequence are not in `shown` yet. It leaves the

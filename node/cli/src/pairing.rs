@@ -375,7 +375,14 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
 
     // With another name, the person asks for a second connection.
     if !args.is_device && args.name.is_none() {
-        match check_in::fetch_preview(session, &text, &markets).await? {
+        let preview = check_in::fetch_preview(session, &text, &markets).await?;
+        if let Some(preview) = &preview
+            && consent.has_human_reader()
+        {
+            descriptions::warn_of_namesake(preview.namesake.as_ref());
+        }
+
+        match preview {
             Some(preview) if preview.known || (args.lending.lend && !preview.needs_words()) => {
                 return check_in::check_in(session, &preview, args.lending, consent).await;
             }

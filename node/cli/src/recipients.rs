@@ -177,7 +177,7 @@ pub fn describe_whom_to_notify(recipients: &[RecipientJson]) -> Option<String> {
             "recipients-to-tell",
             name = &recipient.name,
             site = &recipient.site,
-            things = describe_selectors(&recipient.passed),
+            things = recipient.passed.iter().map(|path| plain(path)).join(", "),
             day = recipient.passed_at
         )));
     }

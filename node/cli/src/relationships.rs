@@ -3,7 +3,7 @@
 
 use allod_api::{
     AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer,
-    ResumedJson, ShowPeer,
+    ResumedJson, ShowPeer, ShowUseTotals,
 };
 use allod_protocol::{
     model::refusal::Refusal,
@@ -120,12 +120,17 @@ async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
     }
 
     let answer = session.call_or_print_json(ResumePeer::new(peer)).await?;
-    print_message(msg!("resume-done", count = answer.resumed.len(), peer))?;
+    if !answer.resumed.is_empty() {
+        print_message(msg!("resume-done", count = answer.resumed.len(), peer))?;
+    }
 
     // The grants are resumed, so a failure to learn of a pause must not fail the command.
     let details = session.client.call(ShowPeer::new(peer)).await;
     if details.is_ok_and(|details| details.is_paused()) {
         crate::terminal::formatting::print_with_hint(msg!("resume-still-paused", peer))?;
+    } else if answer.resumed.is_empty() {
+        // Only our own grants are listed, and a company often has none.
+        print_message(msg!("resume-pause-ended", peer))?;
     }
     Ok(())
 }
@@ -176,6 +181,11 @@ async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
             .map(|revocation| format_local_time(&revocation.readable_until))
             .unwrap_or_default();
         print_message(msg!("forget-readable", until, peer))?;
+    }
+
+    let totals = session.call(ShowUseTotals::new(peer)).await;
+    if totals.is_ok_and(|totals| !totals.downloads.is_empty()) {
+        print_message(msg!("revoke-downloaded", peer))?;
     }
     print_message(msg!("revoke-limits", peer))
 }

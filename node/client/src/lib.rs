@@ -481,9 +481,9 @@ pub struct Events {
 }
 
 impl Events {
-    /// Drops the buffered events, for a caller that reloads everything anyway.
-    pub fn clear_buffered(&mut self) {
-        self.ready.clear();
+    /// Removes and returns the events that have already arrived.
+    pub fn take_buffered(&mut self) -> VecDeque<Event> {
+        std::mem::take(&mut self.ready)
     }
 
     /// Returns the next event, or `None` once the stream has ended or broken off.

@@ -451,12 +451,13 @@ fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
         is_offline(peer) && matches!(peer.last_problem, Some(("peer-refused", _)))
     };
     let is_unreachable = |peer: &PeerView| is_offline(peer) && peer.last_problem.is_some();
+    let is_suspended = |peer: &PeerView| peer.suspended && !peer.is_away;
 
     report_doubt(peers, is_serious_doubt)
         .or_else(|| report_peers(peers, "doctor-peers-older", is_ahead_of_us))
         .or_else(|| report_peers(peers, "doctor-peers-frozen", is_frozen))
         .or_else(|| report_restored(peers))
-        .or_else(|| report_peers(peers, "doctor-peers-suspended", |peer| peer.suspended))
+        .or_else(|| report_peers(peers, "doctor-peers-suspended", is_suspended))
         .or_else(|| report_doubt(peers, |_| true))
         .or_else(|| report_unrecognised(peers))
         .or_else(|| report_peers(peers, "doctor-peers-refused", has_refused))
@@ -482,8 +483,10 @@ fn report_peers(
 
 /// A failed check that names the peers whose loans are paused since our restore from a backup, if
 /// there are any. The first of them is named in the advice.
+///
+/// Customers who are still away are left out. They resume by themselves, and the review counts them.
 fn report_restored(peers: &[PeerView]) -> Option<Check> {
-    let is_restored = |peer: &PeerView| peer.state == PeerState::Restored;
+    let is_restored = |peer: &PeerView| peer.state == PeerState::Restored && !peer.is_away;
     let first = peers.iter().find(|peer| is_restored(peer))?;
     let check = report_peers(peers, "doctor-peers-restored", is_restored)?;
     Some(check.with_text("peer", &first.peer))
@@ -591,6 +594,22 @@ mod tests {
             with_concerns(check_peers(Some(&peers)), &peers)[0].id,
             "concern-old-keys"
         );
+    }
+
+    #[test]
+    fn a_restored_company_is_told_to_resume_only_the_customers_who_are_back() {
+        let peers = [
+            PeerView {
+                is_away: true,
+                ..peer("Ana", PeerState::Restored)
+            },
+            peer("Ben", PeerState::Restored),
+        ];
+        let named = Check::problem("peers", "doctor-peers-restored")
+            .with_text("peers", "Ben")
+            .with_text("peer", "Ben");
+        assert_eq!(check_peers(Some(&peers)), named);
+        assert!(check_peers(Some(&peers[..1])).ok);
     }
 
     #[test]

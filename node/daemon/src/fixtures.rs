@@ -310,6 +310,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         due: 0,
         state,
         suspended: state == PeerState::Restored,
+        is_away: false,
         knows_newer: false,
         may_hold_unlisted: false,
         all_revoked_at: None,

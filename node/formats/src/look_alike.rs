@@ -23,6 +23,15 @@ pub fn look_alike_key(name: &str) -> String {
         .replace("vv", "w")
 }
 
+/// A petname without the number that tells it from an earlier one, such as the `-2` of `Shop-2`.
+#[must_use]
+pub fn without_number(petname: &str) -> &str {
+    match petname.rsplit_once('-') {
+        Some((base, number)) if number.parse::<u64>().is_ok() => base,
+        _ => petname,
+    }
+}
+
 /// The Latin letter that this one can pass for, or else the letter itself.
 #[must_use]
 pub fn to_latin(letter: char) -> char {

@@ -20,6 +20,7 @@ use allod_protocol::{
         limits::{OFFER_LIFETIME_MAX, SHORT_TEXT_MAX_BYTES},
         market::{Area, Category, ComputedAnswer},
         path::FieldPath,
+        postal::{self, Line},
         purpose::Purpose,
         time::Timestamp,
         value::{Scalar, Type, Value},
@@ -134,7 +135,7 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
         requires: requires.unwrap_or_default(),
         price,
         facts,
-        asks: asks.unwrap_or_default(),
+        asks: with_address_lines(asks.unwrap_or_default()),
         purpose,
         keeps_s: retention.as_secs(),
         terms: terms.unwrap_or_else(|| defaults.terms.clone()),
@@ -221,6 +222,17 @@ fn parse_askable_path(text: &str) -> Option<FieldPath> {
         !path.record.kind.is_reserved()
     };
     is_askable.then_some(path)
+}
+
+/// Replaces `contact/me/address` with the lines of the home address, as in any other request.
+fn with_address_lines(mut asks: Vec<FieldPath>) -> Vec<FieldPath> {
+    if let Some(index) = asks.iter().position(|path| path.text() == postal::WHOLE) {
+        let home = postal::home();
+        let mut lines = Vec::from(Line::ALL.map(|line| line.path_in(&home)));
+        lines.retain(|line| !asks.contains(line));
+        asks.splice(index..=index, lines);
+    }
+    asks
 }
 
 /// Reads the code of a predefined set of terms in any case, and returns its standard spelling.

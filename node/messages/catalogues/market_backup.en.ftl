@@ -6,7 +6,7 @@ node-market-keeps-no-backups = { $market } doesn’t keep backups.
     .try = another market, or allod backups set FOLDER
 node-market-backup-too-large = Your data is too large for { $market }. A market keeps up to { $mib } MiB.
     .try = allod backups set FOLDER
-node-market-backup-of-company = A company can’t keep its backup at a market, because it contains what customers lend.
+node-market-backup-of-company = A company can’t keep its backup at a market, because it contains records about customers.
     .try = allod backups set FOLDER
 
 ## Output and the page.

@@ -6,7 +6,7 @@ node-market-keeps-no-backups = { $market } ne garde pas de sauvegardes.
     .try = un autre marché, ou allod backups set DOSSIER
 node-market-backup-too-large = Vos données sont trop volumineuses pour { $market }. Un marché garde jusqu’à { $mib } Mio.
     .try = allod backups set DOSSIER
-node-market-backup-of-company = Une entreprise ne peut pas confier sa sauvegarde à un marché, car elle contient ce que prêtent ses clients.
+node-market-backup-of-company = Une entreprise ne peut pas confier sa sauvegarde à un marché, car elle contient des fiches sur ses clients.
     .try = allod backups set DOSSIER
 
 ## Sorties et page.

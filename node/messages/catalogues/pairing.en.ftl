@@ -205,6 +205,8 @@ check-in-no-value = Nothing was lent, because you haven’t filled in { $missing
     .try = allod set PATH=VALUE, or scan the code on the page: allod open
 check-in-terms-differ = Nothing was lent, because { $peer } has different terms from yours.
     .try = the same command with --their-terms, to sign them
+check-in-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else.
+    .try = the same command without --yes, to check before you decide
 check-in-needs-words = You have to compare six words before you can lend with this invitation.
     .try = the same command without --lend, then allod asks
 help-accept-lend = Also lend the details that the code requires, after showing them

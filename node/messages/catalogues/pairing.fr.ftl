@@ -205,6 +205,8 @@ check-in-no-value = Rien n’a été prêté, car vous n’avez pas renseigné {
     .try = allod set CHEMIN=VALEUR, ou scannez le code sur la page : allod open
 check-in-terms-differ = Rien n’a été prêté, car les conditions de { $peer } diffèrent des vôtres.
     .try = la même commande avec --their-terms, pour les signer
+check-in-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre.
+    .try = la même commande sans --yes, pour vérifier avant de décider
 check-in-needs-words = Avec cette invitation, il faut comparer six mots avant de prêter.
     .try = la même commande sans --lend, puis allod asks
 help-accept-lend = Prête aussi les informations que le code exige, après les avoir affichées

@@ -5,6 +5,7 @@ resume-done = { $count } { $count ->
     [one] loan is
    *[other] loans are
  } active again.
+resume-pause-ended = Sharing with { $peer } is no longer paused on your side.
 resume-still-paused = { $peer } has restored a backup too, and gets nothing until its pause ends.
     .try = if { $peer } tells you that it did this: allod resume { $peer }
 forget-ask = Disconnect from { $peer } and end all loans between you?

@@ -5,6 +5,7 @@ resume-done = { $count } { $count ->
     [one] prêt est relancé
    *[other] prêts sont relancés
  }.
+resume-pause-ended = De votre côté, le partage avec { $peer } n’est plus en pause.
 resume-still-paused = { $peer } a aussi restauré une sauvegarde, et ne reçoit rien avant la fin de sa pause.
     .try = si { $peer } vous le confirme : allod resume { $peer }
 forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?

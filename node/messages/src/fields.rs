@@ -309,7 +309,12 @@ fn record_name(locale: &Locale, kind: &str, id: &str) -> String {
 
 /// Turns `given_name` into `Given name`.
 fn as_words(name: &str) -> String {
-    capitalised(&name.replace(['_', '-', '.'], " "))
+    let mut words = name.split(['_', '-', '.']).map(|word| match word {
+        "iban" => "IBAN",
+        "bic" => "BIC",
+        _ => word,
+    });
+    capitalised(&words.join(" "))
 }
 
 fn capitalised(words: &str) -> String {
@@ -372,7 +377,8 @@ pub fn their_label(locale: &Locale, label: &str) -> String {
 }
 
 /// A label as it is written inside a sentence, with a small first letter.
-pub(crate) fn lowercase_for_sentence(label: &str) -> String {
+#[must_use]
+pub fn lowercase_for_sentence(label: &str) -> String {
     // An abbreviation such as IBAN keeps its capitals.
     if label.chars().nth(1).is_some_and(char::is_uppercase) {
         return label.to_owned();
@@ -673,6 +679,24 @@ pub fn with_whole_addresses(selectors: &[impl AsRef<str>]) -> Vec<String> {
         .collect()
 }
 
+/// Replaces `contact/me/address` with the lines of the person's own address that `is_wanted`
+/// accepts. It stays if there are none.
+pub fn with_address_lines(selectors: &[String], is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
+    let mut lines = own_address_selectors();
+    lines.retain(|line| is_wanted(line));
+
+    let mut expanded = Vec::new();
+    for selector in selectors {
+        if selector == postal::WHOLE && !lines.is_empty() {
+            let unnamed = lines.iter().filter(|line| !selectors.contains(line));
+            expanded.extend(unnamed.cloned());
+        } else {
+            expanded.push(selector.clone());
+        }
+    }
+    expanded
+}
+
 /// The lines among `selectors` of the address that `line` belongs to. There are none unless they
 /// name that address.
 #[must_use]
@@ -814,6 +838,15 @@ mod tests {
             group_fields(&locale, vec![("contact/me/city", Some(&city))])[0].label,
             "City"
         );
+    }
+
+    #[test]
+    fn the_abbreviations_of_a_bank_account_are_in_capitals() {
+        for lang in [Lang::English, Lang::French] {
+            assert_eq!(field_label(&Locale::new(lang), "contact", "iban"), "IBAN");
+        }
+        assert_eq!(as_words("refund_iban"), "Refund IBAN");
+        assert_eq!(as_words("bicycle"), "Bicycle");
     }
 
     #[test]

@@ -9,7 +9,7 @@ use allod_protocol::step::command::AskState;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use self::loan_form::{LoanForm, Ticks};
+use self::loan_form::{LoanForm, render_namesake};
 pub use self::loan_form::{
     chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
     requested_groups,
@@ -101,9 +101,9 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
     let decline_action = context.form_action(format!("{}/why", ask_path(&ask.ask)));
     let no = html! { button.second formnovalidate formaction=(decline_action) { (say("label-say-no")) } };
     let reason = TextArea::new("why", msg!("page-no-why-how", peer), "").max_length(1000);
-    let ticks = Ticks::for_site(company.domain_to_show());
     let form = html! {
-        (loan_form.render(ticks, sent).await?)
+        (loan_form.render(sent).await?)
+        (render_namesake(detail.namesake.as_ref()))
         (context.section(Section::BeforeLending(&company.hosts())).await?)
         (loan_form.render_decision(no.clone()))
         div #no { (fold("page-no-why", html! { (reason) (no) })) }

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use allod_api::{
     AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach,
-    ListDevices, ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE,
+    ListDevices, ListMarkets, ListUnreachable, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE,
     PairingJson, PairingState, PeerJson, RenamePeer, ReportMove, ShowPairing, ShowStatus, Text,
     Url,
 };
@@ -145,7 +145,8 @@ async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Markup
         return Ok(Markup::default());
     }
 
-    let peers = context.list_first_page(ListPeers::new()).await?;
+    let request = ListUnreachable::new().limit(LINES_PER_PAGE);
+    let unreachable = context.list_first_page(request).await?;
     let code = Some(typed).filter(|typed| !typed.is_empty());
     let row = |company: &PeerJson| {
         let name = &company.peer;
@@ -154,8 +155,7 @@ async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Markup
             .badge(letter_badge(name))
             .action(row_link(path, "page-relocated-choose", bdi(name)))
     };
-    let unreachable = peers.iter().filter(|peer| peer.is_unreachable_company());
-    let list = rows(unreachable.take(LINES_PER_PAGE).map(row));
+    let list = rows(unreachable.iter().map(row));
     Ok(Card::new("page-relocated-which").part(list).render())
 }
 

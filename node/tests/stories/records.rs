@@ -140,6 +140,16 @@ fn values_come_from_stdin_and_from_files() {
     fs::write(&file, [0, 255, 1, 2]).unwrap();
     alice.run(&format!("set document/d/scan:bytes=@{}", file.display()));
     assert_eq!(field(&alice, "document/d/scan")["value"], "AP8BAg==");
+
+    // A field of bytes gets a text file unchanged, and a new field gets its text.
+    for (content, in_base64) in [("cafe\n", "Y2FmZQo="), ("a b\r\n", "YSBiDQo=")] {
+        fs::write(&file, content).unwrap();
+        let file = file.display();
+        alice.run(&format!("set document/d/scan=@{file} document/d/x=@{file}"));
+        assert_eq!(field(&alice, "document/d/scan")["value"], in_base64);
+        assert_eq!(alice.get("document/d/x"), content.trim_end());
+    }
+
     alice.run("set contact/me/handle=@@ana");
     assert_eq!(alice.get("contact/me/handle"), "@ana");
 }

@@ -271,6 +271,9 @@ impl EngineState {
                 let page = view::load_peer_page(tx, after, limit)?;
                 command::SomePeers::box_output(self.peer_views(tx, &page)?)
             }
+            AnyCommand::UnreachableCompanies { limit } => {
+                command::UnreachableCompanies::box_output(self.unreachable_companies(tx, limit)?)
+            }
             AnyCommand::Peer { name } => {
                 let relationship = Relationship::resolve(tx, &name)?;
                 command::Peer::box_output(self.peer_view(tx, &relationship)?)
@@ -503,6 +506,30 @@ impl EngineState {
             .iter()
             .map(|relationship| self.peer_view(tx, relationship))
             .collect()
+    }
+
+    /// Builds only the views that are returned, since each reads a dozen rows.
+    fn unreachable_companies(&self, tx: &Tx<'_>, limit: usize) -> StepResult<Vec<PeerView>> {
+        let mut failing = Relationship::load_all(tx)?;
+        failing.retain(|peer| {
+            peer.state != PeerState::Pending
+                && peer.their_profile.kind == NodeKind::Company
+                && !self.sessions.is_connected(peer.id)
+                && self.dialler.last_problem(peer.id).is_some()
+        });
+        failing.sort_by(|one, other| one.petname.cmp(&other.petname));
+
+        let mut views = Vec::new();
+        for relationship in &failing {
+            if views.len() == limit {
+                break;
+            }
+            let view = self.peer_view(tx, relationship)?;
+            if view.unrecognised.is_none() {
+                views.push(view);
+            }
+        }
+        Ok(views)
     }
 
     /// Asks a peer for a grant, and replies with the ask's id.

@@ -40,6 +40,9 @@ pub const LINE_NAMES: [&str; 7] = [
 /// The kind of the addresses that a person saves beside her home.
 pub const ADDRESS_KIND: &str = "address";
 
+/// What a company writes to ask for all lines of the home address. It is no field.
+pub const WHOLE: &str = "contact/me/address";
+
 /// The longest line that may be typed, in bytes.
 pub const LINE_MAX_BYTES: usize = 512;
 

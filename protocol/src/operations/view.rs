@@ -218,6 +218,9 @@ pub fn peer_view(
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored
             || suspended::has_any(tx, relationship.id)?,
+        is_away: relationship.state == PeerState::Restored
+            && subject::is_company(tx)?
+            && incarnation::awaits_peer(tx, relationship)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         may_hold_unlisted,
         all_revoked_at: all_taken_back,

@@ -549,6 +549,12 @@ commands! {
         /// The most peers to return.
         limit: usize,
     } -> Vec<PeerView>;
+    /// Lists by petname the companies that the node tried and failed to reach, except those that
+    /// no longer recognise it.
+    UnreachableCompanies {
+        /// The most companies to return.
+        limit: usize,
+    } -> Vec<PeerView>;
     /// Shows one peer.
     Peer {
         /// Its petname.

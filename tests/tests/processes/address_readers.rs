@@ -52,6 +52,73 @@ fn a_card_becomes_her_own_and_her_letter_and_her_export_have_its_flat() {
 }
 
 #[test]
+fn a_leak_of_addresses_affects_whoever_lent_a_line_of_hers() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let _ana = customer(&world, &shop, "ana", "city");
+    let report = shop.run("breach contact/me/address --text Stolen --dry-run");
+    assert_eq!(report["untold"], json!(["ana"]));
+}
+
+#[test]
+fn the_path_of_the_whole_address_takes_back_its_lines_or_a_field_that_has_it() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ana = customer(&world, &shop, "ana", "name street city");
+    let take_back = || ana.run("take-back shop contact/me/address --yes");
+    assert_eq!(
+        take_back()["revoked"][0]["selectors"],
+        json!(["contact/me/street", "contact/me/city"])
+    );
+
+    ana.run("set contact/me/address=Bristol");
+    ana.run("lend shop contact/me/address --purpose care --yes");
+    assert_eq!(
+        take_back()["revoked"][0]["selectors"],
+        json!(["contact/me/address"])
+    );
+
+    ana.run("lend shop contact/me/city --purpose care --yes");
+    assert_eq!(
+        take_back()["revoked"][0]["selectors"],
+        json!(["contact/me/city"])
+    );
+}
+
+#[test]
+fn the_path_of_the_whole_address_lends_reads_and_traces_its_lines() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let ana = customer(&world, &shop, "ana", "city");
+    let access = || ana.run_text("access contact/me/address").stdout_text();
+    let read = || shop.items("get contact/me/address --from ana --purpose delivery");
+    assert!(access().contains("your city"), "{}", access());
+    assert_eq!(read().len(), 1);
+
+    let lent = ana.run("lend shop contact/me/address --purpose delivery --yes");
+    assert_eq!(lent["selectors"].as_array().unwrap().len(), 7);
+    shop.wait_for_value("contact/me/street", "ana", "18 Weaver Street");
+    until("the shop reads all lines", 30, || read().len() == 6);
+    assert_eq!(ana.items("get contact/me/address").len(), 6);
+    assert!(access().contains("your address"), "{}", access());
+    assert_eq!(ana.items("access contact/me/address").len(), 2);
+
+    shop.run("ask ana contact/me/name contact/me/address --purpose care");
+    until("she is asked", 30, || !ana.items("asks --in").is_empty());
+    let asks = ana.items("asks --in");
+    let ask = asks[0]["ask"].as_str().unwrap();
+    let answered = ana.run(&format!("answer {ask} --only contact/me/address --yes"));
+    assert_eq!(answered["selectors"].as_array().unwrap().len(), 7);
+
+    ana.run("set contact/me/address=Home");
+    assert_eq!(ana.get("contact/me/address"), "Home");
+    ana.run("lend shop contact/me/address --purpose delivery --yes");
+    until("the shop reads the field", 30, || {
+        read()[0]["value"] == "Home"
+    });
+}
+
+#[test]
 fn the_shop_finds_her_and_its_file_and_mirror_say_whose_address_is_incomplete() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);

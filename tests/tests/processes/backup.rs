@@ -124,7 +124,9 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     });
     assert_eq!(state_of(&back, "shop"), "paired");
     shop.wait_for_refusal("contact/me/city", from, "lease_over");
-    shop.run(&format!("resume '{from}' --yes"));
+    let resumed = shop.run_text(&format!("resume '{from}' --yes"));
+    let said = resumed.expect_success().stdout_text();
+    assert!(said.contains("is no longer paused"), "{said}");
     // The state is that of the backup, except for what was revoked or lent since.
     shop.wait_for_value("contact/me/city", from, "Paris");
     for gone in ["phone", "email"] {
@@ -276,6 +278,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
             "log",
             "ports.toml",
             "reserve",
+            "spare",
             "store",
             "vault"
         ]

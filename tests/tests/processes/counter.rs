@@ -187,3 +187,16 @@ fn she_is_a_number_and_her_name_shows_only_while_she_lends_it() {
     let found = shop.items(&format!("customers --search {number}"));
     assert_eq!(found[0]["who"]["name"], "Regular");
 }
+
+#[test]
+fn a_new_code_whose_picture_cannot_be_written_is_withdrawn() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let file = world.directory().join("missing").join("code.png");
+    shop.expect_refusal(&format!("code add --png {}", file.display()));
+    assert!(shop.items("code").is_empty());
+
+    shop.run("code add");
+    shop.expect_refusal(&format!("code --png {}", file.display()));
+    assert_eq!(shop.items("code").len(), 1);
+}

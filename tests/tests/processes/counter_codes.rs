@@ -1,7 +1,8 @@
 //! Tests of counter codes and of invitations with a request, on real nodes.
 
 use allod_harness::{
-    BackgroundCommand, Engine, Node, World, control::request, free_port, raw_store, until,
+    BackgroundCommand, Engine, Node, World, control::request, eventually, free_port, raw_store,
+    until,
 };
 use allod_protocol::step::table::Key;
 use allod_tests::real::clock::Clock;
@@ -11,6 +12,54 @@ use crate::{
     backup::restored,
     insights::{enter, read},
 };
+
+#[test]
+fn a_copied_name_is_lent_only_what_the_person_names_herself() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let bakery = world.company("Mill");
+    let impostor = world.company("MiII");
+    let code_of = |company: &Node| {
+        let code = company.run("code add --ask contact/me/city --purpose delivery");
+        code["code"].as_str().unwrap().to_owned()
+    };
+    ana.run("set contact/me/city=Lyon contact/me/name=Ana");
+    ana.run(&format!("accept {} --lend --yes", code_of(&bakery)));
+    ana.run("peers rename Mill bakery");
+
+    let code = code_of(&impostor);
+    let refused = ana.expect_refusal(&format!("accept {code} --lend --yes"));
+    assert!(refused.message.contains("posing as"), "{}", refused.message);
+    assert!(impostor.items("peers").is_empty());
+
+    // Connecting first, even under another name, and asking afterwards gains it nothing.
+    ana.run(&format!("accept {code} --name bread --yes"));
+    let open_ask = || {
+        eventually("the request arrives", 60, || {
+            let mut asks = ana.items("asks --in").into_iter();
+            let open = asks.find(|ask| ask["state"] == "open")?;
+            open["ask"].as_str().map(str::to_owned)
+        })
+    };
+    let ask = open_ask();
+    let refused = ana.expect_refusal(&format!("answer {ask} --yes"));
+    assert!(refused.message.contains("posing as"), "{}", refused.message);
+    let refused = ana.expect_refusal(&format!("accept {code} --lend --yes"));
+    assert!(refused.message.contains("posing as"), "{}", refused.message);
+    let sheet = enter(&ana).get(&format!("/asks/{ask}")).body;
+    assert!(sheet.contains("Anyone can copy a name"), "{sheet}");
+    assert!(!sheet.contains(r#"value="contact/me/city" checked"#));
+
+    // Once she has decided to trust it, she is not warned again.
+    ana.run(&format!("answer {ask} --only contact/me/city --yes"));
+    let customer = impostor.items("peers").remove(0);
+    let customer = customer["id"].as_str().unwrap();
+    impostor.run(&format!("ask {customer} contact/me/name --purpose care"));
+    let ask = open_ask();
+    let sheet = enter(&ana).get(&format!("/asks/{ask}")).body;
+    assert!(sheet.contains(r#"value="contact/me/name" checked"#));
+    ana.run(&format!("answer {ask} --yes"));
+}
 
 #[test]
 fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {

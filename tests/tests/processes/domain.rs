@@ -259,6 +259,15 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
             .expect_success()
             .stdout_text();
         assert!(shown.contains(said), "{shown}");
+
+        let asker = if name == "shop" { &shop } else { &fake };
+        let asked = asker.run("ask ana contact/me/city --purpose care");
+        let ask = asked["ask"].as_str().unwrap();
+        until("the request arrives", 60, || {
+            ana.try_run(&format!("asks show {ask}")).is_ok()
+        });
+        let answered = ana.try_run(&format!("answer {ask} --yes"));
+        assert_eq!(answered.is_ok(), state == "proven", "{name}");
     }
 
     let check = || ana.run("domain check shop")["domain"]["state"].clone();

@@ -102,6 +102,8 @@ fn each_backup_of_version_0_1_is_restored_and_reconnects_and_a_loan_is_taken_bac
 fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes() {
     let retired = [Table::Records, Table::Identities, Table::LogIds]
         .map(|table| Key::table(table).join(&[7; 16]));
+    let instructions = "docs/reference/compatibility.md";
+    assert!(allod_harness::root().join(instructions).is_file());
     for key in retired.into_iter().chain([Key::meta("gifts")]) {
         let world = unpacked("5cbe43c3");
         let alice = world.uninitialised_node("alice");
@@ -132,7 +134,7 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         drop(store);
 
         let refused = alice.expect_refusal("run");
-        assert!(refused.attempt.contains("5cbe43c3"), "{refused:?}");
+        assert!(refused.attempt.contains(instructions), "{refused:?}");
         assert_eq!(
             raw_store::open(&alice, Engine::Sled)
                 .scan(&[], None, 100_000)
@@ -144,12 +146,7 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled)
             .json()
             .unwrap_err();
-        assert!(
-            refused
-                .attempt
-                .contains("restore it with Allod built from commit 5cbe43c3"),
-            "{refused:?}"
-        );
+        assert!(refused.attempt.contains(instructions), "{refused:?}");
         assert!(!back.home.join("store").exists());
     }
 }

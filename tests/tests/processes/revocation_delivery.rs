@@ -4,7 +4,7 @@
 
 use std::process::Command;
 
-use allod_harness::{Engine, Node, World, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, control, http::Http, pair, until};
 use allod_tests::real::clock::Clock;
 
 const CITY: &str = "contact/me/city";
@@ -45,6 +45,21 @@ pub fn invitation(inviter: &Node) -> String {
 
 fn says(node: &Node, line: &str) -> String {
     node.run_text(line).expect_success().stdout_text()
+}
+
+#[test]
+fn only_the_companies_that_were_called_in_vain_are_listed_as_unreachable() {
+    let world = World::new(Engine::Sled);
+    let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
+    let bakery = world.company("bakery");
+    pair(&bakery, &ana);
+    moves(&ana, &mut shop);
+
+    until("only the shop is listed", 60, || {
+        let listed = control::request(&ana, "GET", "/v1/unreachable?limit=5", "").json();
+        let companies = listed["items"].as_array().unwrap();
+        companies.len() == 1 && companies[0]["peer"] == "shop"
+    });
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_api::{
-    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, GrantedJson, Items,
-    ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
+    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, DomainJson, GrantedJson,
+    Items, ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
     exchanges::rules::GetFlags,
@@ -12,7 +12,9 @@ use allod_protocol::{
 };
 
 use crate::{
+    namesakes,
     pairing::routes::parse_planned_ask,
+    peers::domain_json,
     server::{
         Api, PassphraseVerified, Reply, Routes, bad_parameter,
         input::{parse_record_path, parse_selectors, require_mode},
@@ -152,10 +154,20 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         under: terms_choice,
         alike,
         agent: None,
+        namesake: None,
+        site_denies: false,
     };
 
     if let Some(describe) = api.host.hooks.describe_ask {
         describe(&api, &ask, &mut detail).await?;
+    }
+
+    // The person has named her own assistants herself.
+    if awaits_our_answer && detail.agent.is_none() {
+        let asker = api.output(command::Peer { name: ask.peer }).await?;
+        detail.namesake = namesakes::find_for_asker(&api, &asker).await?;
+        let site = asker.domain.map(domain_json);
+        detail.site_denies = site.as_ref().is_some_and(DomainJson::is_denied);
     }
     Ok(detail)
 }

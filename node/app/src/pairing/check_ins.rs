@@ -41,6 +41,7 @@ use super::{
     routes::error_body,
 };
 use crate::{
+    namesakes,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{parse_selectors, require_mode},
@@ -158,8 +159,18 @@ async fn show_preview(api: Api, ShowPreview { id }: ShowPreview) -> Reply<Previe
 }
 
 async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<PreviewJson> {
+    let namesake = if let Some(name) = preview.known.clone() {
+        let company = api.output(command::Peer { name }).await?;
+        namesakes::find_for_asker(api, &company).await?
+    } else {
+        namesakes::find_for_stranger(api, &preview.name).await?
+    };
     let request = match &preview.ask {
-        Some(ask) => Some(describe_request(api, &preview, ask).await?),
+        Some(ask) => Some(AskDetailJson {
+            namesake: namesake.clone(),
+            site_denies: fetched.domain.as_ref().is_some_and(DomainJson::is_denied),
+            ..describe_request(api, &preview, ask).await?
+        }),
         None => None,
     };
     Ok(PreviewJson {
@@ -167,6 +178,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         person: preview.person.to_full_string(),
         known: preview.known.is_some(),
         name: preview.known.unwrap_or(preview.name),
+        namesake,
         invitation: preview.is_invitation,
         account: preview.account,
         domain: fetched.domain,
@@ -196,6 +208,8 @@ async fn describe_request(api: &Api, preview: &PreviewView, ask: &AskView) -> Re
         flags: AskFlagJson::from_flags(flags),
         under: Some(choose_terms(api, preview, ask).await?),
         agent: None,
+        namesake: None,
+        site_denies: false,
     })
 }
 

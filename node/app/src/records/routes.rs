@@ -11,7 +11,8 @@ use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
         path::{FieldPath, Kind, Path, RecordPath},
-        refusal::Refusal,
+        postal::{self, Line},
+        refusal::{Code, Refusal},
         schema::Schema,
         value::{Scalar, Type, Value},
     },
@@ -20,7 +21,7 @@ use allod_protocol::{
         petname::{EVERYBODY, NOBODY},
         subject::RequireSameSubjects,
     },
-    step::command::{self, Input, ReadContext, SetItem},
+    step::command::{self, Input, Page, ReadContext, SetItem},
 };
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
@@ -232,8 +233,8 @@ pub fn input_from_text(
     }
 }
 
-/// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field
-/// holds bytes, or has no known type and they are not UTF-8.
+/// Turns a file's bytes into the engine's input. They are read as UTF-8 text without its final line
+/// ending, unless the field holds bytes, or has no known type and they are not UTF-8.
 fn input_from_bytes(
     path: &FieldPath,
     expected: Option<Type>,
@@ -244,7 +245,19 @@ fn input_from_bytes(
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
     }
     match (String::from_utf8(bytes), expected) {
-        (Ok(text), _) => input_from_text(path, expected, text, lang),
+        (Ok(content), _) => {
+            let text = content
+                .strip_suffix("\r\n")
+                .or_else(|| content.strip_suffix('\n'))
+                .unwrap_or(&content);
+            let mut input = input_from_text(path, expected, text.to_owned(), lang)?;
+            // A field that holds bytes gets the file itself, even if that is valid Base64.
+            if let Input::Written { readings, .. } = &mut input {
+                readings.retain(|reading| reading.value_type() != Type::Bytes);
+                readings.push(Value::Scalar(Scalar::Bytes(content.into_bytes())));
+            }
+            Ok(input)
+        }
         (Err(not_utf8), None) => {
             let bytes = Scalar::Bytes(not_utf8.into_bytes());
             Ok(Input::Typed(Value::Scalar(bytes)))
@@ -280,7 +293,66 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     {
         return Ok(Items::single_page(fields));
     }
-    api.answer(command::Get { paths, from, why }).await
+
+    let get = command::Get { paths, from, why };
+    if get.paths.iter().any(is_whole_address) {
+        return read_with_address(&api, get).await;
+    }
+    api.answer(get).await
+}
+
+fn is_whole_address(path: &Path) -> bool {
+    matches!(path, Path::Field(field) if field.text() == postal::WHOLE)
+}
+
+/// Reads paths of which one is `contact/me/address`. It stands for the lines of the home address
+/// that can be read, unless a field has that path.
+async fn read_with_address(api: &Api, get: command::Get) -> Reply<Items<FieldJson>> {
+    let home = postal::home();
+    let list = command::List {
+        kind: None,
+        record: Some(home.clone()),
+        from: get.from.clone(),
+        page: Page::ALL,
+    };
+    let records = api.find(list).await?.into_iter().flat_map(|all| all.items);
+    let names: Vec<String> = records.flat_map(|record| record.fields).collect();
+
+    let with_lines = |lines: &[Line]| {
+        let mut paths = Vec::new();
+        for path in &get.paths {
+            if is_whole_address(path) {
+                paths.extend(lines.iter().map(|line| Path::Field(line.path_in(&home))));
+            } else {
+                paths.push(path.clone());
+            }
+        }
+        command::Get {
+            paths,
+            from: get.from.clone(),
+            why: get.why.clone(),
+        }
+    };
+
+    let has_field = names
+        .iter()
+        .any(|name| format!("{home}/{name}") == postal::WHOLE);
+    let mut lines = Vec::from(Line::ALL);
+    lines.retain(|line| names.iter().any(|name| name == line.name()));
+    if !has_field && !lines.is_empty() {
+        return api.answer(with_lines(&lines)).await;
+    }
+
+    // If the address is lent but can't be read now, the refusal of its street says why.
+    let street = with_lines(&[Line::Street]);
+    let refusal = match api.output(get).await {
+        Err(failure) if failure.code == Code::NoGrant && !has_field => failure,
+        fields => return Ok(Items::single_page(fields?)),
+    };
+    match api.output(street).await {
+        Err(failure) if failure.code == Code::NoGrant => Err(refusal),
+        fields => Ok(Items::single_page(fields?)),
+    }
 }
 
 /// Handles `GET /v1/records`.

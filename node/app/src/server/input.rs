@@ -339,12 +339,12 @@ pub fn parse_selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
     texts.iter().map(|text| parse_as(text)).collect()
 }
 
-/// Parses what a company asks for or passes on, where `contact/me/address` stands for the lines of
-/// the home address. A selector that is named twice is returned once.
+/// Parses what a company asks for, passes on or reports as leaked, where `contact/me/address` stands
+/// for the lines of the home address. A selector that is named twice is returned once.
 pub fn parse_asked_selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
     let mut selectors = Vec::new();
     for text in texts {
-        if text == "contact/me/address" {
+        if text == postal::WHOLE {
             selectors.extend(postal::own_selectors());
         } else {
             selectors.push(parse_as(text)?);

@@ -3,14 +3,18 @@
 
 use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
 use allod_formats::time_text::now;
-use allod_protocol::step::command::{GrantState, PurgeState, UnconfirmedPurge};
+use allod_messages::fields::{is_own_address, own_address_selectors};
+use allod_protocol::{
+    model::postal,
+    step::command::{GrantState, PurgeState, UnconfirmedPurge},
+};
 use clap::Args;
 
 use crate::{
     peers::descriptions,
     terminal::{
         CliError, CliResult, PagingArgs, Session,
-        formatting::{describe_selector, print_with_hint},
+        formatting::{describe_selector, describe_selectors, print_with_hint},
         screen::{
             eprint_line, format_local_time, is_json, join_with_hint, lang, print, print_lines,
             print_message, print_next_page_hint, translate,
@@ -66,7 +70,12 @@ async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
         }
     }
 
-    super::other_devices::print_grants_of_other_devices(session, &[path]).await?;
+    let lines = own_address_selectors();
+    let mut paths = vec![path.as_str()];
+    if path == postal::WHOLE {
+        paths.extend(lines.iter().map(String::as_str));
+    }
+    super::other_devices::print_grants_of_other_devices(session, &paths).await?;
     if grants.is_empty() {
         warn_if_unknown(session, path).await;
     }
@@ -113,10 +122,29 @@ fn is_revocation_undelivered(grant: &GrantJson) -> bool {
     grant.unconfirmed.is(UnconfirmedPurge::Untold)
 }
 
+/// Describes what a grant covers of `path`. Of the whole address, that may be only some lines.
+fn describe_lent(path: &str, grant: &GrantJson) -> String {
+    if path != postal::WHOLE {
+        return describe_selector(path);
+    }
+    if is_own_address(&grant.selectors) {
+        return translate("companies-your-address");
+    }
+
+    let lines = own_address_selectors();
+    let mut lent = grant.selectors.clone();
+    lent.retain(|selector| selector == path || lines.contains(selector));
+    if lent.is_empty() {
+        describe_selector(path)
+    } else {
+        describe_selectors(&lent)
+    }
+}
+
 fn describe_access(path: &str, grant: &GrantJson) -> String {
     let facts = facts!(
         peer = &grant.peer,
-        thing = describe_selector(path),
+        thing = describe_lent(path, grant),
         until = format_local_time(&grant.until),
         ended = grant.ended_at
     );

@@ -71,6 +71,10 @@ pub async fn check_in(
         && args.lend
         && !lacking.is_empty()
     {
+        if consent.yes && detail.may_be_impostor() {
+            let message = msg!("check-in-may-be-impostor", peer);
+            return Err(CliError::failed(Code::Conflict, message));
+        }
         require_lendable(detail, &lacking, args)?;
         if consent.has_human_reader() {
             show_loan(detail, &lacking, &identity, consent)?;

@@ -1,8 +1,8 @@
 //! Sentences about a peer that the commands of other features print.
 
 use allod_api::{
-    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, PeerJson, ProblemJson, ShowPeer,
-    UntoldJson,
+    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, NamesakeJson, PeerJson,
+    ProblemJson, ShowPeer, UntoldJson,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -15,7 +15,10 @@ use super::doubts;
 use crate::terminal::{
     CliResult, Session,
     formatting::{describe_selectors, format_day_in, print_with_hint, safe_text},
-    screen::{format_local_time, has_message, labelled, print, print_message, translate, zone},
+    screen::{
+        eprint_message, format_local_time, has_message, labelled, print, print_message, translate,
+        zone,
+    },
 };
 
 /// Returns what a peer calls itself and what was checked, for a column or line that has its own
@@ -65,6 +68,17 @@ pub fn describe_stranger(name: &str, domain: Option<&DomainJson>) -> String {
         Some(checked) => format!("{} {checked}", translate(msg!("domain-name", name))),
         None => translate(msg!("unproven", name)),
     }
+}
+
+/// Warns if a newcomer's name is, or resembles, that of a company that the person knows.
+pub fn warn_of_namesake(namesake: Option<&NamesakeJson>) {
+    let Some(namesake) = namesake else { return };
+    let id = if namesake.same_name {
+        "page-check-in-namesake"
+    } else {
+        "page-check-in-similar"
+    };
+    eprint_message(msg!(id, peer = &namesake.peer));
 }
 
 /// Works like [`describe_identity`], but looks the peer up by its petname.

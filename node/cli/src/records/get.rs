@@ -12,6 +12,7 @@ use allod_messages::{plain, plain_lines};
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
     path::{FieldPath, Kind},
+    postal,
     schema::Schema,
     value::Type,
 };
@@ -68,6 +69,10 @@ pub async fn get(session: &Session, args: GetArgs) -> CliResult {
     }
 
     match (&args.paths[..], &items[..]) {
+        // A lone line must not pass for the whole address.
+        ([path], [item]) if path == postal::WHOLE && item.path != *path => {
+            print_fields(&items, &args.paths)
+        }
         ([path], [item]) if path.parse::<FieldPath>().is_ok() => print_bare_value(item),
         _ => print_fields(&items, &args.paths),
     }

@@ -277,9 +277,10 @@ fn decode_value(item: &Assignment, bytes: Vec<u8>) -> FieldValue {
     }
 }
 
+/// Reads a file as bytes, since only the node knows whether the field holds bytes or text.
 fn read_file(item: &Assignment, path: &Path) -> CliResult<FieldValue> {
     let file = File::open(path).at_path(path)?;
-    Ok(decode_value(item, read_value(file, path, item)?))
+    Ok(FieldValue::Bytes(read_value(file, path, item)?))
 }
 
 /// Reads a file to its end, unless it is larger than a value may be.

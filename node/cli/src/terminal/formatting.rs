@@ -6,7 +6,9 @@ use std::time::Duration;
 use allod_api::{FieldJson, MaybeTime, Text, ToldJson, value_text};
 use allod_formats::time_text;
 use allod_messages::delivery::{GROUPED, Progress};
-use allod_messages::{Lang, Message, answers, insights::figures::parse_number, plain};
+use allod_messages::{
+    Lang, Message, answers, fields::lowercase_for_sentence, insights::figures::parse_number, plain,
+};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
@@ -190,9 +192,7 @@ fn describe_own_contact_field(selector: &str) -> Option<String> {
         &definition.en
     };
 
-    let mut chars = label.chars();
-    let initial = chars.next()?;
-    let uncapitalized: String = initial.to_lowercase().chain(chars).collect();
+    let uncapitalized = lowercase_for_sentence(label);
     Some(translate(msg!("own-thing", field = uncapitalized)))
 }
 

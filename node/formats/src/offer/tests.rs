@@ -66,6 +66,15 @@ fn a_file_is_read_and_written_back_as_the_same_offer() {
 }
 
 #[test]
+fn the_whole_address_stands_for_its_lines() {
+    let mut file = night();
+    file["asks"] = json!(["contact/me/address", "contact/me/country"]);
+    let offer = from_value(&file, NOW, &Defaults::default()).unwrap();
+    let lines = Line::ALL.map(|line| line.path_in(&postal::home()));
+    assert_eq!(offer.asks, lines);
+}
+
+#[test]
 fn a_plain_price_takes_the_rest_from_the_defaults() {
     let areas = vec![Area::parse("FR-69").unwrap()];
     let defaults = Defaults {

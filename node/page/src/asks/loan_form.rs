@@ -3,7 +3,7 @@
 //!
 //! An open ask and the preview of a code share it. Each puts its own buttons below.
 
-use allod_api::{AskDetailJson, AskJson, DomainJson, DomainState, FieldJson, TermsState, Text};
+use allod_api::{AskDetailJson, AskJson, FieldJson, NamesakeJson, TermsState, Text};
 use allod_messages::{
     fields::{
         FieldGroup, address_around, filled_in_at, group_fields, is_column, is_incomplete_address,
@@ -40,25 +40,6 @@ const OTHER_DAY: &str = "day";
 const TICKED: &str = "lend";
 /// The name of the hidden fields that stand for the details which are lent if they are filled in.
 const IF_TYPED: &str = "typed";
-
-/// Whether required details start ticked.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Ticks {
-    Required,
-    /// The asker may be posing as somebody else.
-    None,
-}
-
-impl Ticks {
-    /// Nothing is ticked for an asker whom the site that it claims does not confirm.
-    pub fn for_site(site: Option<&DomainJson>) -> Self {
-        if site.is_some_and(|site| site.state == DomainState::Denied) {
-            Self::None
-        } else {
-            Self::Required
-        }
-    }
-}
 
 /// The form for one request.
 pub struct LoanForm<'f> {
@@ -97,10 +78,10 @@ impl<'f> LoanForm<'f> {
 
     /// Renders all that comes before the buttons. A form that comes back with a mistake is filled in
     /// as it was `sent`.
-    pub async fn render(&self, ticks: Ticks, sent: Option<&FormData>) -> Result<Markup, PageError> {
+    pub async fn render(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
         Ok(html! {
             (no_default_button())
-            (self.render_details(ticks, sent).await?)
+            (self.render_details(sent).await?)
             (self.render_conditions(sent))
             (rules::flags(&self.detail.flags))
         })
@@ -253,11 +234,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// Renders each detail, and what must be said about computed answers.
-    async fn render_details(
-        &self,
-        ticks: Ticks,
-        sent: Option<&FormData>,
-    ) -> Result<Markup, PageError> {
+    async fn render_details(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
         let values = &self.detail.values;
         let has_fields = self
             .groups
@@ -274,7 +251,7 @@ impl<'f> LoanForm<'f> {
         Ok(html! {
             fieldset.asked.fields[has_fields].card[!has_fields] {
                 legend.unseen { (say("page-ask-details")) }
-                @for index in 0..self.groups.len() { (self.render_detail(index, ticks, sent)) }
+                @for index in 0..self.groups.len() { (self.render_detail(index, sent)) }
             }
             @if has_answers { (footnote("page-ask-answers")) }
             (self.context.section(Section::Uncomputed(&uncomputed)).await?)
@@ -284,7 +261,7 @@ impl<'f> LoanForm<'f> {
     /// Renders a detail's checkbox, and fields for what it lacks. It starts ticked only if it is
     /// required and not sensitive, and if the person has typed, or will type, all that it would
     /// lend. If she has none of it yet, typing takes the place of the tick.
-    fn render_detail(&self, index: usize, ticks: Ticks, sent: Option<&FormData>) -> Markup {
+    fn render_detail(&self, index: usize, sent: Option<&FormData>) -> Markup {
         let (group, is_required) = &self.groups[index];
         let selectors = group.selectors.join(" ");
         let is_address = is_own_address(&group.selectors);
@@ -311,7 +288,7 @@ impl<'f> LoanForm<'f> {
             Some(sent) => [TICKED, IF_TYPED]
                 .iter()
                 .any(|name| sent.values(name).contains(&selectors.as_str())),
-            None => is_expected && ticks == Ticks::Required,
+            None => is_expected && !self.detail.may_be_impostor(),
         };
         let id = format!("thing{index}");
         let choice = Choice::checkbox(TICKED, &id, &selectors).checked(is_ticked);
@@ -435,6 +412,19 @@ fn is_computed_answer(selector: &str) -> bool {
     split_path(selector).0 == "answer"
 }
 
+/// Warns if a newcomer's name is, or resembles, that of a company that the person knows.
+pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Markup {
+    let Some(namesake) = namesake else {
+        return Markup::default();
+    };
+    let id = if namesake.same_name {
+        "page-check-in-namesake"
+    } else {
+        "page-check-in-similar"
+    };
+    html! { (Notice::warning(say_about(id, &namesake.peer))) }
+}
+
 /// The name of a detail that can be lent, with a tag if it is sensitive.
 pub fn detail_name(group: &FieldGroup) -> Markup {
     html! { (bdi(&group.label)) @if group.is_sensitive() { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
@@ -500,25 +490,5 @@ pub fn chosen_end(sent: &FormData) -> &str {
     match sent.value("until") {
         OTHER_DAY => sent.value("day"),
         end => end,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::{DomainJson, Ticks};
-
-    #[test]
-    fn nothing_is_ticked_for_an_asker_whom_its_site_denies() {
-        let ticks = |state: &str| {
-            let site =
-                json!({ "name": "shop.example", "key": "", "state": state, "checked": null });
-            let site: DomainJson = serde_json::from_value(site).unwrap();
-            Ticks::for_site(Some(&site))
-        };
-        assert_eq!(ticks("denied"), Ticks::None);
-        assert_eq!(ticks("proven"), Ticks::Required);
-        assert_eq!(Ticks::for_site(None), Ticks::Required);
     }
 }

@@ -254,7 +254,7 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
     let state = concerns::describe_state(peer, concerns::describe_concerns(peer))?;
 
     let mut notice = Notice::new(Icon::Warning, state);
-    if peer.state == PeerState::Restored {
+    if peer.state == PeerState::Restored && !peer.away {
         let path = format!("{}/resume", company_path(&peer.peer));
         notice = notice.action(context.post_form(path, secondary_button("page-serve-resume")));
     }

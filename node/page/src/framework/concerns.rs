@@ -43,6 +43,7 @@ pub fn describe_state(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Mark
     let id = match peer.state.known() {
         Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,
         Some(PeerState::Frozen) => "page-company-frozen",
+        Some(PeerState::Restored) if peer.away => "page-company-unheard",
         Some(PeerState::Restored) => "page-company-paused",
         Some(PeerState::Closed) => "page-ended",
         Some(PeerState::Pending) => "page-company-pending",

@@ -7,7 +7,6 @@
 use allod_api::{
     AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, TermsState, Url,
 };
-use allod_formats::look_alike::look_alike_key;
 use allod_messages::fields::{is_of_address, is_own_address};
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
@@ -15,7 +14,7 @@ use maud::{Markup, html};
 use super::{receipt, scan};
 use crate::{
     asks::{
-        loan_form::{Loan, LoanForm, Ticks},
+        loan_form::{Loan, LoanForm, render_namesake},
         requested_groups,
     },
     domain,
@@ -25,9 +24,6 @@ use crate::{
     },
     peers, resume,
 };
-
-/// The fewest letters of a known name that are looked for inside a stranger's name.
-const CONTAINED_LETTERS_MIN: usize = 5;
 
 pub fn routes() -> Routes {
     Routes::new().get_post("/previews/{id}", show, answer)
@@ -139,49 +135,6 @@ pub fn render_stranger(preview: &PreviewJson) -> Markup {
     })
 }
 
-/// A petname without the number that tells it from an earlier one, such as the `-2` of `Shop-2`.
-fn without_number(petname: &str) -> &str {
-    match petname.rsplit_once('-') {
-        Some((base, number)) if number.parse::<u64>().is_ok() => base,
-        _ => petname,
-    }
-}
-
-/// Whether the key of a claimed name contains that of a known one, or misspells it. A short name
-/// resembles too many others to tell.
-fn resembles_name(claimed: &str, known: &str) -> bool {
-    let key = look_alike_key(without_number(known));
-    let letter_count = key.chars().count();
-    let edits_max = match letter_count {
-        0..=5 => 0,
-        6..=9 => 1,
-        _ => 2,
-    };
-    letter_count >= CONTAINED_LETTERS_MIN
-        && (claimed.contains(key.as_str()) || strsim::osa_distance(claimed, &key) <= edits_max)
-}
-
-/// Warns if a stranger's name is, or resembles, that of a company that the person is connected with.
-pub async fn load_namesake_notice(
-    context: &PageContext,
-    preview: &PreviewJson,
-) -> Result<Option<Notice>, PageError> {
-    if preview.known {
-        return Ok(None);
-    }
-
-    let claimed = look_alike_key(&preview.name);
-    let overview = context.load_overview().await?;
-    let running = || overview.companies.iter().filter(|(_, it)| !it.is_closed);
-    if let Some((name, _)) = running().find(|(name, _)| look_alike_key(name) == claimed) {
-        let text = say_about("page-check-in-namesake", name);
-        return Ok(Some(Notice::warning(text)));
-    }
-
-    let similar = running().find(|(name, _)| resembles_name(&claimed, name));
-    Ok(similar.map(|(name, _)| Notice::warning(say_about("page-check-in-similar", name))))
-}
-
 async fn show(context: PageContext, id: String) -> PageResult {
     let sheet = Sheet::load(&context, &id).await?;
     let company = sheet.company.as_ref();
@@ -207,22 +160,16 @@ async fn show_request(
 ) -> PageResult {
     let preview = &sheet.preview;
     let form = sheet.load_form(context, request).await?;
-    let namesake = load_namesake_notice(context, preview).await?;
-    let ticks = if namesake.is_some() {
-        Ticks::None
-    } else {
-        Ticks::for_site(preview.domain.as_ref())
-    };
     let under = request.under.as_ref();
     let has_other_terms = under.is_some_and(|under| under.state == TermsState::Differs);
 
     let fields = html! {
-        (form.render(ticks, sent).await?)
+        (form.render(sent).await?)
         @if has_other_terms { (hidden_field("accept_terms", "yes")) }
         @if !preview.lent.is_empty() {
             (footnote(msg!("page-check-in-has-too", things = list_held_details(&preview.lent))))
         }
-        @if let Some(namesake) = namesake { (namesake) }
+        (render_namesake(preview.namesake.as_ref()))
         (context.section(Section::BeforeLending(&preview.hosts())).await?)
         (render_carriers(context, preview))
         (form.render_decision(secondary_button_to("/", "label-say-no")))
@@ -283,7 +230,7 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
         (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::Shop)).line(sheet.render_identity()))
         (sheet.render_notices(context))
         (has)
-        @if let Some(namesake) = load_namesake_notice(context, preview).await? { (namesake) }
+        (render_namesake(preview.namesake.as_ref()))
         (context.form(path(&preview.id), html! { (render_carriers(context, preview)) (decision(line, no, yes)) }))
     })
 }
@@ -329,28 +276,4 @@ fn lending(id: &str, loan: Loan, sent: &FormData) -> CheckIn {
         .mode(loan.mode)
         .terms(sent.non_empty("terms"))
         .accept_terms(sent.has("accept_terms"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{look_alike_key, resembles_name};
-
-    #[test]
-    fn a_known_name_of_five_letters_is_found_inside_a_claimed_one() {
-        let claimed = look_alike_key("Corner Shop Lyon");
-        assert!(resembles_name(&claimed, "Corner Shop"));
-        assert!(resembles_name(&claimed, "Corner Shop-2"));
-        assert!(!resembles_name(&claimed, "Shop"));
-        assert!(!resembles_name(&claimed, "Corner Shed"));
-    }
-
-    #[test]
-    fn a_known_name_is_found_behind_a_misspelling() {
-        let resembles = |claimed, known| resembles_name(&look_alike_key(claimed), known);
-        for claimed in ["Mil Bakery", "Mill Bakrey", "Mi|| Bakery", "Mill Baĸery"] {
-            assert!(resembles(claimed, "Mill Bakery"), "{claimed}");
-        }
-        assert!(!resembles("Town Bakery", "Mill Bakery"));
-        assert!(!resembles("Shop B", "Shop A"));
-    }
 }

@@ -16,10 +16,13 @@ use maud::{Markup, html};
 
 use super::{
     Aim, accept, markets_question, refuse, render_code_form,
-    request_sheet::{self, load_namesake_notice, render_stranger},
+    request_sheet::{self, render_stranger},
     retries,
 };
-use crate::framework::{PageContext, PageResult, bdi, parts::*, redirect};
+use crate::{
+    asks::loan_form::render_namesake,
+    framework::{PageContext, PageResult, bdi, parts::*, redirect},
+};
 
 /// How a code has reached the page.
 #[derive(Clone, Copy, PartialEq)]
@@ -101,7 +104,7 @@ async fn connect_question(
         Some(preview) => (
             msg!("page-by-code-title", peer = &preview.name),
             render_stranger(preview),
-            load_namesake_notice(context, preview).await?,
+            preview.namesake.as_ref(),
         ),
         None => ("page-invitation-title".into(), Markup::default(), None),
     };
@@ -114,7 +117,7 @@ async fn connect_question(
     };
     context.sheet(&title).show(html! {
         (heading(title, identity))
-        @if let Some(namesake) = namesake { (namesake) }
+        (render_namesake(namesake))
         (render_code_form(context, form))
     })
 }

@@ -120,6 +120,8 @@ impl EngineState {
             .into());
         }
         let relationship = Relationship::resolve(tx, peer)?;
+        let selectors = expand_whole_address(tx, &relationship, selectors)?;
+        let selectors = selectors.as_slice();
         let unsent = OwnCheckIn::cancel_if_lending(tx, relationship.id, selectors)?;
         // Revoking everything also sends a sweep, which ends grants that this home does not know.
         let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
@@ -392,15 +394,7 @@ fn with_other_lines(
 ) -> StepResult<Vec<Selector>> {
     let mut all = selectors.to_vec();
     for grant in Grant::load_all_with(tx, peer.id)? {
-        if grant.direction != Direction::Given {
-            continue;
-        }
-
-        let lent: Vec<Selector> = if grant.is_revocable() {
-            grant.live_selectors().cloned().collect()
-        } else {
-            suspended::load_selectors(tx, &grant)?
-        };
+        let lent = revocable_selectors(tx, &grant)?;
         for line in selectors {
             if lent.contains(line) && postal::is_in_named_address(line, &lent) {
                 let is_beside = |other: &&Selector| postal::are_of_one_address(line, other);
@@ -409,6 +403,43 @@ fn with_other_lines(
         }
     }
     Ok(all)
+}
+
+/// Replaces [`postal::WHOLE`] with the lines of the home address, unless the peer is lent a field
+/// that has this path.
+fn expand_whole_address(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    selectors: &[Selector],
+) -> StepResult<Vec<Selector>> {
+    let is_whole = |selector: &Selector| selector.text() == postal::WHOLE;
+    let mut expanded = selectors.to_vec();
+    if !selectors.iter().any(is_whole) {
+        return Ok(expanded);
+    }
+
+    for grant in Grant::load_all_with(tx, peer.id)? {
+        if revocable_selectors(tx, &grant)?.iter().any(is_whole) {
+            return Ok(expanded);
+        }
+    }
+
+    expanded.retain(|selector| !is_whole(selector));
+    expanded.extend(postal::own_selectors());
+    Ok(expanded)
+}
+
+/// The selectors that we can still take back of this grant, whether it runs or is suspended.
+fn revocable_selectors(tx: &Tx<'_>, grant: &Grant) -> StepResult<Vec<Selector>> {
+    if grant.direction != Direction::Given {
+        return Ok(Vec::new());
+    }
+    if grant.is_revocable() {
+        return Ok(grant.live_selectors().cloned().collect());
+    }
+
+    let selectors = suspended::load_selectors(tx, grant)?;
+    Ok(selectors)
 }
 
 /// Revokes all that we lend to a peer, and drops all that we hold of it. Returns the ids of the

@@ -368,6 +368,8 @@ pub struct PeerView {
     pub state: PeerState,
     /// A grant to this peer waits for the person to resume it.
     pub suspended: bool,
+    /// This is a company's node, and the customer has not been heard since its restore.
+    pub is_away: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
     /// It may hold grants that another copy of this home has made. Revoking everything ends those

@@ -65,7 +65,7 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
     };
     let may_have_moved =
         peer.kind.is(NodeKind::Company) && peer.last_problem.is_some() && peer.untold.is_none();
-    Some(if peer.state == PeerState::Restored {
+    Some(if peer.state == PeerState::Restored && !peer.away {
         let button = row_button("page-resume", bdi(name));
         notice.action(context.post_form(format!("{}/resume", company_path(name)), button))
     } else if may_have_moved {
