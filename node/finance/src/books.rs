@@ -41,6 +41,15 @@ pub const BOOK_KINDS: [&str; 8] = [
     "request",
     "company",
 ];
+/// The fields of the record `contact/me` that [`Books`] read.
+pub const OWNER_FIELDS: [&str; 6] = [
+    "name",
+    "given_name",
+    "additional_names",
+    "family_name",
+    "iban",
+    "country",
+];
 /// A company and a bank may date the same payment this many days apart.
 const BOOKING_DELAY_MAX_DAYS: i64 = 10;
 /// The most bank rows of the same amount that a company's row is compared with.
@@ -278,17 +287,15 @@ fn read_owner(name: &str, visit_records: &impl Fn(&str, &mut dyn FnMut(&Row))) -
 
 /// Adds the names, the IBAN and the country of the record `contact/me` to `owner`.
 fn add_own_contact(owner: &mut Owner, contact: &Row) {
-    owner.add_name(contact.text("name"));
-
-    let given = contact.text("given_name");
-    let additional = contact.text("additional_names");
-    let family = contact.text("family_name");
+    let [name, given, additional, family, iban, country] =
+        OWNER_FIELDS.map(|field| contact.text(field));
+    owner.add_name(name);
     if !given.is_empty() && !family.is_empty() {
         owner.add_name(&format!("{given} {additional} {family}"));
     }
 
-    owner.add_account(contact.text("iban"));
-    owner.set_country(contact.short_text("country"));
+    owner.add_account(iban);
+    owner.set_country(row::truncate_label(country));
 }
 
 /// Whether an `account` record names the owner as its holder, or names no holder.

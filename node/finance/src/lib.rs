@@ -31,7 +31,7 @@ pub mod tariff;
 mod transfers;
 
 pub use self::{
-    books::{BOOK_KINDS, Books},
+    books::{BOOK_KINDS, Books, OWNER_FIELDS},
     calendar::{add_days, days_between},
     categories::{CARD, FUTURE, all_groups},
     payment::Payment,

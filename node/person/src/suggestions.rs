@@ -27,7 +27,7 @@ use crate::{
     bills::{
         details::load_details,
         document::{Document, DocumentOrigin, OTHER},
-        listing::{ListedDocument, load_documents},
+        listing::{ListedDocument, load_listing},
     },
     companies::lookup,
 };
@@ -79,8 +79,8 @@ pub struct ConfirmedBills {
 impl ConfirmedBills {
     /// Loads the papers of all confirmed senders, except those of suspect bills.
     pub async fn load(api: &Api) -> Reply<Self> {
-        let documents = load_documents(api, "").await?;
-        let mut papers: Vec<_> = documents.iter().flat_map(confirmed_papers).collect();
+        let listing = load_listing(api).await?;
+        let mut papers = Vec::from_iter(listing.documents.iter().flat_map(confirmed_papers));
         papers.sort_by_key(|confirmed| Reverse(confirmed.paper.day()));
         Ok(Self {
             papers,

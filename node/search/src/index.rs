@@ -243,6 +243,14 @@ impl Index {
             .max_by_key(|(_, written_at)| *written_at)
     }
 
+    /// Whether [`Self::collected_from`] names a file for any record of this kind.
+    #[must_use]
+    pub fn has_collected(&self, kind: &str) -> bool {
+        self.records_of_kind(kind)
+            .flat_map(EncodedRecord::fields)
+            .any(|field| field.source.starts_with(COLLECTED_PREFIX.as_bytes()))
+    }
+
     /// A record's fields, in the form of [`Index::list_records`].
     #[must_use]
     pub fn fields_json(&self, record: &str) -> Json {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use allod_api::{FoundJson, ListDocuments, Search, SortedRecordJson, Url};
+use allod_api::{CompanyJson, FoundJson, ListDocuments, Search, SortedRecordJson, Url};
 use allod_formats::import::mail::name_key;
 use allod_messages::fields::{self, field_label, kind_label, split_path};
 use itertools::Itertools;
@@ -56,7 +56,8 @@ async fn show_results(context: PageContext) -> PageResult {
 /// Renders a card for each group that has results.
 async fn render_groups(context: &PageContext, words: &str) -> Result<Markup, PageError> {
     let found = find_values(context, words).await?;
-    let values = ValueRows::load(context, words).await?;
+    let register = companies::without_allod(context).await?;
+    let values = ValueRows::load(context, words, &register).await?;
     let (paid, others): (Vec<_>, Vec<_>) = found
         .iter()
         .partition(|field| split_path(&field.path).0 == "transaction");
@@ -88,7 +89,7 @@ async fn render_groups(context: &PageContext, words: &str) -> Result<Markup, Pag
         .collect_vec();
 
     Ok(html! {
-        (render_companies(context, words).await?)
+        (render_companies(context, words, &register).await?)
         (render_bills(context, words).await?)
         (payments)
         (with_rows(Card::new("page-place-data").id("data"), &data))
@@ -106,9 +107,12 @@ fn with_rows(card: Card, all: &[Row]) -> Card {
     card.part(fold("page-see-all", rows(others)))
 }
 
-async fn render_companies(context: &PageContext, words: &str) -> Result<Card, PageError> {
+async fn render_companies(
+    context: &PageContext,
+    words: &str,
+    register: &[CompanyJson],
+) -> Result<Card, PageError> {
     let overview = context.load_overview().await?;
-    let register = companies::without_allod(context).await?;
     let suspects = bills::SuspectCompanies::load(context).await?;
     let reported = bills::load_reported_peers(context).await?;
     let key = name_key(&words.to_lowercase());
@@ -184,7 +188,7 @@ pub fn render_records_filter(words: &str) -> Markup {
 /// Shows the values in a company's own records that contain these words.
 pub async fn show_company_records(context: &PageContext, words: &str) -> PageResult {
     let found = find_values(context, words).await?;
-    let values = ValueRows::load(context, words).await?;
+    let values = ValueRows::load(context, words, &[]).await?;
     let own_values = found
         .iter()
         .filter(|field| own_screen(&field.path).is_none());
@@ -228,12 +232,15 @@ struct ValueRows<'w> {
 }
 
 impl<'w> ValueRows<'w> {
-    async fn load(context: &PageContext, words: &'w str) -> Result<Self, PageError> {
-        let register = companies::without_allod(context).await?;
+    async fn load(
+        context: &PageContext,
+        words: &'w str,
+        register: &[CompanyJson],
+    ) -> Result<Self, PageError> {
         let details = load_own_details(context).await?;
         let other_holders = details
             .iter()
-            .map(|detail| (detail.path.clone(), holders_among(&register, detail).sure))
+            .map(|detail| (detail.path.clone(), holders_among(register, detail).sure))
             .collect();
 
         Ok(Self {

@@ -244,12 +244,10 @@ pub async fn import_document(
         .as_ref()
         .is_some_and(|quota| quota.has_capacity_for(confirmed_sender, size))
     {
-        let debts = listing::load_documents(api, "").await?.into_iter();
-        let documents = Vec::from_iter(debts.flat_map(|listed| {
-            listed
-                .papers
-                .into_iter()
-                .map(move |paper| (paper, listed.is_trusted))
+        let all = listing::load_listing(api).await?;
+        let documents = Vec::from_iter(all.documents.iter().flat_map(|listed| {
+            let papers = listed.papers.iter();
+            papers.map(move |paper| (paper.clone(), listed.is_trusted))
         }));
         if !quota
             .insert(Quota::from_documents(&documents))
@@ -396,7 +394,7 @@ async fn find_company_name(api: &Api, sender: &Sender) -> Reply<Option<String>> 
 
     Ok(Some(
         sources
-            .build_register()
+            .register()
             .find_by_sender(&sender.sender)
             .map_or(&sender.name, |entry| &entry.name)
             .clone(),

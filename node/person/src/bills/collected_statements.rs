@@ -29,7 +29,12 @@ struct BelievedBooks {
 
 impl BelievedBooks {
     fn build(all: &Books, accepted: AcceptedStatements, index: &Index) -> Self {
-        let awaited = Statements::new(all, &accepted, index).awaited_files();
+        // Summarising the statements looks up each payment in the index, which is slow.
+        let awaited = if index.has_collected("transaction") {
+            Statements::new(all, &accepted, index).awaited_files()
+        } else {
+            BTreeSet::new()
+        };
         let is_awaited = |record: &str| {
             let source = index.collected_from(record);
             source.is_some_and(|(name, at)| awaited.contains(name) && !accepted.covers(name, at))

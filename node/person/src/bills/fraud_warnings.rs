@@ -238,7 +238,7 @@ impl<'h> SenderHistory<'h> {
             _ if self.confirmations.is_confirmed(&bill.issuer()) => true,
             DocumentOrigin::Typed => true,
             // The person connected with it and accepted its invoices, but it chose its own name.
-            DocumentOrigin::Shop(_) => is_own_name,
+            DocumentOrigin::Shop(_) => is_own_name && !bill.identity.is_name_contested,
             DocumentOrigin::Mail(sender) if bill.has_proven_sender() => {
                 let is_only_user = is_own_name && !bill.identity.is_name_contested;
                 self.payments.brands.contains(sender) || is_only_user && self.is_accepted(bill)

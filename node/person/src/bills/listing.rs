@@ -3,7 +3,11 @@
 //! One screen asks for the listing several times, so it is cached with all that it was made from.
 //! The cache is attached to the books, so locking the node drops it.
 
-use std::{cmp::Reverse, collections::HashMap};
+use std::{
+    cmp::Reverse,
+    collections::{HashMap, HashSet},
+    sync::Arc,
+};
 
 use allod_api::{
     ACCOUNT_SEPARATOR, BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND,
@@ -105,14 +109,14 @@ impl ListedDocument {
 }
 
 /// The debts and other documents, newest first.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub struct Listing {
     pub documents: Vec<ListedDocument>,
     /// The day of the first payment in the person's statements, unless there is no document.
     pub statements_begin: Option<Date>,
 }
 
-/// All that a listing depends on, besides the books and the search words.
+/// All that a listing depends on, besides the books.
 #[derive(Clone, PartialEq)]
 struct ListingInputs {
     today: Date,
@@ -128,31 +132,45 @@ struct ListingInputs {
     accepted: AcceptedStatements,
 }
 
-/// The listing without search words that was built last.
+/// The listing that was built last.
 struct CachedListing {
     inputs: ListingInputs,
-    listing: Listing,
+    listing: Arc<Listing>,
 }
 
-/// Loads the debts and other documents, newest first. Each of the search `words` must begin a word
-/// in one of a debt's papers.
-pub async fn load_documents(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
-    Ok(load_listing(api, words).await?.documents)
-}
-
-/// Loads what [`load_documents`] does, with the day on which the statements begin.
-pub async fn load_listing(api: &Api, words: &str) -> Reply<Listing> {
+/// Finds the debts and other documents in one of whose papers each of the `words` begins a word.
+pub async fn search<'l>(
+    api: &Api,
+    listing: &'l Arc<Listing>,
+    words: &str,
+) -> Reply<Vec<&'l ListedDocument>> {
     let words: Vec<String> = payee::key(words)
         .split_whitespace()
         .map(|word| format!(" {word}"))
         .collect();
+    let mut documents = Vec::from_iter(&listing.documents);
+    if words.is_empty() || documents.is_empty() {
+        return Ok(documents);
+    }
+
+    let all = Arc::clone(listing);
+    let found = with_index(api, move |index| find_papers(index, &all.documents, &words)).await?;
+    documents.retain(|listed| {
+        let mut papers = listed.papers.iter();
+        papers.any(|paper| found.contains(&paper.record_path()))
+    });
+    Ok(documents)
+}
+
+/// Loads all debts and other documents, with the day on which the statements begin.
+pub async fn load_listing(api: &Api) -> Reply<Arc<Listing>> {
     let mut shops = api.output(ListDecisions(Vec::new())).await?;
     shops.retain(|shop| shop.kind.as_str() == INVOICE_KIND && shop.accepted == Some(true));
     let has_documents = with_index(api, |index| {
         index.revision(DOCUMENT_KIND) != 0 || index.revision(WAITING_DOCUMENT_KIND) != 0
     });
     if !has_documents.await? && shops.is_empty() {
-        return Ok(Listing::default());
+        return Ok(Arc::default());
     }
 
     // The revisions are read before the papers, so a change in between makes the next call build.
@@ -167,9 +185,6 @@ pub async fn load_listing(api: &Api, words: &str) -> Reply<Listing> {
         earlier_answers: api.load_row().await?,
         accepted: api.load_row().await?,
     };
-    if !words.is_empty() {
-        return build_listing(api, sources, inputs, words).await;
-    }
 
     let shared = sources
         .books
@@ -178,19 +193,18 @@ pub async fn load_listing(api: &Api, words: &str) -> Reply<Listing> {
     let cached = match slot.take().filter(|cached| cached.inputs == inputs) {
         Some(cached) => cached,
         None => CachedListing {
-            listing: build_listing(api, sources, inputs.clone(), words).await?,
+            listing: Arc::new(build_listing(api, sources, inputs.clone()).await?),
             inputs,
         },
     };
-    Ok(slot.insert(cached).listing.clone())
+    Ok(Arc::clone(&slot.insert(cached).listing))
 }
 
-/// Reads the papers, groups them into debts, and describes those that have the `words`.
+/// Reads the papers, groups them into debts, and describes those.
 async fn build_listing(
     api: &Api,
     sources: RegisterSources,
     inputs: ListingInputs,
-    words: Vec<String>,
 ) -> Reply<Listing> {
     let ListingInputs {
         today,
@@ -201,14 +215,13 @@ async fn build_listing(
         accepted,
         ..
     } = inputs;
-    let (mut documents, matches_search) =
-        with_index(api, move |index| read_papers(index, &shops, &words)).await?;
+    let mut documents = with_index(api, move |index| read_papers(index, &shops)).await?;
     if documents.is_empty() {
         return Ok(Listing::default());
     }
 
     let listing = with_index(api, move |index| {
-        let register = sources.build_register();
+        let register = sources.register();
         let statements = Statements::new(&sources.books, &accepted, index);
         // A bill that is paid by direct debit prints the user's own account.
         let own_accounts = statements.own_accounts(index);
@@ -241,13 +254,7 @@ async fn build_listing(
             statements_begin: statements.first_day(),
             today,
         };
-        let listed = izip!(debts, verdicts, suggestions).filter(|(debt, ..)| {
-            debt.papers
-                .iter()
-                .any(|paper| matches_search[&paper.record_path()])
-        });
-
-        let listed = listed.map(|(debt, verdict, whole)| {
+        let listed = izip!(debts, verdicts, suggestions).map(|(debt, verdict, whole)| {
             let mut json = views::describe_debt(&debt, &verdict, &context);
             json.maybe_part_of = whole.as_ref().map(views::summarize_paper);
             json.in_doubt = views::is_in_doubt(&debt.bill, whole.as_ref(), &json);
@@ -277,33 +284,20 @@ async fn build_listing(
     listing.await
 }
 
-/// Reads all papers from the index, and maps each record's path to whether it has these words.
-fn read_papers(
-    index: &Index,
-    shops: &[Decision],
-    words: &[String],
-) -> (Vec<Document>, HashMap<String, bool>) {
+/// Reads all papers from the index.
+fn read_papers(index: &Index, shops: &[Decision]) -> Vec<Document> {
     let mut documents = Vec::new();
-    let mut matches_search = HashMap::new();
-    let mut add = |mut document: Document, row: &Row| {
+    let mut add = |mut document: Document| {
         let record = document.record_path();
         document.stored = index.first_written_at(&record).and_then(time_text::to_jiff);
         if document.origin == DocumentOrigin::File && index.collected_from(&record).is_some() {
             document.origin = DocumentOrigin::Collected;
         }
-
-        matches_search.insert(
-            record,
-            words.is_empty() || matches_words(&document, row, words),
-        );
         documents.push(document);
     };
     for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND] {
         index.for_each_row(kind, &mut |row| {
-            add(
-                Document::from_record(row, kind == WAITING_DOCUMENT_KIND),
-                row,
-            )
+            add(Document::from_record(row, kind == WAITING_DOCUMENT_KIND));
         });
     }
 
@@ -321,16 +315,17 @@ fn read_papers(
             let mut invoice =
                 Document::from_invoice(row, shop.giver.to_full_string(), &shop.peer, received);
             invoice.added_later = index.fields_given_after(&record, "number");
-            add(invoice, row);
+            add(invoice);
         }
     });
-    (documents, matches_search)
+    documents
 }
 
 /// Finds the paper with this id, or the only one whose id starts with it. Returns its debt and the
 /// paper.
 pub async fn find_document(api: &Api, id: &str) -> Reply<(ListedDocument, Document)> {
-    let mut debts = load_documents(api, "").await?;
+    let listing = load_listing(api).await?;
+    let debts = &listing.documents;
     let papers = || {
         debts
             .iter()
@@ -351,7 +346,26 @@ pub async fn find_document(api: &Api, id: &str) -> Reply<(ListedDocument, Docume
         .or_else(prefix_match)
         .map(|(index, paper)| (index, paper.clone()))
         .ok_or_else(not_found)?;
-    Ok((debts.swap_remove(index), paper))
+    Ok((debts[index].clone(), paper))
+}
+
+/// The record paths of those papers of `documents` that have all `words`.
+fn find_papers(index: &Index, documents: &[ListedDocument], words: &[String]) -> HashSet<String> {
+    let papers = documents.iter().flat_map(|listed| &listed.papers);
+    let by_path: HashMap<_, _> = papers.map(|paper| (paper.record_path(), paper)).collect();
+
+    let mut found = HashSet::new();
+    for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND] {
+        index.for_each_row(kind, &mut |row| {
+            let record = format!("{kind}/{}", row.id);
+            if let Some(paper) = by_path.get(&record)
+                && matches_words(paper, row, words)
+            {
+                found.insert(record);
+            }
+        });
+    }
+    found
 }
 
 /// Whether a paper's searchable fields contain all `words`, each of which starts with a space.

@@ -49,9 +49,12 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
     let only_due = request.due;
     let only_current = request.current;
     let today = Day::from_timestamp(api.now()).date();
-    let mut documents = listing::load_documents(&api, &request.q.unwrap_or_default()).await?;
+    let all = listing::load_listing(&api).await?;
+    let words = request.q.unwrap_or_default();
+    let mut documents = listing::search(&api, &all, &words).await?;
     if let Some(who) = request.company {
-        retain_company(&api, &who, &mut documents).await?;
+        let ids = find_company_ids(&api, &who, &all.documents).await?;
+        documents.retain(|listed| is_from_company(listed, &ids));
     }
 
     documents.retain(|ListedDocument { papers, json, .. }| {
@@ -73,20 +76,16 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
             !only_current || is_open || is_new && json.state != BillState::Earlier
         }
     });
-    Ok(documents.into_iter().map(|listed| listed.json).collect())
+    Ok(documents.iter().map(|listed| listed.json.clone()).collect())
 }
 
-/// Keeps only the documents of the company that `who` names.
-async fn retain_company(api: &Api, who: &str, documents: &mut Vec<ListedDocument>) -> Reply<()> {
-    let ids = find_company_ids(api, who, documents).await?;
-    let is_from_its_node = |listed: &ListedDocument| match &listed.document.origin {
+/// Whether a document is filed under the company with these ids, or came from its node.
+fn is_from_company(listed: &ListedDocument, ids: &[String]) -> bool {
+    let is_from_its_node = match &listed.document.origin {
         DocumentOrigin::Shop(shop) => ids.contains(shop),
         _ => false,
     };
-    documents.retain(|listed| {
-        ids.iter().any(|id| id == listed.filed_under()) || is_from_its_node(listed)
-    });
-    Ok(())
+    is_from_its_node || ids.iter().any(|id| id == listed.filed_under())
 }
 
 /// The ids of the company that `who` names. One that is not in the register is found by the name on
@@ -203,10 +202,15 @@ async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
 }
 
 async fn show_owed(api: Api, request: ShowOwed) -> Reply<OwedJson> {
-    let mut all = listing::load_listing(&api, "").await?;
+    let all = listing::load_listing(&api).await?;
     if let Some(who) = request.company {
-        retain_company(&api, &who, &mut all.documents).await?;
-        return Ok(owed::sum_up(&all));
+        let ids = find_company_ids(&api, &who, &all.documents).await?;
+        let documents = all.documents.iter();
+        let of_company = documents.filter(|listed| is_from_company(listed, &ids));
+        return Ok(owed::sum_up(&listing::Listing {
+            documents: of_company.cloned().collect(),
+            statements_begin: all.statements_begin,
+        }));
     }
 
     let mut summed = owed::sum_up(&all);
@@ -215,8 +219,8 @@ async fn show_owed(api: Api, request: ShowOwed) -> Reply<OwedJson> {
 }
 
 async fn answer_earlier_bills(api: Api, request: AnswerEarlierBills) -> Reply<OwedJson> {
-    let bills = listing::load_documents(&api, "").await?;
-    owed::answer_earlier(&api, &bills, request.paid, &request.except).await?;
+    let all = listing::load_listing(&api).await?;
+    owed::answer_earlier(&api, &all.documents, request.paid, &request.except).await?;
     show_owed(api, ShowOwed::new()).await
 }
 

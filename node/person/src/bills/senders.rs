@@ -25,7 +25,7 @@ use super::{
     debts::asked_by,
     document::{Confirmations, Document, DocumentOrigin, parse_amount},
     fraud_warnings::precedence,
-    listing::{self, ListedDocument},
+    listing::{self, ListedDocument, Listing},
     owed,
 };
 use crate::{
@@ -547,18 +547,18 @@ fn usual_payee<'r>(bills: &[&ListedDocument], register: &'r Register) -> Option<
 
 /// All documents, with the register that they were filed by.
 struct Senders {
-    documents: Vec<ListedDocument>,
+    listing: Arc<Listing>,
     sources: RegisterSources,
-    register: Register,
+    register: Arc<Register>,
 }
 
 impl Senders {
     async fn load(api: &Api) -> Reply<Self> {
-        let documents = listing::load_documents(api, "").await?;
+        let listing = listing::load_listing(api).await?;
         let sources = RegisterSources::load_without_peers(api).await?;
-        let register = sources.build_register();
+        let register = sources.register();
         Ok(Self {
-            documents,
+            listing,
             sources,
             register,
         })
@@ -568,6 +568,7 @@ impl Senders {
     /// stranger can choose that.
     fn all(&self) -> Vec<Sender<'_>> {
         let by_id = self
+            .listing
             .documents
             .iter()
             .filter_map(|bill| Some((bill.json.sender_id.as_deref()?, bill)))

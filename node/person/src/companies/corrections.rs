@@ -214,7 +214,7 @@ pub async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<Co
         require_category(&request.category)?
     };
 
-    let register = sources.build_register();
+    let register = sources.register();
     let change = Change::Payment(request.id, category);
     let correction = match guess.payee.and_then(|payee| register.find_payee(&payee)) {
         Some(entry) => entry.new_correction(change),

@@ -105,7 +105,7 @@ impl Directory {
     /// serves `country`. If several fit, none is chosen.
     pub fn match_entries(
         &self,
-        entries: &[CompanyEntry],
+        entries: &[&CompanyEntry],
         country: &str,
     ) -> Vec<DirectoryMatch<'_>> {
         let matcher = Matcher::new(self, country);

@@ -93,7 +93,8 @@ pub static PARSE_LIST_JOB: Job = Job::new("list", LIMITS, parse_and_send_list);
 
 /// Searches the public lists, and marks the companies that are already in the register.
 pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
-    let entries = Register::load(&api).await?.into_listed();
+    let register = Register::load(&api).await?;
+    let entries = register.listed();
     let directory = load_directory(&api).await?;
     let country = load_sender(&api).await?.country;
     let matches = directory.match_entries(&entries, &country);

@@ -61,7 +61,8 @@ pub async fn companies_rename(
     let name = validate_name(&name, "name")?;
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load(&api).await?;
-    let entry = sources.build_register().resolve_including_hidden(&who)?;
+    let register = sources.register();
+    let entry = register.resolve_including_hidden(&who)?;
 
     // An entry that is only a peer has no other name than its petname.
     if let Some(peer) = entry.recipient_peer()
@@ -75,7 +76,6 @@ pub async fn companies_rename(
         return store_and_describe(&api, &sources, Vec::new(), &entry.id()).await;
     }
 
-    let register = sources.build_register();
     let namesake = register
         .find_payee(&name)
         .filter(|other| other.id() != entry.id());
@@ -95,12 +95,9 @@ pub async fn companies_rename(
 pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJson> {
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load(&api).await?;
-    let merged = sources
-        .build_register()
-        .resolve_including_hidden(&request.who)?;
-    let target = sources
-        .build_register()
-        .resolve_including_hidden(&request.into)?;
+    let register = sources.register();
+    let merged = register.resolve_including_hidden(&request.who)?;
+    let target = register.resolve_including_hidden(&request.into)?;
 
     if merged.id() == target.id() {
         return Err(NodeRefusal::SameCompany { name: target.name }.into());
@@ -167,7 +164,7 @@ pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJs
 
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load(&api).await?;
-    let register = sources.build_register();
+    let register = sources.register();
     let entry = register
         .find_payee(&request.who)
         .ok_or_else(|| no_such_payee(&request.who))?;
@@ -203,7 +200,7 @@ pub async fn companies_remove(
 ) -> Reply<CompanyJson> {
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load(&api).await?;
-    let entry = sources.build_register().resolve(&who)?;
+    let entry = sources.register().resolve(&who)?;
     if entry.is_connected() {
         let name = entry.peers[0].peer.clone();
         return Err(NodeRefusal::CompanyConnected { name }.into());

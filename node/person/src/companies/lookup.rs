@@ -45,7 +45,7 @@ pub async fn find_company(api: &Api, who: &str) -> Reply<CompanyJson> {
 
 /// Describes one entry.
 pub async fn describe_entry(api: &Api, entry: &CompanyEntry) -> Reply<CompanyJson> {
-    let mut companies = describe_entries(api, std::slice::from_ref(entry)).await?;
+    let mut companies = describe_entries(api, &[entry]).await?;
     Ok(companies.remove(0))
 }
 
@@ -136,7 +136,8 @@ async fn load_unconnected(api: &Api) -> Reply<Arc<[CompanyJson]>> {
         return Ok(Arc::clone(&cached.companies));
     }
 
-    let mut entries = sources.build_register().into_listed();
+    let register = sources.register();
+    let mut entries = register.listed();
     entries.retain(|entry| {
         let is_only_a_peer = entry.keys.is_empty() && entry.typed_records.is_empty();
         !entry.is_connected() && !is_only_a_peer
@@ -158,7 +159,8 @@ async fn load_unconnected(api: &Api) -> Reply<Arc<[CompanyJson]>> {
 /// Their `holds` are reduced to that data.
 pub async fn list_holders(api: &Api, query: &str) -> Reply<Vec<CompanyJson>> {
     // Most are shops that hold nothing, and need no description.
-    let mut entries = Register::load(api).await?.into_listed();
+    let register = Register::load(api).await?;
+    let mut entries = register.listed();
     entries.retain(|entry| !entry.peers.is_empty() || !infer_holdings(entry, &[]).is_empty());
 
     let mut companies = describe_entries(api, &entries).await?;
@@ -193,7 +195,7 @@ async fn count_requests(api: &Api) -> Reply<HashMap<String, usize>> {
 }
 
 /// Loads at least the grants that the person gave to the peers of these entries.
-async fn load_grants(api: &Api, entries: &[CompanyEntry]) -> Reply<Vec<GrantView>> {
+async fn load_grants(api: &Api, entries: &[&CompanyEntry]) -> Reply<Vec<GrantView>> {
     let peers = entries.iter().flat_map(|entry| &entry.peers).collect_vec();
     match peers[..] {
         [] => Ok(Vec::new()),
@@ -203,7 +205,7 @@ async fn load_grants(api: &Api, entries: &[CompanyEntry]) -> Reply<Vec<GrantView
 }
 
 /// Describes these entries, those with a contract first and shops last.
-pub async fn describe_entries(api: &Api, entries: &[CompanyEntry]) -> Reply<Vec<CompanyJson>> {
+pub async fn describe_entries(api: &Api, entries: &[&CompanyEntry]) -> Reply<Vec<CompanyJson>> {
     let grants = load_grants(api, entries).await?;
     let grants_by_peer = grants.iter().into_group_map_by(|grant| &grant.peer);
     let request_counts = count_requests(api).await?;

@@ -5,7 +5,10 @@
 //! the books, so locking the node drops it. Stored values are always current, but a peer's
 //! `online`, `via`, `due` and the like may be stale, and the register must not show them.
 
-use std::collections::{BTreeMap, HashMap};
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+};
 
 use allod_app::{
     peers::load_given_grants,
@@ -27,18 +30,25 @@ struct PeerCache {
     /// `None` until everything has been read.
     revision: Option<u64>,
     peers: BTreeMap<RelationshipId, PeerView>,
+    /// The same peers by petname, or `None` if one has been read again since.
+    sorted: Option<Arc<[PeerView]>>,
     /// `None` until somebody asks for them.
     grants: Option<HashMap<RelationshipId, Vec<GrantView>>>,
 }
 
-/// Loads all relationships, sorted by petname.
-pub async fn load_peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
+/// Loads all relationships, sorted by petname. It returns the same allocation until one of them is
+/// touched.
+pub async fn load_peers(api: &Api, books: &Books) -> Reply<Arc<[PeerView]>> {
     let shared = books.get_or_derive(|_| Mutex::<PeerCache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
 
-    let sorted = cache.peers.values().sorted_by_key(|peer| &peer.peer);
-    Ok(sorted.cloned().collect())
+    let PeerCache { peers, sorted, .. } = &mut *cache;
+    let sorted = sorted.get_or_insert_with(|| {
+        let by_petname = peers.values().sorted_by_key(|peer| &peer.peer);
+        by_petname.cloned().collect()
+    });
+    Ok(Arc::clone(sorted))
 }
 
 /// Loads all grants that the person gave, in any state.
@@ -67,6 +77,7 @@ impl PeerCache {
             None => {
                 let peers = api.output(command::Peers {}).await?;
                 self.peers = peers.into_iter().map(|peer| (peer.id, peer)).collect();
+                self.sorted = None;
                 self.grants = None;
             }
         }
@@ -78,6 +89,7 @@ impl PeerCache {
 
     /// Reloads one relationship with its grants, or drops it if it no longer exists.
     async fn reload_peer(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
+        self.sorted = None;
         let Some(peer) = api
             .find(command::Peer {
                 name: id.to_full_string(),

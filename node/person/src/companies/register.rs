@@ -2,15 +2,15 @@
 //!
 //! Notes, mail and payments are joined by name. A peer chose its own name, so it joins a company
 //! only if the person said so. The same holds for a sender of bills, once the company's own address
-//! is known. Payments and relationships are not copied into records. They
-//! are joined on each read, so the register follows every import and every undo.
+//! is known. Payments and relationships are not copied into records. They are joined again whenever
+//! one of them has changed, so the register follows every import and every undo.
 
 mod entry;
 
 use std::{
     cmp::Reverse,
     collections::{HashMap, HashSet},
-    sync::Arc,
+    sync::{Arc, OnceLock},
 };
 
 use allod_api::{ID_PREFIX, SenderKind};
@@ -19,7 +19,7 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::failure::NodeRefusal;
+use allod_core::{failure::NodeRefusal, system::locked};
 use allod_finance::{
     Books,
     corrections::{Change, CorrectedCompany, Correction, Corrections},
@@ -27,6 +27,7 @@ use allod_finance::{
 pub use allod_formats::import::mail::short_name_key;
 use allod_formats::{
     import::mail::{Sender, first_label, name_key},
+    look_alike::look_alike_key,
     payee::brands,
 };
 use allod_protocol::step::{
@@ -49,7 +50,7 @@ pub struct RegisterSources {
     pub books: Arc<Books>,
     cached: Arc<CachedSources>,
     /// Empty until [`Self::with_peers`] has loaded them.
-    pub peers: Vec<PeerView>,
+    pub peers: Arc<[PeerView]>,
 }
 
 /// What is cached with the books, and read again when a `company` record has changed.
@@ -62,6 +63,16 @@ struct CachedSources {
     senders: Vec<Sender>,
     answers: SenderAnswers,
     payees: Arc<Vec<PayeeSummary>>,
+    /// The register of these sources alone.
+    without_peers: OnceLock<Arc<Register>>,
+    /// The last one that was built with peers.
+    with_peers: std::sync::Mutex<Option<RegisterWithPeers>>,
+}
+
+/// A register, and the peers that it was built from.
+struct RegisterWithPeers {
+    peers: Arc<[PeerView]>,
+    register: Arc<Register>,
 }
 
 impl CachedSources {
@@ -102,6 +113,8 @@ impl CachedSources {
             senders,
             answers,
             payees: books.get_or_derive(PayeeSummary::summarize_all),
+            without_peers: OnceLock::new(),
+            with_peers: std::sync::Mutex::default(),
         }))
     }
 }
@@ -163,7 +176,7 @@ impl RegisterSources {
         Ok(Self {
             books,
             cached,
-            peers: Vec::new(),
+            peers: Arc::default(),
         })
     }
 
@@ -195,9 +208,21 @@ impl RegisterSources {
             && self.books.corrections.all().is_empty()
     }
 
-    /// Builds the register under the stored corrections.
-    pub fn build_register(&self) -> Register {
-        Register::build(self, &self.books.corrections)
+    /// The register under the stored corrections. One screen asks for it many times, so it is built
+    /// once for the same sources.
+    pub fn register(&self) -> Arc<Register> {
+        let build = || Arc::new(Register::build(self, &self.books.corrections));
+        if self.peers.is_empty() {
+            return Arc::clone(self.cached.without_peers.get_or_init(build));
+        }
+
+        let mut slot = locked(&self.cached.with_peers);
+        slot.take_if(|built| !Arc::ptr_eq(&built.peers, &self.peers));
+        let built = slot.get_or_insert_with(|| RegisterWithPeers {
+            peers: Arc::clone(&self.peers),
+            register: build(),
+        });
+        Arc::clone(&built.register)
     }
 }
 
@@ -207,6 +232,8 @@ pub struct Register {
     entries: Vec<CompanyEntry>,
     /// Indexes into `entries` by name key. Peers' names are not included.
     by_name_key: HashMap<String, usize>,
+    /// The same for known entries, by how their names look. Only bills need it.
+    known_by_look: OnceLock<HashMap<String, usize>>,
     /// Indexes into `entries` by a sender's domain or address.
     by_sender: HashMap<String, usize>,
     /// The same for the company whose name a sender has, where it was not joined to that company.
@@ -215,8 +242,13 @@ pub struct Register {
     by_peer_id: HashMap<String, usize>,
     /// The peers, by the keys of their petnames.
     by_petname_key: HashMap<String, Vec<IndexedPeer>>,
-    /// Whether lookups also find the hidden entries.
-    includes_hidden: bool,
+}
+
+/// The entries that a lookup finds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    Visible,
+    IncludingHidden,
 }
 
 /// A peer, and the entry that it belongs to.
@@ -251,9 +283,9 @@ impl Candidate {
 }
 
 impl Register {
-    /// Loads all sources and builds the register.
-    pub async fn load(api: &Api) -> Reply<Self> {
-        Ok(RegisterSources::load(api).await?.build_register())
+    /// Loads the register of all sources.
+    pub async fn load(api: &Api) -> Reply<Arc<Self>> {
+        Ok(RegisterSources::load(api).await?.register())
     }
 
     /// Finds the company or the peer that `who` names.
@@ -270,11 +302,11 @@ impl Register {
         if sources.is_empty()
             && let Ok(peer) = api.output(get_peer).await
         {
-            sources.peers = vec![peer];
+            sources.peers = Arc::from([peer]);
         } else {
             sources = sources.with_peers(api).await?;
         }
-        sources.build_register().resolve(who)
+        sources.register().resolve(who)
     }
 
     /// Works like [`Register::find_entry`], but also finds the hidden entries.
@@ -293,7 +325,7 @@ impl Register {
         for answer in sources.cached.answers.all() {
             register.add_answer(answer);
         }
-        for peer in &sources.peers {
+        for peer in sources.peers.iter() {
             register.add_peer(peer.clone(), corrections);
         }
         for record in &sources.cached.typed {
@@ -533,16 +565,15 @@ impl Register {
     }
 
     /// Returns the companies that the person sees in the list.
-    pub fn into_listed(mut self) -> Vec<CompanyEntry> {
-        self.entries.retain(|entry| entry.is_listed);
-        self.entries
+    pub fn listed(&self) -> Vec<&CompanyEntry> {
+        let entries = self.entries.iter();
+        entries.filter(|entry| entry.is_listed).collect()
     }
 
     /// Works like [`Register::resolve`], but also finds every payee, and the companies that were taken
     /// off the list.
-    pub fn resolve_including_hidden(mut self, who: &str) -> Reply<CompanyEntry> {
-        self.includes_hidden = true;
-        self.resolve(who)
+    pub fn resolve_including_hidden(&self, who: &str) -> Reply<CompanyEntry> {
+        self.resolve_in(Scope::IncludingHidden, who)
     }
 
     /// Finds the entry with this id, name or sender, and ignores what peers call themselves. It
@@ -553,6 +584,30 @@ impl Register {
             Some(index) => Some(&self.entries[index]),
             None => self.find_by_sender(&who.to_lowercase()),
         }
+    }
+
+    /// Finds the known company that has a name with this key, or else one that looks the same.
+    pub fn find_known(&self, key: &str) -> Option<&CompanyEntry> {
+        if let Some(entry) = self.find_payee(key)
+            && entry.is_known()
+        {
+            return Some(entry);
+        }
+
+        let known_by_look = self.known_by_look.get_or_init(|| self.index_known_looks());
+        let index = *known_by_look.get(&look_alike_key(key))?;
+        Some(&self.entries[index])
+    }
+
+    fn index_known_looks(&self) -> HashMap<String, usize> {
+        let mut by_look = HashMap::new();
+        let entries = self.entries.iter().enumerate();
+        for (index, entry) in entries.filter(|(_, entry)| entry.is_known()) {
+            for key in &entry.keys {
+                by_look.entry(look_alike_key(key)).or_insert(index);
+            }
+        }
+        by_look
     }
 
     /// Finds the entry under which this sender's mail is counted.
@@ -582,34 +637,37 @@ impl Register {
     ///
     /// # Errors
     /// `node-no-company`, or `node-several-companies` if a peer has the name too.
-    pub fn resolve(self, who: &str) -> Reply<CompanyEntry> {
+    pub fn resolve(&self, who: &str) -> Reply<CompanyEntry> {
+        self.resolve_in(Scope::Visible, who)
+    }
+
+    fn resolve_in(&self, scope: Scope, who: &str) -> Reply<CompanyEntry> {
         let candidates = self
-            .candidates_by_id(who)
-            .unwrap_or_else(|| self.candidates_by_name(who));
-        self.take_only_candidate(who, candidates)
+            .candidates_by_id(scope, who)
+            .unwrap_or_else(|| self.candidates_by_name(scope, who));
+        self.only_candidate(who, &candidates)
     }
 
     /// Works like [`Register::resolve_including_hidden`], but never matches a peer by its name alone. An unknown
     /// name gives a new entry.
-    pub fn resolve_or_create(mut self, name: &str) -> Reply<CompanyEntry> {
-        self.includes_hidden = true;
-        if let Some(candidates) = self.candidates_by_id(name) {
-            return self.take_only_candidate(name, candidates);
+    pub fn resolve_or_create(&self, name: &str) -> Reply<CompanyEntry> {
+        if let Some(candidates) = self.candidates_by_id(Scope::IncludingHidden, name) {
+            return self.only_candidate(name, &candidates);
         }
 
-        match self.find_by_sender_or_name(name) {
-            Some(index) => Ok(self.entries.swap_remove(index)),
+        match self.find_by_sender_or_name(Scope::IncludingHidden, name) {
+            Some(index) => Ok(self.entries[index].clone()),
             None => Ok(CompanyEntry::with_name_key(name)),
         }
     }
 
     /// Returns the entry of the only candidate, and refuses `who` if it has none or several.
-    fn take_only_candidate(mut self, who: &str, candidates: Vec<Candidate>) -> Reply<CompanyEntry> {
+    fn only_candidate(&self, who: &str, candidates: &[Candidate]) -> Reply<CompanyEntry> {
         let name = who.to_owned();
-        match candidates.as_slice() {
+        match candidates {
             [] => Err(NodeRefusal::NoCompany { name }.into()),
             [only] => {
-                let mut entry = self.entries.swap_remove(only.entry_index);
+                let mut entry = self.entries[only.entry_index].clone();
                 entry.chosen_peer_id.clone_from(&only.peer_id);
                 Ok(entry)
             }
@@ -645,10 +703,10 @@ impl Register {
 
     /// Returns the company with this id, or the peers whose id begins with it. Returns `None` if
     /// the text is not an id. No petname looks like either kind of id.
-    fn candidates_by_id(&self, who: &str) -> Option<Vec<Candidate>> {
+    fn candidates_by_id(&self, scope: Scope, who: &str) -> Option<Vec<Candidate>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
-            let company = self.find_by_key(&name_key(name)).map(Candidate::company);
-            return Some(company.into_iter().collect());
+            let company = self.find_by_key(scope, &name_key(name));
+            return Some(company.into_iter().map(Candidate::company).collect());
         }
         if who.len() <= "c-".len() {
             return None;
@@ -664,30 +722,30 @@ impl Register {
     }
 
     /// Finds the index of the entry that has this sender, or else this name. Petnames don't count.
-    fn find_by_sender_or_name(&self, name: &str) -> Option<usize> {
+    fn find_by_sender_or_name(&self, scope: Scope, name: &str) -> Option<usize> {
         match self.by_sender.get(&name.to_lowercase()) {
-            Some(&index) if self.is_findable(index) => Some(index),
-            _ => self.find_by_key(&name_key(name)),
+            Some(&index) if self.is_findable(scope, index) => Some(index),
+            _ => self.find_by_key(scope, &name_key(name)),
         }
     }
 
-    fn find_by_key(&self, key: &str) -> Option<usize> {
+    fn find_by_key(&self, scope: Scope, key: &str) -> Option<usize> {
         let index = *self.by_name_key.get(key)?;
-        self.is_findable(index).then_some(index)
+        self.is_findable(scope, index).then_some(index)
     }
 
-    fn is_findable(&self, index: usize) -> bool {
-        self.includes_hidden || !self.entries[index].is_hidden
+    fn is_findable(&self, scope: Scope, index: usize) -> bool {
+        scope == Scope::IncludingHidden || !self.entries[index].is_hidden
     }
 
     /// Returns the company with this name, followed by the peers with it.
-    fn candidates_by_name(&self, who: &str) -> Vec<Candidate> {
+    fn candidates_by_name(&self, scope: Scope, who: &str) -> Vec<Candidate> {
         let mut peers = self.findable_peers_with_petname(who);
 
-        let mut company = self.find_by_sender_or_name(who);
+        let mut company = self.find_by_sender_or_name(scope, who);
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
         if company.is_none() && !peers.is_empty() {
-            company = self.find_by_key(&short_name_key(who));
+            company = self.find_by_key(scope, &short_name_key(who));
         }
 
         if let Some(index) = company {
@@ -745,7 +803,7 @@ impl Register {
 
     /// The ids of the other entries that go by the name of this one.
     fn namesakes(&self, index: usize) -> Vec<String> {
-        self.candidates_by_name(&self.entries[index].name)
+        self.candidates_by_name(Scope::Visible, &self.entries[index].name)
             .into_iter()
             .filter(|candidate| candidate.entry_index != index)
             .map(|candidate| self.entries[candidate.entry_index].id())

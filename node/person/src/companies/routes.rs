@@ -63,8 +63,8 @@ async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<Company
         Some(query) => lookup::list_holders(&api, &query).await?,
         None if request.brief => lookup::list_unconnected(&api).await?,
         None => {
-            let entries = Register::load(&api).await?.into_listed();
-            lookup::describe_entries(&api, &entries).await?
+            let register = Register::load(&api).await?;
+            lookup::describe_entries(&api, &register.listed()).await?
         }
     };
     Ok(Items::single_page(companies))
@@ -194,7 +194,8 @@ impl SingletonRow for Discovered {
 
 /// Lists the companies that mail or payments show, and marks those that the last call did not list.
 async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<CompanyJson>> {
-    let mut entries = Register::load(&api).await?.into_listed();
+    let register = Register::load(&api).await?;
+    let mut entries = register.listed();
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
     let mut companies = lookup::describe_entries(&api, &entries).await?;
 

@@ -150,7 +150,7 @@ pub async fn unknown_payees_answer(
 ) -> Reply<Items<CorrectionJson>> {
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load_without_peers(&api).await?;
-    let register = sources.build_register();
+    let register = sources.register();
 
     let mut corrections = Vec::new();
     for answer in &request.answers {

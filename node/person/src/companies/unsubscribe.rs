@@ -121,11 +121,8 @@ pub async fn companies_unsubscribed(
     }
 
     let objected_to = load_objection_addressees(&api).await?;
-    for entry in RegisterSources::load_without_peers(&api)
-        .await?
-        .build_register()
-        .into_listed()
-    {
+    let register = RegisterSources::load_without_peers(&api).await?.register();
+    for entry in register.listed() {
         for sender in &entry.senders {
             let Some(&at) = unsubscribed_at.get(&short_digest(sender.sender.as_bytes())) else {
                 continue;

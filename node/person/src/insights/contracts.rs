@@ -31,7 +31,7 @@ use crate::{
     bills::{
         collected_statements::believed_books,
         contract_paper::{Paper, printed_renewal},
-        listing::load_documents,
+        listing::load_listing,
     },
     buying::switches::load_chosen_offers,
     companies::register::RegisterSources,
@@ -119,15 +119,14 @@ async fn load_records(api: &Api, books: &Books, today: Date) -> Reply<Vec<Record
         return Ok(records);
     }
 
-    let documents = load_documents(api, "").await?;
-    let papers: Vec<Paper> = documents
+    let listing = load_listing(api).await?;
+    let papers: Vec<Paper> = listing
+        .documents
         .iter()
         .filter_map(|listed| Paper::read(listed, today))
         .collect();
     if !papers.is_empty() {
-        let register = RegisterSources::load_without_peers(api)
-            .await?
-            .build_register();
+        let register = RegisterSources::load_without_peers(api).await?.register();
         let register_id = |name: &str| register.find_payee(&name_key(name)).map(|it| it.id());
         papers::identify_contracts(&mut records, books, &papers, register_id);
     }

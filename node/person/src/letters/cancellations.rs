@@ -31,7 +31,7 @@ use super::{
 use crate::{
     bills::{
         contract_paper::{Paper, printed_renewal},
-        listing::load_documents,
+        listing::load_listing,
     },
     companies::lookup,
     contract_notes::{self, NoteSubject},
@@ -115,8 +115,9 @@ async fn load_printed_renewal(
 ) -> Reply<Option<Date>> {
     let contract_count = contracts_with_company(company_ids, books).len();
     let day = today(api).date();
-    let documents = load_documents(api, "").await?;
-    let newest = documents
+    let listing = load_listing(api).await?;
+    let newest = listing
+        .documents
         .iter()
         .filter_map(|listed| Paper::read(listed, day))
         .filter(|paper| company_ids.contains(&paper.company_id))

@@ -37,7 +37,7 @@ use super::{
     private::{self, Decision, Decisions, Question},
 };
 use crate::{
-    bills::{attachments::SourceMail, listing::load_documents},
+    bills::{attachments::SourceMail, listing::load_listing},
     companies::mail_senders::companies_senders,
     letters::{
         replies,
@@ -630,9 +630,10 @@ impl<'r> MailboxReader<'r> {
             return Ok(BTreeSet::new());
         }
 
-        for bill in load_documents(self.api, "").await? {
+        let listing = load_listing(self.api).await?;
+        for bill in &listing.documents {
             if bill.json.is_bill_or_credit() {
-                billers.extend(bill.json.sender);
+                billers.extend(bill.json.sender.clone());
             }
         }
         Ok(billers)

@@ -219,9 +219,9 @@ impl<'p> ChecklistSources<'p> {
         let books = books(api).await?;
         let connected_peers = peer_cache::load_peers(api, &books)
             .await?
-            .into_iter()
+            .iter()
             .filter(|peer| peer.state != PeerState::Closed)
-            .map(|peer| peer.peer)
+            .map(|peer| peer.peer.clone())
             .collect();
 
         let mut move_letters = Vec::new();

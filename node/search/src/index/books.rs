@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_finance::{
-    BOOK_KINDS, Books,
+    BOOK_KINDS, Books, OWNER_FIELDS,
     computed::OwnData,
     corrections::MARKER_FIELDS,
     row::{self, Row},
@@ -84,9 +84,9 @@ impl LazyBooks {
     }
 
     /// Returns the name, text and source of each field of a record that [`Books::build`] makes use
-    /// of. Of contacts that is only the person's own card, and of companies only her corrections.
-    /// Of requests it is the addressee, if payments were imported from its answer or the books are
-    /// not built yet.
+    /// of. Of contacts that is only the person's [`OWNER_FIELDS`], and of companies only her
+    /// corrections. Of requests it is the addressee, if payments were imported from its answer or
+    /// the books are not built yet.
     fn relevant_fields<'a>(
         &self,
         kind: &str,
@@ -108,7 +108,7 @@ impl LazyBooks {
         };
 
         let relevant = record.accepted_fields().filter(|field| match kind {
-            "contact" => record.id() == b"me",
+            "contact" => record.id() == b"me" && OWNER_FIELDS.contains(&as_str(field.name)),
             "company" => is_correction(),
             "request" => field.name == b"who" && has_answered(field.text),
             _ => true,

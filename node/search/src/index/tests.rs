@@ -351,6 +351,10 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
         &[("who", "Grandval"), ("state", "sent")]
     )));
     assert!(!are_kept(record("contact/me", &[("name", "Ana")])));
+    let in_lyon = [("city", "Lyon"), ("name", "Ana")];
+    assert!(are_kept(record("contact/me", &in_lyon)));
+    let in_france = [("country", "FR"), ("name", "Ana")];
+    assert!(!are_kept(record("contact/me", &in_france)));
     assert!(!are_kept(record("transaction/1", &[])));
 }
 
@@ -389,6 +393,22 @@ fn only_what_a_giver_adds_after_the_delivery_is_late() {
         index.fields_given_after("invoice/given-1", "number"),
         ["iban"]
     );
+}
+
+#[test]
+fn one_collected_value_shows_in_its_kind_until_it_is_replaced() {
+    let fields = [("date", "2026-03-01"), ("amount", "-9")];
+    let mut index = index_of(&[("transaction/1", &fields)]);
+    assert!(!index.has_collected("transaction"));
+
+    let mut collected = record("transaction/2", &fields);
+    collected.fields[1].source = "collected:bank.csv";
+    index.upsert(&collected);
+    assert!(index.has_collected("transaction"));
+    assert!(!index.has_collected("document"));
+
+    index.upsert(&record("transaction/2", &fields));
+    assert!(!index.has_collected("transaction"));
 }
 
 #[test]

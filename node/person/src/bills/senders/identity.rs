@@ -8,7 +8,7 @@ use std::{collections::HashMap, sync::Arc};
 use allod_api::{ID_PREFIX, SenderKind, is_shared_sender};
 use allod_formats::{
     import::mail::{first_label, is_mailing_service, name_key, short_name_key},
-    look_alike::{look_alike_key, to_latin},
+    look_alike::{look_alike_key, to_latin, without_number},
     payee::brands,
 };
 use itertools::Itertools;
@@ -62,7 +62,8 @@ pub struct Identity {
     pub is_joined_peer: bool,
     /// Whether it came through a service, and was among the papers that the person said yes to.
     pub is_vouched_for: bool,
-    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier.
+    /// Whether it is from a kept address, and an unanswered sender used one of its names earlier, or
+    /// from a connected company, and another one bills under a name that looks the same.
     pub is_name_contested: bool,
 }
 
@@ -164,6 +165,8 @@ pub fn identify(
     answers: &SenderAnswers,
     confirmations: &Confirmations,
 ) {
+    mark_shops_with_one_name(documents, answers);
+
     let mut known = KnownNames {
         register,
         confirmed_names: HashMap::new(),
@@ -230,11 +233,33 @@ pub fn identify(
     }
 }
 
-/// The keys of the company's name and of the printed seller on a document.
+/// Marks the documents of connected companies whose names look the same. All of them are asked
+/// about, since the forger may have been first.
+fn mark_shops_with_one_name(documents: &mut [Document], answers: &SenderAnswers) {
+    let from_shops = documents
+        .iter_mut()
+        .filter(|document| document.sender_kind() == SenderKind::Connected)
+        .filter(|document| {
+            let answer = answers.find(&document.sender_key());
+            answer.is_none_or(|answer| !answer.is_scam)
+        });
+    let by_name = from_shops.into_group_map_by(|document| {
+        look_alike_key(&short_name_key(without_number(&document.company)))
+    });
+
+    for papers in by_name.into_values() {
+        let is_shared = !papers.iter().map(|paper| &paper.origin).all_equal();
+        for paper in papers {
+            paper.identity.is_name_contested = is_shared;
+        }
+    }
+}
+
+/// The keys of the company's name and of the printed seller on a document, as they look.
 fn name_keys(document: &Document) -> Vec<String> {
     [&document.company, &document.author]
         .into_iter()
-        .map(|name| short_name_key(name))
+        .map(|name| look_alike_key(&short_name_key(name)))
         .filter(|key| !key.is_empty())
         .collect()
 }
@@ -321,7 +346,7 @@ fn apply_answer(document: &mut Document, answer: &Arc<SenderAnswer>, register: &
 /// The names under which the person knows a company.
 struct KnownNames<'r> {
     register: &'r Register,
-    /// The companies of confirmed senders, by the keys of their names and of those that they print.
+    /// The companies of confirmed senders, by how their names and those that they print look.
     confirmed_names: HashMap<String, KnownCompany>,
     /// Those that write from a private address, by its [`mailbox_key`].
     confirmed_mailboxes: HashMap<String, KnownCompany>,
@@ -343,7 +368,7 @@ impl KnownNames<'_> {
         for key in [document.company.as_str(), printed].map(short_name_key) {
             if !key.is_empty() {
                 self.confirmed_names
-                    .entry(key)
+                    .entry(look_alike_key(&key))
                     .or_insert_with(|| company.clone());
             }
         }
@@ -422,9 +447,9 @@ impl KnownNames<'_> {
         if key.is_empty() {
             return None;
         }
-        match self.register.find_payee(key) {
-            Some(entry) if entry.is_known() => Some(KnownCompany::of(entry)),
-            _ => self.confirmed_names.get(key).cloned(),
+        match self.register.find_known(key) {
+            Some(entry) => Some(KnownCompany::of(entry)),
+            None => self.confirmed_names.get(&look_alike_key(key)).cloned(),
         }
     }
 
@@ -432,8 +457,9 @@ impl KnownNames<'_> {
     /// is no company, and has a first name in common with many.
     fn find_leading(&self, words: &[String]) -> Option<KnownCompany> {
         let is_company = |key: &String| {
-            let entry = self.register.find_payee(key);
-            entry.is_some_and(|entry| entry.is_listed) || self.confirmed_names.contains_key(key)
+            let entry = self.register.find_known(key);
+            entry.is_some_and(|entry| entry.is_listed)
+                || self.confirmed_names.contains_key(&look_alike_key(key))
         };
         (1..=words.len())
             .rev()

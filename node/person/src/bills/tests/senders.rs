@@ -93,6 +93,10 @@ fn a_known_name_from_elsewhere_is_an_imitation_in_any_spelling() {
     for (author, sender) in [
         ("AQUA-LOIRE SAS", "other.example"),
         ("Aqu\u{430} L\u{43e}ire", "other.example"),
+        ("Aqua L0ire", "other.example"),
+        ("AQUA LOlRE Service Clients", "other.example"),
+        ("Ａｑｕａ Loire", "other.example"),
+        ("Comptabilité", "aqua-l0ire.example"),
         ("Aqua Loire Service Clients", "other.example"),
         ("Comptabilité", "factures-aqua-loire.example"),
     ] {
@@ -151,6 +155,36 @@ fn a_connected_company_or_a_collected_file_gains_nothing_by_a_known_name() {
     assert_eq!(from(peer(), "Cave").company_id.as_deref(), Some("c-1"));
     assert!(from(DocumentOrigin::File, "Cave").is_trusted());
     assert!(!from(DocumentOrigin::Collected, "Cave").is_trusted());
+}
+
+#[test]
+fn connected_companies_with_one_name_are_asked_about_until_the_forger_is_known() {
+    let from = |id: &str, name: &str, on| Document {
+        origin: DocumentOrigin::Shop(id.to_owned()),
+        company: name.to_owned(),
+        ..printing("", "", on, "")
+    };
+    let standings = |home: &Home, papers: &[Document]| {
+        Vec::from_iter(home.describe(papers).into_iter().map(|bill| bill.standing))
+    };
+
+    for copy in ["Cave-2", "C\u{430}ve"] {
+        let mut home = Home::default();
+        let papers = [from("c-1", "Cave", 0), from("c-2", copy, 40)];
+        assert_eq!(standings(&home, &papers), [Standing::Unanswered; 2]);
+
+        home.answer(&papers[1].sender_key(), true, &[]);
+        assert_eq!(
+            standings(&home, &papers),
+            [Standing::Confirmed, Standing::Scam]
+        );
+    }
+
+    let papers = [from("c-1", "Cave", 0), from("c-2", "Mill", 40)];
+    assert_eq!(
+        standings(&Home::default(), &papers),
+        [Standing::Confirmed; 2]
+    );
 }
 
 #[test]

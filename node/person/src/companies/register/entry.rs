@@ -25,7 +25,7 @@ const OWN_KEYS_MAX: usize = 16;
 
 /// All that is known about one company or other payee, from notes, mail, payments and
 /// relationships.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct CompanyEntry {
     /// The name that the person sees.
     pub name: String,
