@@ -4,7 +4,8 @@
 //! The workloads are W1 reading a lent value, W2 delivering a change, W3 revoking, W5 import, W6
 //! idle memory, W7 start, W8 lending a column, W9 bytes on the wire and on disk, and W10 the
 //! binary's size. The timed ones run below the control API, through the daemon's engine and store,
-//! in its order of steps. Each prints its figure and its floor ([`measure`]).
+//! in its order of steps. Each prints its figure and its floor ([`measure`]). [`table`] runs the
+//! few that `docs/BENCHMARKS.md` shows.
 
 pub mod bank;
 pub mod binary_size;
@@ -30,6 +31,7 @@ pub mod revoke;
 pub mod shards;
 pub mod start;
 pub mod storage_and_traffic;
+pub mod table;
 pub mod tariffs;
 pub mod tcp_pair;
 pub mod through_market;
@@ -63,7 +65,7 @@ const WORKLOADS: [Workload; 15] = [
     ("FLOOD", flood::run),
 ];
 
-/// Runs the named workloads, or all.
+/// Runs the named workloads.
 ///
 /// # Errors
 /// The first unknown name.
@@ -82,7 +84,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
 
     machine::print();
     for (name, workload) in WORKLOADS {
-        if names.is_empty() || names.iter().any(|wanted| wanted == name) {
+        if names.iter().any(|wanted| wanted == name) {
             workload();
         }
     }

@@ -68,11 +68,10 @@ pub fn binary() -> &'static Path {
         }
 
         let test = std::env::current_exe().expect("this test has a path");
-        let program = test
-            .ancestors()
-            .nth(2)
-            .expect("tests lie in deps")
-            .join("allod");
+        // Tests lie in `deps`, and the benchmark beside the program.
+        let mut folders = test.ancestors().skip(1);
+        let folder = folders.find(|folder| !folder.ends_with("deps"));
+        let program = folder.expect("a file lies in a folder").join("allod");
         let changed = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
         let built = changed(&program);
 

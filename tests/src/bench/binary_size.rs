@@ -14,7 +14,7 @@ pub fn run() {
         Err(_) => line(
             HEADING,
             "",
-            format_args!("no daemon beside this program: cargo build --release"),
+            format_args!("no daemon beside this program: cargo xtask bench builds one"),
         ),
     }
 }

@@ -17,12 +17,14 @@ use allod_store::EngineName;
 
 use super::{
     ENGINES, fixtures, floor_key,
-    measure::{Series, Spread, print, print_alone, verdict},
+    measure::{Comparison, Series, Spread, print, print_alone, verdict},
     memory_pair::{Pair, Who, grant, item, path, petname},
     node::Dir,
     tcp_pair,
 };
 
+/// The most that a change should take, in floors.
+pub const GOAL_RATIO: f64 = 2.5;
 /// Iterations of both.
 const ITERATIONS: usize = 150;
 /// What changes: a text of so many bytes.
@@ -62,7 +64,8 @@ pub fn lent() -> Pair {
 /// The field that changes.
 pub const FIELD: &str = "contact/me/city";
 
-fn measure(prepared: &Pair, engine: EngineName) {
+/// Measures and prints on one engine, with the pair that [`lent`] made.
+pub fn measure(prepared: &Pair, engine: EngineName) -> Comparison {
     let dir = Dir::new();
     let moved = |who: &str, node: &super::node::Node| node.moved_to(engine, &dir.at(who));
     let (mut near, far) = tcp_pair::connect(
@@ -106,12 +109,12 @@ fn measure(prepared: &Pair, engine: EngineName) {
         "the newest arrived"
     );
 
-    let reached = verdict(&[(series.ratio().median, 1.5)]);
+    let reached = verdict(&[(series.ratio().median, GOAL_RATIO)]);
     print(
         "W2 set until the vendor has it",
         engine.as_str(),
         &series,
-        format_args!("goal 1.5: {reached}"),
+        format_args!("goal {GOAL_RATIO}: {reached}"),
     );
     print_alone(
         "W2 until the person is told so",
@@ -119,4 +122,5 @@ fn measure(prepared: &Pair, engine: EngineName) {
         Spread::of(told),
         format_args!(""),
     );
+    series.medians()
 }

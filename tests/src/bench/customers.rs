@@ -11,7 +11,7 @@ pub mod shop;
 
 use std::{
     ops::Range,
-    path::PathBuf,
+    path::{Path, PathBuf},
     time::{Duration, Instant},
 };
 
@@ -21,14 +21,16 @@ use serde_json::json;
 use self::shop::Shop;
 use super::{
     end_to_end::binary,
-    measure::{Seconds, Spread, line, print_alone, verdict},
+    measure::{Comparison, Seconds, Spread, line, print_alone, verdict},
     node::Dir,
 };
 
-/// The name that selects it. It takes long, so it is not among those that run by default.
+/// The name that selects it.
 pub const NAME: &str = "CUSTOMERS";
 const USAGE: &str = "bench CUSTOMERS [--customers 200..] [--keep HOME] [--daemon PROGRAM]";
 
+/// The customers at the second measurement, unless a number is given.
+const MANY: usize = 10_000;
 /// The customers at the first measurement, and how many act in each.
 const FEW: usize = 50;
 const ACTING: usize = 40;
@@ -38,8 +40,10 @@ pub const AT_ONCE: usize = 8;
 const AFTERMATH: Duration = Duration::from_millis(400);
 const LOADS: usize = 15;
 
-const GOAL_RATIO: f64 = 1.5;
-const GOAL_MIB: f64 = 256.0;
+/// The most that an action should cost, in floors.
+pub const GOAL_RATIO: f64 = 1.5;
+/// The most memory that the daemon should need.
+pub const GOAL_MIB: f64 = 256.0;
 const GOAL_SCREEN_SECONDS: f64 = 0.05;
 
 /// Measures and prints. With `--keep`, the daemon's home stays there. If it is there already, only
@@ -49,7 +53,7 @@ const GOAL_SCREEN_SECONDS: f64 = 0.05;
 /// A wrong option, or the first action that failed.
 pub fn run(options: &[String]) -> Result<(), String> {
     let dir = Dir::new();
-    let mut customers = 10_000;
+    let mut customers = MANY;
     let mut daemon = binary();
     let mut home = dir.at("shop");
     for option in options.chunks(2) {
@@ -67,8 +71,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
         }
     }
 
-    let daemon =
-        daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
+    let daemon = daemon.ok_or("no daemon beside this program: cargo xtask bench builds one")?;
     super::machine::print();
     let is_kept = home.join("config.toml").exists();
     let mut shop = Shop::open(&daemon, &home);
@@ -94,7 +97,20 @@ pub fn run(options: &[String]) -> Result<(), String> {
         .map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))
 }
 
-fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
+/// Measures and prints the actions alone, with so many customers. Returns the processor time of a
+/// new customer who pairs and lends, and the daemon's peak in MiB.
+///
+/// # Errors
+/// The first action that failed.
+pub fn measure(daemon: &Path, customers: usize) -> Result<(Comparison, f64), String> {
+    let dir = Dir::new();
+    let mut shop = Shop::open(daemon, &dir.at("shop"));
+    let joining = grow(&mut shop, customers)?;
+    Ok((joining, shop.peak_mib()))
+}
+
+/// Prints what each action costs with few customers and with so many, and returns that of joining.
+fn grow(shop: &mut Shop, customers: usize) -> Result<Comparison, String> {
     let began = Instant::now();
     fill(shop, FEW)?;
     let floors = costs(shop, 0..ACTING)?;
@@ -114,7 +130,8 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
         shop.check_city(first)?;
     }
 
-    for ((name, figure), (_, floor)) in costs(shop, 0..ACTING)?.into_iter().zip(floors) {
+    let figures = costs(shop, 0..ACTING)?;
+    for ((name, figure), (_, floor)) in figures.into_iter().zip(floors) {
         let ratio = figure / floor;
         let met = verdict(&[(figure / floor, GOAL_RATIO)]);
         let heading = format!("CUSTOMERS {name}, {customers}");
@@ -150,7 +167,7 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
         "{paired} paired, {online} connected, {in_vain} calls tried again, {stored} MiB stored, {took}"
     );
     line("CUSTOMERS none failed", "", format_args!("{all}"));
-    Ok(())
+    Ok(Comparison::new(figures[0].1, floors[0].1))
 }
 
 /// Lets customers join until there are so many.

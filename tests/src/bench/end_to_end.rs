@@ -17,7 +17,7 @@ use tokio::runtime::{Builder, Runtime};
 
 use super::{
     fixtures,
-    measure::{Series, Spread, line, print, print_alone, verdict},
+    measure::{Comparison, Series, Spread, line, print, print_alone, verdict},
     node::Dir,
 };
 use crate::real::{self, pairing, process::Node};
@@ -33,6 +33,8 @@ const ROWS: usize = 10_000;
 const COLUMNS: usize = 3;
 /// Relationships of the node whose memory is read.
 const PEERS: usize = 10;
+/// The most memory that it should have.
+pub const GOAL_REST_MIB: f64 = 25.0;
 
 /// Measures and prints.
 pub fn run() {
@@ -40,7 +42,7 @@ pub fn run() {
         line(
             "end to end",
             "",
-            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+            format_args!("no daemon beside this program: cargo xtask bench builds one"),
         );
         return;
     };
@@ -216,11 +218,13 @@ fn columns(engine: &str, person: &Node, peer: &str) {
     );
 }
 
-/// A node with 1,000 records and ten relationships, of which none is connected, started afresh.
-fn rest(engine: &str, binary: &Path) {
+/// Measures and prints the resident MiB of a node with 1,000 records and ten relationships, of which
+/// none is connected, started afresh. The floor is the same node while it was empty.
+pub fn rest(engine: &str, binary: &Path) -> Comparison {
     let dir = Dir::new();
     let mut person = Node::made(binary, &dir.at("alice"), "alice", engine);
     person.must_start();
+    let empty = resting_mib(&person);
     for start in (0..1_000).step_by(500) {
         let item = |number| {
             let record = fixtures::record(number);
@@ -243,14 +247,20 @@ fn rest(engine: &str, binary: &Path) {
 
     person.stop().expect("it stops in order");
     person.must_start();
-    std::thread::sleep(Duration::from_secs(3));
-    let connected = person.rss_bytes() as f64 / f64::from(1 << 20);
-    let reached = verdict(&[(connected, 25.0)]);
+    let filled = resting_mib(&person);
+    let reached = verdict(&[(filled, GOAL_REST_MIB)]);
     line(
         "W6 daemon at rest, 1,000 records, 10 peers",
         engine,
-        format_args!("{connected:.1} MiB  goal 25 MiB: {reached}"),
+        format_args!("{filled:.1} MiB, empty {empty:.1} MiB  goal {GOAL_REST_MIB} MiB: {reached}"),
     );
+    Comparison::new(filled, empty)
+}
+
+/// Waits until a node has done what follows its start, and returns its resident memory.
+fn resting_mib(node: &Node) -> f64 {
+    std::thread::sleep(Duration::from_secs(3));
+    node.rss_bytes() as f64 / f64::from(1 << 20)
 }
 
 /// One connection to a control socket, kept open. It runs on the caller's thread, so that no

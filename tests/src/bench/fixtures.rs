@@ -25,6 +25,7 @@ use super::{
     memory_pair::{Pair, Who, column, customer, grant, petname},
     node::Node,
 };
+use crate::sample_bills::Invoice;
 
 /// Records of one import command: below what one step may write.
 const PAGE_RECORDS: usize = 100;
@@ -126,6 +127,19 @@ pub fn statement(rows: usize) -> String {
         let _ = writeln!(statement, "{day},{name},{label},-{euros}.{cents:02},EUR");
     }
     statement
+}
+
+/// Bills from ten shops of a [`statement`], for one in ten of their newest payments. That is about
+/// one bill a month from each.
+pub fn bills(statement: &str, count: usize) -> Vec<Invoice> {
+    let sellers: Vec<String> = (0..10).map(shop).collect();
+    let rows = statement.lines().map(|row| Vec::from_iter(row.split(',')));
+    let paid = rows.filter(|cells| sellers.iter().any(|seller| seller == cells[1]));
+    let bill = |(number, cells): (usize, Vec<&str>)| {
+        let total = cells[3].trim_start_matches('-');
+        Invoice::new(cells[1], &format!("F-{number:05}"), cells[0], total)
+    };
+    paid.step_by(10).take(count).enumerate().map(bill).collect()
 }
 
 /// An import, as a command.

@@ -127,7 +127,7 @@ pub fn run_with(uses: usize) {
         return line(
             "FLOOD",
             "",
-            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+            format_args!("no daemon beside this program: cargo xtask bench builds one"),
         );
     };
     let dir = Dir::new();

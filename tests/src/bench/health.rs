@@ -85,8 +85,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
         .first()
         .map_or(Ok(1_000), |word| word.parse::<u64>());
     let megabytes = megabytes.map_err(|_| format!("usage: bench {NAME} [MEGABYTES]"))?;
-    let binary =
-        binary().ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
+    let binary = binary().ok_or("no daemon beside this program: cargo xtask bench builds one")?;
     machine::print();
     let dir = Dir::new();
     let xml = dir.at("export.xml");

@@ -10,6 +10,15 @@ use super::{measure::Spread, node::Dir};
 
 /// Prints the machine and its parts.
 pub fn print() {
+    println!("machine: {}", describe());
+    println!("parts:   {}", parts());
+    println!(
+        "figures: median [p10..p90] of the figure, of its floor, and of their ratio, taken in turn in one loop"
+    );
+}
+
+/// The processor, the memory, the kernel, the file system and the load, in one line.
+pub fn describe() -> String {
     let cpu =
         field("/proc/cpuinfo", "model name").unwrap_or_else(|| "unknown processor".to_owned());
     let cores = std::thread::available_parallelism().map_or(0, usize::from);
@@ -19,15 +28,11 @@ pub fn print() {
     let kernel = fs::read_to_string("/proc/sys/kernel/osrelease").unwrap_or_default();
     let load = fs::read_to_string("/proc/loadavg").unwrap_or_default();
     let load = load.split_whitespace().next().unwrap_or("?").to_owned();
-    println!(
-        "machine: {cpu}, {cores} cores, {memory_mib} MiB, Linux {}, {}, load {load} at the start",
+    format!(
+        "{cpu}, {cores} cores, {memory_mib} MiB, Linux {}, {}, load {load} at the start",
         kernel.trim(),
         file_system()
-    );
-    println!("parts:   {}", parts());
-    println!(
-        "figures: median [p10..p90] of the figure, of its floor, and of their ratio, taken in turn in one loop"
-    );
+    )
 }
 
 /// A field of a file of `/proc`.
@@ -37,6 +42,13 @@ pub fn field(file: &str, name: &str) -> Option<String> {
         .lines()
         .find(|line| line.split(':').next().is_some_and(|key| key.trim() == name))?;
     Some(line.split_once(':')?.1.trim().to_owned())
+}
+
+/// The most memory that a running process has had resident, in MiB.
+pub fn peak_mib(process: u32) -> f64 {
+    let peak = field(&format!("/proc/{process}/status"), "VmHWM").expect("the process runs");
+    let kib = peak.trim_end_matches(" kB").parse::<f64>();
+    kib.expect("it is a number") / 1_024.0
 }
 
 /// The file system under temporary files, by the longest mount point that is a beginning of their

@@ -8,80 +8,90 @@
 use std::{fs, process::Command, time::Instant};
 
 use allod_harness::{Engine, World, eventually, mail::MailServer, require_tools};
+use allod_store::EngineName;
 
-use super::measure::{line, verdict};
+use super::{
+    ENGINES, machine,
+    measure::{Comparison, line, verdict},
+};
 
 /// The workload's name. The number of mails may follow it.
 pub const NAME: &str = "MAIL";
-const MAILS: usize = 20_000;
+/// How many mails there are unless a number is given.
+pub const MAILS: usize = 20_000;
+/// The most that the reading should take, in floors.
+pub const GOAL_RATIO: f64 = 1.0;
 const ANA: &str = "ana@post.example";
 
 /// Measures and prints.
 ///
 /// # Errors
-/// If the argument is no number, or a server or mbsync is missing.
+/// If the argument is no number.
 pub fn run(arguments: &[String]) -> Result<(), String> {
     let count = arguments
         .first()
         .map_or(Ok(MAILS), |count| count.parse())
         .map_err(|_| "MAIL takes a number")?;
-    require_tools(&["mbsync"]);
-    let server = MailServer::start(&[ANA]);
-    for first in (0..count).step_by(1_000) {
-        server.put_many(
-            ANA,
-            "INBOX",
-            &(first..count.min(first + 1_000))
-                .map(mail)
-                .collect::<Vec<_>>(),
-        );
-    }
-
-    let heading = format!("MAIL first reading of {count}");
-    for (engine, name) in [(Engine::Sled, "sled"), (Engine::Redb, "redb")] {
-        let world = World::new(engine);
-        server.renumber(ANA);
-        let floor = mbsync_seconds(&server, &world, count);
-        server.renumber(ANA);
-        let ana = world.person("ana");
-        let began = Instant::now();
-        ana.run(
-            &server
-                .add_command_words(ANA)
-                .join(" ")
-                .replace("--every 1s", "--every 1h"),
-        );
-        let new = eventually("the reading ends", 3_600, || {
-            (ana.items("mail")[0]["state"] == "ok")
-                .then(|| ana.items("mail sync").remove(0)["new"].take())
-        });
-        let figure = began.elapsed().as_secs_f64();
-        assert_eq!(
-            (&new["mails"], &new["documents"]),
-            (&count.into(), &count.div_ceil(100).into())
-        );
-
-        let ratio = figure / floor;
-        let status = fs::read_to_string(format!("/proc/{}/status", ana.process_id()));
-        let peak = |status: String| {
-            status
-                .split_once("VmHWM:")?
-                .1
-                .split_whitespace()
-                .next()?
-                .parse::<u64>()
-                .ok()
-        };
-        let reached = verdict(&[(ratio, 1.0)]);
-        let mib = status.ok().and_then(peak).unwrap_or_default() >> 10;
-        let times = format!("{figure:.2} s, mbsync {floor:.2} s, ratio {ratio:.2}");
-        line(
-            &heading,
-            name,
-            format_args!("{times}  goal 1: {reached}  {mib} MiB"),
-        );
+    let server = start_server();
+    fill(&server, count);
+    for engine in ENGINES {
+        measure(&server, engine, count);
     }
     Ok(())
+}
+
+/// Starts the server, with an empty mailbox.
+///
+/// # Panics
+/// Without root, Dovecot, Postfix or mbsync.
+pub fn start_server() -> MailServer {
+    require_tools(&["mbsync"]);
+    MailServer::start(&[ANA])
+}
+
+/// Puts so many mails into the mailbox.
+pub fn fill(server: &MailServer, count: usize) {
+    for first in (0..count).step_by(1_000) {
+        let mails: Vec<_> = (first..count.min(first + 1_000)).map(mail).collect();
+        server.put_many(ANA, "INBOX", &mails);
+    }
+}
+
+/// Measures and prints on one engine. The mailbox must hold `count` mails.
+pub fn measure(server: &MailServer, engine: EngineName, count: usize) -> Comparison {
+    let world = World::new(if engine == EngineName::Redb {
+        Engine::Redb
+    } else {
+        Engine::Sled
+    });
+    server.renumber(ANA);
+    let floor = mbsync_seconds(server, &world, count);
+
+    server.renumber(ANA);
+    let ana = world.person("ana");
+    let began = Instant::now();
+    let add = server.add_command_words(ANA).join(" ");
+    ana.run(&add.replace("--every 1s", "--every 1h"));
+    let new = eventually("the reading ends", 3_600, || {
+        (ana.items("mail")[0]["state"] == "ok")
+            .then(|| ana.items("mail sync").remove(0)["new"].take())
+    });
+    let figure = began.elapsed().as_secs_f64();
+    assert_eq!(
+        (&new["mails"], &new["documents"]),
+        (&count.into(), &count.div_ceil(100).into())
+    );
+
+    let ratio = figure / floor;
+    let reached = verdict(&[(ratio, GOAL_RATIO)]);
+    let mib = machine::peak_mib(ana.process_id());
+    let times = format!("{figure:.2} s, mbsync {floor:.2} s, ratio {ratio:.2}");
+    line(
+        &format!("MAIL first reading of {count}"),
+        engine.as_str(),
+        format_args!("{times}  goal {GOAL_RATIO}: {reached}  {mib:.0} MiB"),
+    );
+    Comparison::new(figure, floor)
 }
 
 fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {

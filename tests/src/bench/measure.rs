@@ -32,6 +32,25 @@ impl Spread {
     }
 }
 
+/// A figure beside its floor, both in the same unit.
+#[derive(Clone, Copy, Debug)]
+pub struct Comparison {
+    pub figure: f64,
+    pub floor: f64,
+    pub ratio: f64,
+}
+
+impl Comparison {
+    /// Of two single measurements.
+    pub fn new(figure: f64, floor: f64) -> Self {
+        Self {
+            figure,
+            floor,
+            ratio: figure / floor,
+        }
+    }
+}
+
 /// Pairs of a floor and a figure, in seconds.
 #[derive(Clone, Debug, Default)]
 pub struct Series {
@@ -58,6 +77,15 @@ impl Series {
     /// The ratio of figure to floor.
     pub fn ratio(&self) -> Spread {
         Spread::of(self.pairs.iter().map(|(floor, figure)| figure / floor))
+    }
+
+    /// The medians of the figures, the floors and the ratios.
+    pub fn medians(&self) -> Comparison {
+        Comparison {
+            figure: self.figure().median,
+            floor: self.floor().median,
+            ratio: self.ratio().median,
+        }
     }
 
     /// How many iterations there were.

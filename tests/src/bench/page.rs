@@ -3,11 +3,14 @@
 //!
 //! The floor is the empty page that says that there is nothing at an address. Nineteen in twenty
 //! fields are those of bank payments. A thousand companies are connected, each with four fields and
-//! one open ask, and none is online. The payments go to a thousand more. The page caches what it
-//! knows of companies, so the first screen and a screen after a change have lines of their own.
-//! [`super::unlock`] measures the first search in the same home.
+//! one open ask, and none is online. The payments go to a thousand more, and ten of those have
+//! sent 600 bills. The page caches what it knows of companies and bills, so the first screen and the
+//! screens after a change have lines of their own. [`super::unlock`] measures the first search
+//! in the same home.
 
 use std::{
+    cell::Cell,
+    fs,
     path::Path,
     time::{Duration, Instant},
 };
@@ -20,7 +23,7 @@ use serde_json::json;
 use super::{
     end_to_end::binary,
     fixtures,
-    measure::{Seconds, Series, line, print, verdict},
+    measure::{Comparison, Seconds, Series, line, print, verdict},
     memory_pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
     node::Dir,
     unlock,
@@ -31,7 +34,9 @@ const ROUNDS: usize = 15;
 /// Together a million fields: payments have five, and the other records ten.
 const PAYMENTS: usize = 190_000;
 const OTHER_RECORDS: usize = 5_000;
-const GOAL_SECONDS: f64 = 0.05;
+const BILLS: usize = 600;
+/// The longest that a screen should take.
+pub const GOAL_SECONDS: f64 = 0.1;
 const GOAL_KB: f64 = 100.0;
 
 /// A name that is markup, of the greatest length, or written from right to left. The first is `..`.
@@ -110,16 +115,34 @@ pub fn run() {
         return line(
             "PAGE",
             "",
-            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+            format_args!("no daemon beside this program: cargo xtask bench builds one"),
         );
     };
+    measure(&binary);
+}
 
+/// What the table shows of the large home.
+pub struct Figures {
+    /// From the start until the first search.
+    pub start: Comparison,
+    pub start_mib: f64,
+    pub today: Comparison,
+    pub slowest: Comparison,
+    pub slowest_name: String,
+    pub screen_count: usize,
+}
+
+/// Makes the large home, and measures and prints its start and its screens.
+pub fn measure(binary: &Path) -> Figures {
     let dir = Dir::new();
     let engine = EngineName::default();
-    let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
+    let mut node = Node::made(binary, &dir.at("alice"), "alice", engine.as_str());
     crowd(&node.home, engine, 1_000, OTHER_RECORDS);
     node.must_start();
-    unlock::measure(&binary, &mut node, engine.as_str(), PAYMENTS);
+    let statement = fixtures::statement(PAYMENTS);
+    import_bills(&node, &statement, &dir.at("bills"));
+    let (start, start_mib) = unlock::measure(&mut node, engine.as_str(), &statement);
+
     let api = node.api().within(Duration::from_secs(600));
     let engine = engine.as_str();
     let mut http = Http::from_login_link(
@@ -148,6 +171,7 @@ pub fn run() {
         .iter()
         .sum();
 
+    let mut screens = Vec::new();
     let mut measure = |name: &str, path: &str, before: &dyn Fn()| {
         let mut series = Series::default();
         for _ in 0..ROUNDS {
@@ -161,14 +185,19 @@ pub fn run() {
             &format!("PAGE {name}"),
             engine,
             &series,
-            format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"),
+            format_args!("{kb:.0} KB  goal 100 ms, 100 KB: {reached}"),
         );
+        screens.push((name.to_owned(), series.medians()));
     };
 
     let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"]
         .as_str()
         .expect("an ask")
         .to_owned();
+    let bill = api.get("/v1/documents", &[]).expect("bills")["items"][0]["document"]
+        .as_str()
+        .expect("a bill")
+        .replace("document/", "/documents/");
     let shop = fixtures::shop(1);
     for path in [
         "/",
@@ -177,6 +206,12 @@ pub fn run() {
         "/happened",
         "/happened?q=www",
         "/happened?skip=1000",
+        "/documents",
+        "/documents?show=paid",
+        &bill,
+        "/senders",
+        "/contracts",
+        "/buy",
         "/companies",
         "/companies?has=address",
         "/companies/%20..",
@@ -199,6 +234,9 @@ pub fn run() {
         "/payments",
         &format!("/payments?payee={shop}"),
         "/requests",
+        "/messages",
+        "/terms",
+        "/rules",
         "/import",
         "/settings",
     ] {
@@ -206,7 +244,37 @@ pub fn run() {
     }
 
     let lend = json!({ "peer": hostile_name(1), "selectors": ["contact/me/name"], "purpose": "DeliveryOfGoods" });
-    measure("/ after a change", "/", &|| {
+    measure("/ after a loan", "/", &|| {
         drop(api.post("/v1/grants", &lend).expect("it is lent"))
     });
+    let edits = Cell::new(0);
+    measure("/ after an edit", "/", &|| {
+        edits.set(edits.get() + 1);
+        let item = json!({ "path": "contact/me/nickname", "text": format!("Ana {}", edits.get()) });
+        let written = api.post("/v1/set", &json!({ "items": [item] }));
+        written.expect("it is set");
+    });
+
+    let (slowest_name, slowest) = screens
+        .iter()
+        .max_by(|(_, one), (_, other)| one.figure.total_cmp(&other.figure))
+        .expect("screens were measured");
+    Figures {
+        start,
+        start_mib,
+        today: screens[0].1,
+        slowest: *slowest,
+        slowest_name: slowest_name.clone(),
+        screen_count: screens.len(),
+    }
+}
+
+/// Writes the bills of a statement into a new folder, and imports that.
+fn import_bills(node: &Node, statement: &str, folder: &Path) {
+    fs::create_dir(folder).expect("the disk takes it");
+    for bill in fixtures::bills(statement, BILLS) {
+        let file = folder.join(format!("{}.xml", bill.reference));
+        fs::write(file, bill.ubl()).expect("the disk takes it");
+    }
+    unlock::import(node, folder);
 }

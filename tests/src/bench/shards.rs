@@ -43,8 +43,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
         }
     }
 
-    let daemon =
-        daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
+    let daemon = daemon.ok_or("no daemon beside this program: cargo xtask bench builds one")?;
     if !allod_harness::Postgres::is_installed() {
         return Err("PostgreSQL is not installed".into());
     }

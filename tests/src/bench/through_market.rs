@@ -1,9 +1,9 @@
-//! REACH: the time of a change between two real daemons that meet through a real market on
-//! loopback.
+//! REACH: the time of a change and of a revocation between two real daemons that meet through a
+//! real market on loopback.
 //!
-//! Figure: `set` over the control socket, answered when the vendor has it. Floor: what that needs
-//! at the least, by bare HTTP calls to the same market. Each side commits one row and posts one
-//! padded frame, which a waiting read receives.
+//! Figure: `set` or `revoke` over the control socket, answered when the vendor has it. Floor: what
+//! that needs at the least, by bare HTTP calls to the same market. Each side commits one row and
+//! posts one padded frame, which a waiting read receives.
 
 use std::{
     fs,
@@ -32,12 +32,15 @@ use super::{
     change::FIELD,
     end_to_end::{binary, lend},
     fixtures, floor_key,
-    measure::{Series, line, print, verdict},
+    measure::{Comparison, Series, line, print, verdict},
     node::Dir,
 };
 use crate::real::{pairing, process::Node};
 
+/// The most that a change should take, in floors.
+pub const GOAL_RATIO: f64 = 3.0;
 const CHANGES: usize = 100;
+const REVOCATIONS: usize = 25;
 /// A frame with a message of the smallest padded size. Bytes.
 const FRAME_BYTES: usize = 4_240;
 /// The floor's row: about what a side keeps of a change. Bytes.
@@ -51,7 +54,7 @@ pub fn run() {
         line(
             "REACH",
             "",
-            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+            format_args!("no daemon beside this program: cargo xtask bench builds one"),
         );
         return;
     };
@@ -60,7 +63,14 @@ pub fn run() {
     }
 }
 
-fn measure(engine: EngineName, binary: &Path) {
+/// How long each took until the vendor had confirmed it.
+pub struct Times {
+    pub change: Comparison,
+    pub revocation: Comparison,
+}
+
+/// Measures and prints on one engine.
+pub fn measure(engine: EngineName, binary: &Path) -> Times {
     let dir = Dir::new();
     let market = Market::start(binary, &dir.at("market"));
     let [person, vendor] =
@@ -74,28 +84,41 @@ fn measure(engine: EngineName, binary: &Path) {
     };
     set(CHANGES);
     let pair = pairing::pair(&vendor, &person).expect("they pair");
-    lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
+    let mut grant = lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
     let mut sides = [1, 2]
         .map(|number| Side::open(&market, number, engine, &dir.at(&format!("floor{number}"))));
-    let mut series = Series::default();
-
-    for number in 0..CHANGES {
+    let mut time = |series: &mut Series, action: &dyn Fn() -> Value| {
         sides.iter_mut().for_each(Side::begin_read);
         std::thread::sleep(SETTLE);
         let [near, far] = &mut sides;
         let start = Instant::now();
-        near.commit_and_send(number, far);
-        far.commit_and_send(number, near);
+        near.commit_and_send(series.len(), far);
+        far.commit_and_send(series.len(), near);
         let floor = start.elapsed();
 
         std::thread::sleep(SETTLE);
         let start = Instant::now();
-        let written = set(number);
+        let answer = action();
         series.push(floor, start.elapsed(), 1);
         assert_eq!(
-            written["told"][0]["state"], "delivered",
-            "the vendor has it: {written}"
+            answer["told"][0]["state"], "delivered",
+            "the vendor has it: {answer}"
         );
+    };
+
+    let mut changes = Series::default();
+    for number in 0..CHANGES {
+        time(&mut changes, &|| set(number));
+    }
+
+    let mut revocations = Series::default();
+    for _ in 0..REVOCATIONS {
+        let route = format!("/v1/grants/{grant}/revoke");
+        time(&mut revocations, &|| {
+            let revoked = person.api().post(&route, &json!({}));
+            revoked.expect("it is taken back")
+        });
+        grant = lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
     }
 
     let peer = person
@@ -104,13 +127,23 @@ fn measure(engine: EngineName, binary: &Path) {
         .expect("a peer is shown");
     assert_eq!(peer["via"], "market", "it went through the market");
 
-    let reached = verdict(&[(series.ratio().median, 3.0)]);
+    let reached = verdict(&[(changes.ratio().median, GOAL_RATIO)]);
     print(
         "REACH set through a market, answered",
         engine.as_str(),
-        &series,
-        format_args!("goal 3: {reached}"),
+        &changes,
+        format_args!("goal {GOAL_RATIO}: {reached}"),
     );
+    print(
+        "REACH revoke through a market, answered",
+        engine.as_str(),
+        &revocations,
+        format_args!(""),
+    );
+    Times {
+        change: changes.medians(),
+        revocation: revocations.medians(),
+    }
 }
 
 /// A running node that uses the market, and gives out an address at which nobody listens.

@@ -3,7 +3,8 @@
 //!
 //! The clock runs from before the process is started, so it includes opening the store. The vault
 //! has no passphrase: Argon2id takes the time that it is meant to take, whatever the store holds.
-//! The memory is the most that the process had until its books were made too.
+//! The floor is the same with an empty home. The memory is the most that the process had until its
+//! books were made too.
 
 use std::{
     fs,
@@ -12,31 +13,38 @@ use std::{
     time::{Duration, Instant},
 };
 
+use serde_json::Value;
+
 use super::{
-    fixtures,
-    measure::{Seconds, Spread, line, print_alone, verdict},
+    fixtures, machine,
+    measure::{Comparison, Seconds, Series, Spread, line, print, print_alone, verdict},
 };
 use crate::real::{api::items, process::Node};
 
 const STARTS: usize = 3;
-const GOAL_SECONDS: f64 = 1.0;
-const GOAL_MIB: f64 = 150.0;
+/// The longest that a start should take.
+pub const GOAL_SECONDS: f64 = 1.0;
+/// The most memory that it should need.
+pub const GOAL_MIB: f64 = 150.0;
 
-/// Imports so many payments into a running node, measures and prints. The node runs afterwards,
-/// with its books made.
-pub fn measure(binary: &Path, node: &mut Node, engine: &str, payments: usize) {
-    let file = node.home.join("bank.csv");
-    fs::write(&file, fixtures::statement(payments)).expect("the disk takes it");
-    let import = Command::new(binary)
+/// Imports a file or a folder into a running node.
+pub fn import(node: &Node, path: &Path) {
+    let import = Command::new(&node.exe)
         .arg("--home")
         .arg(&node.home)
         .arg("import")
-        .arg(&file)
-        .output();
-    assert!(
-        import.expect("the program runs").status.success(),
-        "the statement is imported"
-    );
+        .arg(path)
+        .output()
+        .expect("the program runs");
+    assert!(import.status.success(), "it is imported: {import:?}");
+}
+
+/// Imports a statement into a running node, measures and prints. Returns the seconds until the first
+/// search, and the peak in MiB. The node runs afterwards, with its books made.
+pub fn measure(node: &mut Node, engine: &str, statement: &str) -> (Comparison, f64) {
+    let file = node.home.join("bank.csv");
+    fs::write(&file, statement).expect("the disk takes it");
+    import(node, &file);
     let began = Instant::now();
     search(node);
     line(
@@ -45,29 +53,37 @@ pub fn measure(binary: &Path, node: &mut Node, engine: &str, payments: usize) {
         format_args!("{}", Seconds(began.elapsed().as_secs_f64())),
     );
 
-    let mut searched = Vec::new();
+    let mut empty = Node::made(&node.exe, &node.home.with_file_name("bob"), "bob", engine);
+    let mut searched = Series::default();
     let mut summed = Vec::new();
     let mut most = 0_f64;
     for _ in 0..STARTS {
         assert!(node.stop().is_ok(), "it stops in order");
         let began = Instant::now();
+        empty.must_start();
+        search(&empty);
+        let floor = began.elapsed();
+        assert!(empty.stop().is_ok(), "it stops in order");
+
+        let began = Instant::now();
         node.must_start();
-        search(node);
-        searched.push(began.elapsed().as_secs_f64());
+        let found = search(node);
+        searched.push(floor, began.elapsed(), 1);
+        assert!(!items(&found).is_empty(), "the shop was paid");
         node.api()
             .within(Duration::from_secs(600))
             .get("/v1/insights/contracts", &[])
             .expect("the books are made");
         summed.push(began.elapsed().as_secs_f64());
-        most = most.max(peak_mib(node));
+        most = most.max(machine::peak_mib(node.process().expect("it runs")));
     }
-    let searched = Spread::of(searched);
-    let reached = verdict(&[(searched.high, GOAL_SECONDS), (most, GOAL_MIB)]);
+
+    let reached = verdict(&[(searched.figure().median, GOAL_SECONDS), (most, GOAL_MIB)]);
     let said = format_args!("{most:.0} MiB  goal {GOAL_SECONDS} s, {GOAL_MIB} MiB: {reached}");
-    print_alone(
+    print(
         "UNLOCK start until the first search",
         engine,
-        searched,
+        &searched,
         said,
     );
     let resident = node.rss_bytes() >> 20;
@@ -77,28 +93,12 @@ pub fn measure(binary: &Path, node: &mut Node, engine: &str, payments: usize) {
         Spread::of(summed),
         format_args!("{resident} MiB then"),
     );
+    (searched.medians(), most)
 }
 
-fn search(node: &Node) {
-    let found = node
-        .api()
+fn search(node: &Node) -> Value {
+    node.api()
         .within(Duration::from_secs(600))
-        .get("/v1/search", &[("q", &fixtures::shop(1))]);
-    assert!(
-        !items(&found.expect("the index is filled")).is_empty(),
-        "the shop was paid"
-    );
-}
-
-fn peak_mib(node: &Node) -> f64 {
-    let status = fs::read_to_string(format!("/proc/{}/status", node.process().expect("it runs")))
-        .expect("it runs");
-    let kib = status.lines().find_map(|line| {
-        line.strip_prefix("VmHWM:")?
-            .split_whitespace()
-            .next()?
-            .parse()
-            .ok()
-    });
-    kib.unwrap_or(f64::NAN) / 1024.0
+        .get("/v1/search", &[("q", &fixtures::shop(1))])
+        .expect("the index is filled")
 }

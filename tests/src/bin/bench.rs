@@ -1,4 +1,5 @@
-//! The benchmark's command line: `bench [W1 W2 ...]`. `docs/BENCHMARKS.md` says how to build it.
+//! The benchmark's command line: `bench` prints the table, and `bench W1 W2 ...` runs those
+//! workloads. `cargo xtask bench` builds and starts it.
 
 use std::process::ExitCode;
 
@@ -35,7 +36,8 @@ fn main() -> ExitCode {
         Some((first, rest)) if allod_tests::bench::market::NAMES.contains(&first.as_str()) => {
             allod_tests::bench::market::run(first, rest)
         }
-        _ => allod_tests::bench::run(&arguments),
+        Some(_) => allod_tests::bench::run(&arguments),
+        None => allod_tests::bench::table::run(),
     };
 
     match outcome {

@@ -34,6 +34,7 @@ Usage: cargo xtask TASK
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
+  bench [WORD…]     Builds the shipped program, and prints the table of docs/BENCHMARKS.md or runs these workloads.
   package [PROGRAM] Makes a .deb, a .tar.gz and their checksums in target/package. Without PROGRAM, it builds one.
   release           Makes those, the same for arm64, and the installer for Windows. It installs their tools.
   image [PROGRAM]   Makes a container image in target/image. Without PROGRAM, it builds one.
@@ -62,6 +63,7 @@ pub fn run(words: &[&str]) -> Done {
         ["planted", words @ ..] => planted::run(words),
         ["long", parts @ ..] => long::run(parts),
         ["pictures"] => pictures::renew(),
+        ["bench", words @ ..] => bench(words),
         ["package"] => package::make(
             &shell::build_shipped()?,
             &package::folder(),
@@ -102,6 +104,13 @@ fn print_help() {
     for part in &long::PARTS {
         println!("  {:<18}{}", part.name, part.about);
     }
+}
+
+/// The benchmark measures the program that lies beside it. That one is built alone, as for a package.
+fn bench(words: &[&str]) -> Done {
+    shell::build_shipped()?;
+    shell::run(&mut shell::cargo("build --release --workspace --bin bench"))?;
+    shell::run(shell::command(shell::built("bench"), "").args(words))
 }
 
 fn make_image(program: &Path) -> Done {

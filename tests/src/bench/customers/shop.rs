@@ -290,12 +290,7 @@ impl Shop {
 
     /// The most memory that the daemon has had resident, in MiB.
     pub fn peak_mib(&self) -> f64 {
-        let peak = machine::field(&format!("/proc/{}/status", self.process()), "VmHWM")
-            .expect("the daemon runs");
-        peak.trim_end_matches(" kB")
-            .parse::<f64>()
-            .expect("it is a number")
-            / 1_024.0
+        machine::peak_mib(self.process())
     }
 
     fn process(&self) -> u32 {
