@@ -25,6 +25,12 @@ use rand_core::CryptoRng;
 
 use crate::config::Settings;
 
+/// The name of the row that says where daily backups go.
+pub const SCHEDULE_ROW: &str = "backups";
+/// The file that a home gets when a folder for daily backups is chosen in it. No backup includes
+/// this file, so a restored home lacks it.
+pub const MARK_FILE: &str = "backups.mark";
+
 /// A chunk ends with the page that takes it beyond this size. That is a few milliseconds of work.
 const CHUNK_BYTES: usize = 256 << 10;
 /// The rows of a page where each page costs a round trip.

@@ -409,6 +409,34 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
 }
 
 #[test]
+fn a_move_keeps_the_folder_of_daily_backups_unless_the_home_was_restored() {
+    let world = World::new(Engine::Sled);
+    let folder = world.directory().join("backups");
+    fs::create_dir(&folder).unwrap();
+    let mut shop = world.home("shop", "vendor");
+    shop.start();
+    let chosen = shop.run(&format!("backups set {}", folder.display()));
+    // Only a backup that was made after the choice names the folder.
+    let backup = world.directory().join("backup");
+    shop.run(&format!("backup {}", backup.display()));
+    shop.stop();
+
+    let restored = world.uninitialised_node("restored");
+    let restore = format!("restore {} --no-passphrase", backup.display());
+    restored
+        .run_with_stdin(&restore, &shop.phrase)
+        .expect_success();
+
+    for (home, expected) in [(shop, &chosen["folder"]), (restored, &Value::Null)] {
+        let database = Postgres::start();
+        let company = Company::at(&world, &database.url());
+        let mut shard = company.migrate_in(home).started();
+        assert_eq!(&shard.run("backups")["folder"], expected);
+        shard.stop();
+    }
+}
+
+#[test]
 fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);

@@ -14,6 +14,7 @@ use allod_core::{
     limits::BACKUPS_MAX,
     system::locked,
 };
+use allod_home::backup::{MARK_FILE, SCHEDULE_ROW};
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
@@ -39,7 +40,7 @@ pub struct Schedule {
 impl Coded for Schedule {}
 
 impl SingletonRow for Schedule {
-    const NAME: &'static str = "backups";
+    const NAME: &'static str = SCHEDULE_ROW;
 }
 
 impl Schedule {
@@ -66,10 +67,9 @@ impl Schedule {
     }
 }
 
-/// The path of the file in the home that holds a copy of `Folder::mark`. No backup includes this
-/// file, so a restored home lacks it.
+/// The path of the file in the home that holds a copy of `Folder::mark`.
 pub fn mark_file(api: &Api) -> PathBuf {
-    api.home().join("backups.mark")
+    api.home().join(MARK_FILE)
 }
 
 /// What the routes share with the background work.

@@ -31,7 +31,10 @@ use allod_platform::{
 };
 use allod_protocol::{
     sharing::agent::AgentId,
-    step::store::{Batch, Row, Store, StoreFault, View},
+    step::{
+        store::{Batch, Row, Store, StoreFault, View},
+        table::Key,
+    },
 };
 use allod_store::{
     IfMissing,
@@ -40,6 +43,7 @@ use allod_store::{
 
 use super::{ShardSettings, offline_shard, read_credentials, require_own_shard};
 use crate::{
+    backup::{MARK_FILE, SCHEDULE_ROW},
     config::{self, PostgresSettings, Settings},
     disk_reserve,
     init::{self, STORE},
@@ -167,7 +171,10 @@ impl Move {
         } else {
             IfMissing::Create
         };
-        let local = self.open_store(if_missing)?;
+        let mut local = self.open_store(if_missing)?;
+        if !dir.join(MARK_FILE).exists() {
+            forget_backup_folder(&mut *local)?;
+        }
 
         set_passphrase(&mut vault, None, rng);
         vault.set_store_created();
@@ -222,6 +229,14 @@ impl Move {
         }
         Ok(())
     }
+}
+
+/// Forgets a folder for daily backups that was chosen before this home was restored. A shard would
+/// take it for its own, and remove the older backups there.
+fn forget_backup_folder(store: &mut dyn Store) -> Result<(), StoreFault> {
+    let mut batch = Batch::new();
+    batch.delete(Key::meta(SCHEDULE_ROW).as_bytes().to_vec());
+    store.commit(&batch)
 }
 
 /// Replaces all rows of a shard by those of `local`, reads them back, and returns their number.
