@@ -425,14 +425,7 @@ impl Life {
             allod_protocol::operations::review::Approve("gifts".to_owned()),
         );
         for known in self.world.known_peers(node) {
-            let doubts = self
-                .world
-                .side_of(node, &known.tag)
-                .map(|side| side.shown.doubts)
-                .unwrap_or_default();
-            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits")
-                && self.world.is_running(node)
-            {
+            if self.is_asked_about_backup(node, &known.tag) && self.world.is_running(node) {
                 self.world.command(
                     node,
                     command::AcceptBackup {
@@ -454,6 +447,22 @@ impl Life {
                 }
             }
         }
+    }
+
+    /// Whether the peer with this tag was restored, and waits for a yes at this node.
+    fn is_asked_about_backup(&self, node: NodeId, tag: &Hash) -> bool {
+        let side = self.world.side_of(node, tag);
+        let doubts = side.map(|side| side.shown.doubts).unwrap_or_default();
+        doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits")
+    }
+
+    fn is_anybody_asked_about_backup(&self) -> bool {
+        self.ids().into_iter().any(|node| {
+            let peers = self.world.known_peers(node);
+            peers
+                .iter()
+                .any(|known| self.is_asked_about_backup(node, &known.tag))
+        })
     }
 
     fn play_back(&mut self, victim: NodeId) {
@@ -555,6 +564,11 @@ impl Life {
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
         self.resume_all();
+        // One offer waits at a time. So a yes may have gone to a restore that a second one has
+        // replaced, which is asked about within the hour.
+        if self.is_anybody_asked_about_backup() {
+            self.resume_all();
+        }
         if market_faults_for_seed(self.world.seed).is_some() {
             self.wait_for_posts();
             // Two restored peers may meet only during that wait, and then pause each other.
