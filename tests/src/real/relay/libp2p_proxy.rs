@@ -6,7 +6,7 @@
 //! and [`replay`] resends them over new connections.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     sync::{
         Arc, Mutex, PoisonError,
         atomic::{AtomicBool, AtomicU64, Ordering::Relaxed},
@@ -66,12 +66,19 @@ pub struct Seen {
 struct Frames {
     all: Vec<(Channel, Vec<u8>)>,
     bytes: usize,
+    /// The honest recalls, also those that `all` has no room for.
+    recalls: HashSet<Vec<u8>>,
 }
 
 impl Seen {
     /// Notes a frame.
     pub fn keep(&self, channel: Channel, bytes: Vec<u8>) {
         let mut frames = self.frames.lock().unwrap_or_else(PoisonError::into_inner);
+        let request = SessionRequest::decode(&bytes);
+        if channel == Channel::Session && matches!(request, Ok(SessionRequest::Recall { .. })) {
+            frames.recalls.insert(bytes.clone());
+        }
+
         if frames.all.len() < KEPT_MAX && frames.bytes + bytes.len() <= KEPT_MAX_BYTES {
             frames.bytes += bytes.len();
             frames.all.push((channel, bytes));
@@ -105,8 +112,13 @@ impl Seen {
         None
     }
 
+    fn is_honest_recall(&self, frame: &[u8]) -> bool {
+        let frames = self.frames.lock().unwrap_or_else(PoisonError::into_inner);
+        frames.recalls.contains(frame)
+    }
+
     /// Checks the answer to a forged or replayed frame.
-    fn judge(&self, what: &str, channel: Channel, answer: &[u8]) {
+    fn judge(&self, what: &str, channel: Channel, frame: &[u8], answer: &[u8]) {
         if answer.is_empty() {
             return;
         }
@@ -124,6 +136,9 @@ impl Seen {
                     None
                 }
                 Ok(SessionAnswer::Unknown) => None,
+                // A recall needs no session, and repeating it changes nothing
+                // (`docs/protocol/recalls.md`). An altered one must get no receipt.
+                Ok(SessionAnswer::Receipt { .. }) if self.is_honest_recall(frame) => None,
                 other => Some(format!("{other:?}")),
             },
         };
@@ -419,9 +434,12 @@ impl Between {
 
         match what {
             What::Honest => self.seen.keep(channel, said),
-            What::Made => self
-                .seen
-                .judge("a frame that was changed or repeated", channel, &bytes),
+            What::Made => self.seen.judge(
+                "a frame that was changed or repeated",
+                channel,
+                &said,
+                &bytes,
+            ),
             What::Twin(_) => {
                 self.seen.keep(channel, said);
                 // The first answer counts as the honest one, so the duplicate must not get a valid
@@ -510,7 +528,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
                 _ => changed(&mut rng, bytes, &other),
             };
             last += 1;
-            open.insert(OutboundId(last), channel);
+            open.insert(OutboundId(last), (channel, bytes.clone()));
             said += 1;
 
             let _ = network
@@ -569,7 +587,7 @@ fn with_another_session(rng: &mut TestRng, channel: Channel, bytes: Vec<u8>) -> 
 /// Takes in so many answers; how many came.
 async fn settle(
     events: &mut mpsc::Receiver<NetworkEvent>,
-    open: &mut HashMap<OutboundId, Channel>,
+    open: &mut HashMap<OutboundId, (Channel, Vec<u8>)>,
     seen: &Seen,
     count: usize,
 ) -> usize {
@@ -577,9 +595,9 @@ async fn settle(
     while came < count && !open.is_empty() {
         match timeout(ANSWER_DEADLINE, events.recv()).await {
             Ok(Some(NetworkEvent::Answered { outbound_id, bytes })) => {
-                if let Some(channel) = open.remove(&outbound_id) {
+                if let Some((channel, frame)) = open.remove(&outbound_id) {
                     came += 1;
-                    seen.judge("a frame said again", channel, &bytes);
+                    seen.judge("a frame said again", channel, &frame, &bytes);
                 }
             }
             Ok(Some(NetworkEvent::Failed { outbound_id, .. })) => {
