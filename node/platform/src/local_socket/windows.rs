@@ -74,11 +74,6 @@ impl Listener {
     }
 }
 
-/// Creates an instance of a pipe. Creating the first fails if somebody else has the name.
-#[expect(
-    unsafe_code,
-    reason = "tokio takes a security descriptor only as a pointer"
-)]
 /// Which instance of a named pipe is created.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Instance {
@@ -87,6 +82,11 @@ enum Instance {
     Further,
 }
 
+/// Creates an instance of a pipe. Creating the first fails if somebody else has the name.
+#[expect(
+    unsafe_code,
+    reason = "tokio takes a security descriptor only as a pointer"
+)]
 fn create_instance(name: &Path, instance: Instance) -> io::Result<NamedPipeServer> {
     let private = Descriptor::private()?;
     let mut options = ServerOptions::new();
