@@ -18,6 +18,7 @@ use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
 use allod_page::{Computer, framework::Page};
 use allod_platform::{
+    file::make_directory_private,
     home::Home,
     signals::{ShutdownCause, Signals},
 };
@@ -46,6 +47,8 @@ pub async fn run_host() -> Result<(), Failure> {
     remove_abandoned_folders();
     let folder = tempfile::Builder::new().prefix(FOLDER_PREFIX).tempdir();
     let folder = folder.map_err(|error| Failure::io(&env::temp_dir(), &error))?;
+    // Windows has no umask, and gives a new folder the rights of its parent.
+    make_directory_private(folder.path()).map_err(|error| Failure::io(folder.path(), &error))?;
     // This lock tells other demos that the folder is in use.
     let _lock = Home::open(folder.path())?;
 
