@@ -15,10 +15,12 @@ use allod_protocol::{
         markets::ManageMarkets,
         pairing::{code::ReplaceCodes, invitation_boxes::ListCounterBoxes},
         platform::Platform,
+        relationship::Relationship,
         routes::FollowMarkets,
     },
     sharing::lost_boxes::{GiveUpMarket, ListLostBoxes, ListRemovedMarkets},
     step::command::{self, Delivery, DeliveryObstacle, Direction, GrantState, NodeKind, PeerState},
+    wire::{post::Post, recall::Recall},
 };
 use allod_sim::{
     World, disk::SimDisk, market::url, network::NodeId, node::Reach, scenario::full_page,
@@ -310,16 +312,17 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         let (mut world, alice, shop, _) = phone_and_shop(7_507);
         let shops = backup(&world, shop);
         world.stop(shop);
-        let first = world.markets.posted.len();
         take_back_everything(&mut world, alice);
-        let posts = first..world.markets.posted.len();
+        world.run_for(A_WHILE);
+        let sweeps = posted_sweeps(&world, alice, shop);
+        assert!(!sweeps.is_empty());
         if is_withheld {
             // Her log reaches the shop, and the recall does not.
             world
                 .markets
                 .boxes
                 .values_mut()
-                .for_each(|posts| posts.retain(|_, index| !is_recall(*index, first)));
+                .for_each(|posts| posts.retain(|_, index| !sweeps.contains(index)));
             world.stop(alice);
         }
         if is_restored {
@@ -336,9 +339,9 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         world.grant(alice, shop, [CITY]);
         world.settle();
         for (place, _) in world.markets.boxes_of(shop) {
-            posts
-                .clone()
-                .for_each(|index| world.deliver_post(&place, index, None));
+            for index in &sweeps {
+                world.deliver_post(&place, *index, None);
+            }
         }
         world.run_for(A_WHILE);
         assert_eq!(
@@ -428,9 +431,20 @@ fn restored_phone(world: &mut World, backup: SimDisk) -> NodeId {
     device
 }
 
-/// The recall of a revocation is posted before its kept message.
-fn is_recall(index: usize, first: usize) -> bool {
-    index == first
+/// The indexes of all posts with a recall that takes back everything from this holder.
+fn posted_sweeps(world: &World, lender: NodeId, holder: NodeId) -> Vec<usize> {
+    let name = world.name(lender);
+    let peer = world.inspect(holder, |tx| Relationship::resolve(tx, name).unwrap());
+    let binding = peer.recall_binding(Direction::Held);
+    let is_sweep = |index: &usize| {
+        let Ok(Post::Kept { sealed, .. }) = Post::decode(&world.markets.posted[*index].bytes)
+        else {
+            return false;
+        };
+        Recall::open(&sealed, &binding, &peer.their_key())
+            .is_some_and(|recall| recall.sweep.is_some())
+    };
+    (0..world.markets.posted.len()).filter(is_sweep).collect()
 }
 
 #[test]
