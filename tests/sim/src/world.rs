@@ -405,8 +405,18 @@ impl World {
         node.disk = backup;
         node.disk.clear_failures();
         node.disk = node.backup();
+        self.apply_restore_rules(id);
+    }
+
+    /// Applies the rules of a restore to a stopped node's disk as it is. Alone, it stands for a
+    /// database that went back in time, which keeps the rows that a backup leaves out.
+    ///
+    /// # Panics
+    /// If the disk is inconsistent.
+    pub fn apply_restore_rules(&mut self, id: NodeId) {
+        let node = &mut self.nodes[id.0];
         let vault = node.vault();
-        let now = node.now(now_us);
+        let now = node.now(self.now_us);
         let kind = node.settings().kind;
         let mut after = None;
 

@@ -135,6 +135,27 @@ fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
 }
 
 #[test]
+fn a_used_code_does_not_open_again_when_a_database_goes_back() {
+    let mut world = World::seeded(4_200);
+    let shop = world.company("shop");
+    let alice = world.person("alice");
+    let mallory = world.person("mallory");
+    let (_, text) = world.invitation(shop);
+    let earlier = world.nodes[shop.0].disk.clone();
+    let pairing = world.accept_invitation(alice, &text);
+    assert_eq!(pairing.stage, PairingStage::Comparing);
+
+    world.stop(shop);
+    world.nodes[shop.0].disk = earlier;
+    world.apply_restore_rules(shop);
+    world.start(shop);
+
+    let pairing = world.accept_invitation(mallory, &text);
+    assert_eq!(pairing.stage, PairingStage::Ended);
+    assert!(world.known_peers(shop).is_empty());
+}
+
+#[test]
 fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_others_do_not_count() {
     let (mut world, alice, shop, _) = lent(4_201);
     let gym = world.company("gym");
