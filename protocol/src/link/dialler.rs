@@ -369,12 +369,17 @@ impl Dialler {
     /// Records a denial: a company's answer that it does not know the keys of our hello. The first
     /// denial since the last sync resets the backoff, because the company may have been restored
     /// from a backup, and our next hello uses the restore keys.
+    ///
+    /// Repeated brief connections still count. Otherwise a company that alternates them with
+    /// denials would be dialled every second.
     pub(crate) fn record_denial(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.contacts.get_mut(&peer)
             && !contact.was_denied
         {
             contact.was_denied = true;
-            contact.reset_backoff(running, running + BACKOFF_MIN);
+            contact.failures = contact.brief_connections.saturating_sub(1);
+            let latest = running + backoff_interval(contact.failures);
+            contact.next_dial = contact.next_dial.map(|next| next.min(latest));
         }
     }
 
@@ -581,13 +586,17 @@ impl Contact {
     }
 }
 
+/// The longest wait after so many failures.
+fn backoff_interval(failures: u32) -> Duration {
+    // 2^9 seconds already exceed `BACKOFF_MAX`, and the cap keeps the shift from overflowing.
+    BACKOFF_MIN
+        .saturating_mul(1 << failures.min(9))
+        .min(BACKOFF_MAX)
+}
+
 /// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
-    // 2^9 seconds already exceed `BACKOFF_MAX`, and the cap keeps the shift from overflowing.
-    let interval = BACKOFF_MIN
-        .saturating_mul(1 << failures.min(9))
-        .min(BACKOFF_MAX);
-
+    let interval = backoff_interval(failures);
     let mut random = [0; 2];
     rng.fill_bytes(&mut random);
     let fraction = f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX);
@@ -675,6 +684,31 @@ pub(super) mod tests {
                 "lost again and again, in order {in_order}"
             );
         }
+    }
+
+    #[test]
+    fn a_denial_forgives_failed_dials_but_not_repeated_brief_connections() {
+        let mut rng = Counting(0);
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let now = Now {
+            wall: Timestamp::default(),
+            running: Duration::ZERO,
+        };
+        let mut dialler = Dialler::default();
+        dialler.add(peer, now.running);
+        for _ in 0..9 {
+            dialler.record_failure(peer, DialProblem::Unreachable, now, &mut rng);
+        }
+        dialler.record_denial(peer, now.running);
+        assert_eq!(dialler.next_at(), Some(BACKOFF_MIN));
+
+        for _ in 0..10 {
+            dialler.record_sync(peer, now.running);
+            dialler.record_disconnect(peer, now.running, &mut rng);
+            dialler.record_refusal(peer, DialProblem::Refused, now, &mut rng);
+            dialler.record_denial(peer, now.running);
+        }
+        assert!(dialler.next_at().unwrap() >= BACKOFF_MAX / 2);
     }
 
     #[test]

@@ -49,6 +49,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         940_000_225,
         950_005_789,
         27_010_300_374,
+        27_010_301_990,
         7_712_270_002_353,
     ] {
         Life::from_seed(seed).run();
