@@ -6,8 +6,9 @@
 //! - At the end, when the faults have stopped: each revocation has arrived if there is a route.
 //! - A replayed "take back everything" has ended no later loan.
 //!
-//! The exception to the first two is a thief of the shop's backup whom that device has believed
-//! after a whole pause.
+//! The first two have two exceptions, each with a thief who was believed. That device has believed
+//! a thief of the shop's backup after a whole pause. Or it has disconnected, and the shop was then
+//! restored and has believed a thief of her backup.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -67,8 +68,11 @@ pub struct Theft {
     /// The logs that the shop had in its backups.
     shops_logs: BTreeSet<LogId>,
     thiefs_logs: BTreeSet<LogId>,
-    /// The devices that have believed the thief.
+    /// The devices that have believed the thief, or whose place he has taken.
     deceived: BTreeSet<NodeId>,
+    /// The devices that had disconnected when the shop was restored. They never call it again, so
+    /// it can't learn from them what its backup lacks.
+    gone_before_restore: BTreeSet<NodeId>,
     /// How many of the world's watch events have been looked at.
     seen: usize,
 }
@@ -108,6 +112,7 @@ impl Theft {
             shops_logs: BTreeSet::new(),
             thiefs_logs: BTreeSet::new(),
             deceived: BTreeSet::new(),
+            gone_before_restore: BTreeSet::new(),
             seen: 0,
         }
     }
@@ -390,6 +395,12 @@ impl Theft {
             .pick(&self.shop_backups)
             .expect("one was made at the beginning")
             .clone();
+        for device in self.devices.clone() {
+            if self.inspect_peer(device, |_, peer| peer.state == PeerState::Closed) {
+                self.gone_before_restore.insert(device);
+            }
+        }
+
         self.world.stop_and_restore(self.shop, backup);
         if self.has_first_market_ended {
             self.world.add_market(self.shop, MARKETS[1]);
@@ -495,7 +506,8 @@ impl Theft {
     }
 
     fn look_at(&mut self, device: NodeId) {
-        if self.believes_thief(device) {
+        let is_replaced = self.gone_before_restore.contains(&device) && self.shop_believes_thief();
+        if self.believes_thief(device) || is_replaced {
             self.deceived.insert(device);
         }
 
@@ -540,6 +552,23 @@ impl Theft {
                 && self
                     .thiefs_logs
                     .contains(&intact(log::load_peer(tx, peer)).log)
+        })
+    }
+
+    /// Whether the shop takes the log of her thief, and does not doubt him.
+    fn shop_believes_thief(&self) -> bool {
+        let Some(thief) = self
+            .thief
+            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Person)
+        else {
+            return false;
+        };
+
+        let log = self.inspect_peer(thief, |tx, peer| intact(log::load_own(tx, peer)).log);
+        self.inspect_peer(self.shop, |tx, peer| {
+            peer.state == PeerState::Paired
+                && !peer.is_doubted()
+                && intact(log::load_peer(tx, peer)).log == log
         })
     }
 
