@@ -1,7 +1,6 @@
 //! A request as it is sent, which still knows the type of its answer.
 
-use std::marker::PhantomData;
-
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::{route::Route, url::Url};
@@ -19,19 +18,35 @@ pub struct Call<A> {
     pub method: &'static str,
     pub url: Url,
     pub body: Option<Value>,
-    answer: PhantomData<fn() -> A>,
+    /// Parses the answer. It comes with the call, so that this crate compiles each parser once for
+    /// all callers.
+    pub parse: fn(&[u8]) -> serde_json::Result<A>,
+}
+
+/// What an operation answers with.
+pub(crate) trait ParseAnswer: Sized {
+    fn parse(body: &[u8]) -> serde_json::Result<Self>;
+}
+
+impl<A: DeserializeOwned> ParseAnswer for A {
+    fn parse(body: &[u8]) -> serde_json::Result<Self> {
+        serde_json::from_slice(body)
+    }
 }
 
 impl<A> Call<A> {
     /// `parts` are the values of [`Route::parts`], and `fields` is a JSON object with all others.
-    pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self {
+    pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self
+    where
+        A: ParseAnswer,
+    {
         let url = build_url(route, parts, &fields);
         let has_body = !route.has_query() && route.method != "DELETE";
         Self {
             method: route.method,
             url,
             body: has_body.then_some(fields),
-            answer: PhantomData,
+            parse: A::parse,
         }
     }
 
@@ -54,7 +69,7 @@ impl<A> Call<A> {
             method: self.method,
             url: self.url,
             body: self.body,
-            answer: PhantomData,
+            parse: Value::parse,
         }
     }
 }

@@ -1,10 +1,13 @@
 //! The declaration of an operation, from which its route, its OpenAPI entry and its typed call
 //! follow.
 
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, Error as _};
 use utoipa::ToSchema;
 
-use crate::{call::Request, route::Route};
+use crate::{
+    call::{ParseAnswer, Request},
+    route::Route,
+};
 
 /// Declares operations, each as `METHOD "path" Name[in the URL](required) { optional } -> Answer,
 /// setting = value;`.
@@ -109,3 +112,9 @@ pub trait Operation:
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
 pub struct Raw(());
+
+impl ParseAnswer for Raw {
+    fn parse(_: &[u8]) -> serde_json::Result<Self> {
+        Err(serde_json::Error::custom("a file or a stream is not JSON"))
+    }
+}

@@ -50,7 +50,7 @@ use std::{
 };
 
 use allod_api::{
-    Call, ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
+    ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
     PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
 };
 use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
@@ -250,17 +250,18 @@ impl Client {
         request: R,
         deadline: Duration,
     ) -> PendingAnswer<'_, R::Answer> {
-        let Call {
-            method, url, body, ..
-        } = request.to_call();
-        self.call_raw(method, url, body.map_or(Body::None, Body::Json), deadline)
+        let call = request.to_call();
+        let body = call.body.map_or(Body::None, Body::Json);
+        let answer = self.fetch_body(call.method, call.url, body, deadline);
+        parse_body(answer, call.parse)
     }
 
     /// Like [`Client::call`], for a request whose body is a file. The timeout is
     /// [`IMPORT_DEADLINE`].
     pub fn upload<R: JsonRequest>(&self, request: R, file: Body) -> PendingAnswer<'_, R::Answer> {
-        let Call { method, url, .. } = request.to_call();
-        self.call_raw(method, url, file, IMPORT_DEADLINE)
+        let call = request.to_call();
+        let answer = self.fetch_body(call.method, call.url, file, IMPORT_DEADLINE);
+        parse_body(answer, call.parse)
     }
 
     /// Sends any request, such as one that is forwarded to another shard. An empty answer is
@@ -272,18 +273,19 @@ impl Client {
         body: Body,
         deadline: Duration,
     ) -> PendingAnswer<'_, A> {
-        let answer = self.fetch_body(Request::builder().method(method), url, body, deadline);
+        let answer = self.fetch_body(method, url, body, deadline);
         Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
     /// Sends a request, and reads the whole body of its answer before the deadline.
     fn fetch_body(
         &self,
-        builder: Builder,
+        method: &str,
         url: Url,
         body: Body,
         deadline: Duration,
     ) -> PendingAnswer<'_, Bytes> {
+        let builder = Request::builder().method(method);
         let answer = async move { read_json_body(self.send(builder, &url, body).await?).await };
         Box::pin(async move {
             self.environment
@@ -406,6 +408,13 @@ impl Client {
 pub fn parse_answer<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
     serde_json::from_slice(answer.to_string().as_bytes()).map_err(broken)
+}
+
+fn parse_body<A: 'static>(
+    body: PendingAnswer<'_, Bytes>,
+    parse: fn(&[u8]) -> serde_json::Result<A>,
+) -> PendingAnswer<'_, A> {
+    Box::pin(async move { parse(&body.await?).map_err(broken) })
 }
 
 fn broken(why: impl ToString) -> ClientError {
