@@ -1,5 +1,5 @@
-//! Tests of machine-independent sizes: bytes on the wire, rows of a revocation, the read cache, and
-//! disk quotas.
+//! Tests of machine-independent sizes: bytes on the wire, rows of a change and of a revocation, the
+//! read cache, and disk quotas.
 
 use std::time::Duration;
 
@@ -76,6 +76,23 @@ fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
     let wire = storage_and_traffic::of_one_change(&mut lending());
     assert_eq!(wire.messages, 2);
     assert!(wire.size_bytes <= 8_400, "{wire:?}");
+}
+
+#[test]
+fn a_change_takes_three_commits_and_24_rows_until_the_company_has_it() {
+    let mut pair = lending();
+    let commits = |pair: &Pair| pair.person.commits() + pair.vendor.commits();
+    let rows = |pair: &Pair| pair.person.rows_written() + pair.vendor.rows_written();
+    let commits_before = commits(&pair);
+    let rows_before = rows(&pair);
+
+    set(&mut pair, "Paris");
+
+    // The third commit only notes the company's acknowledgement.
+    assert_eq!(commits(&pair) - commits_before, 3);
+    let acknowledgement = pair.person.last_commit().count;
+    let until_stored = rows(&pair) - rows_before - acknowledgement;
+    assert!(until_stored <= 24, "{until_stored} rows");
 }
 
 #[test]

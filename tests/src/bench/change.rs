@@ -3,6 +3,9 @@
 //! Floor: commit one row, send it over the same connection, commit it on the other side. Figure:
 //! `set` as an event, until the vendor's commit that holds the cell has returned. Each node has its
 //! own thread and store, on one disk and with a loopback TCP connection.
+//!
+//! The ratio has no goal, since it mostly tells how quick the disk is. The test `sizes` holds the
+//! commits and rows of a change instead.
 
 use std::time::Instant;
 
@@ -17,14 +20,12 @@ use allod_store::EngineName;
 
 use super::{
     ENGINES, fixtures, floor_key,
-    measure::{Comparison, Series, Spread, print, print_alone, verdict},
+    measure::{Comparison, Series, Spread, print, print_alone},
     memory_pair::{Pair, Who, grant, item, path, petname},
     node::Dir,
     tcp_pair,
 };
 
-/// The most that a change should take, in floors.
-pub const GOAL_RATIO: f64 = 2.5;
 /// Iterations of both.
 const ITERATIONS: usize = 150;
 /// What changes: a text of so many bytes.
@@ -109,12 +110,11 @@ pub fn measure(prepared: &Pair, engine: EngineName) -> Comparison {
         "the newest arrived"
     );
 
-    let reached = verdict(&[(series.ratio().median, GOAL_RATIO)]);
     print(
         "W2 set until the vendor has it",
         engine.as_str(),
         &series,
-        format_args!("goal {GOAL_RATIO}: {reached}"),
+        format_args!(""),
     );
     print_alone(
         "W2 until the person is told so",

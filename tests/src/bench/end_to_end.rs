@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use tokio::runtime::{Builder, Runtime};
 
 use super::{
-    fixtures,
+    fixtures, machine,
     measure::{Comparison, Series, Spread, line, print, print_alone, verdict},
     node::Dir,
 };
@@ -33,8 +33,8 @@ const ROWS: usize = 10_000;
 const COLUMNS: usize = 3;
 /// Relationships of the node whose memory is read.
 const PEERS: usize = 10;
-/// The most memory that it should have.
-pub const GOAL_REST_MIB: f64 = 25.0;
+/// The most memory of its own that it should have.
+pub const GOAL_REST_MIB: f64 = 15.0;
 
 /// Measures and prints.
 pub fn run() {
@@ -218,7 +218,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
     );
 }
 
-/// Measures and prints the resident MiB of a node with 1,000 records and ten relationships, of which
+/// Measures and prints the own memory of a node with 1,000 records and ten relationships, of which
 /// none is connected, started afresh. The floor is the same node while it was empty.
 pub fn rest(engine: &str, binary: &Path) -> Comparison {
     let dir = Dir::new();
@@ -257,10 +257,10 @@ pub fn rest(engine: &str, binary: &Path) -> Comparison {
     Comparison::new(filled, empty)
 }
 
-/// Waits until a node has done what follows its start, and returns its resident memory.
+/// Waits until a node has done what follows its start, and returns its own memory.
 fn resting_mib(node: &Node) -> f64 {
     std::thread::sleep(Duration::from_secs(3));
-    node.rss_bytes() as f64 / f64::from(1 << 20)
+    machine::own_mib(node.process().expect("it runs"))
 }
 
 /// One connection to a control socket, kept open. It runs on the caller's thread, so that no

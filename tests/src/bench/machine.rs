@@ -46,8 +46,18 @@ pub fn field(file: &str, name: &str) -> Option<String> {
 
 /// The most memory that a running process has had resident, in MiB.
 pub fn peak_mib(process: u32) -> f64 {
-    let peak = field(&format!("/proc/{process}/status"), "VmHWM").expect("the process runs");
-    let kib = peak.trim_end_matches(" kB").parse::<f64>();
+    status_mib(process, "VmHWM")
+}
+
+/// The resident memory that belongs to a running process alone, in MiB. It leaves out the pages of
+/// program files, which the kernel shares between processes and can take back.
+pub fn own_mib(process: u32) -> f64 {
+    status_mib(process, "RssAnon") + status_mib(process, "RssShmem")
+}
+
+fn status_mib(process: u32, name: &str) -> f64 {
+    let size = field(&format!("/proc/{process}/status"), name).expect("the process runs");
+    let kib = size.trim_end_matches(" kB").parse::<f64>();
     kib.expect("it is a number") / 1_024.0
 }
 

@@ -39,10 +39,7 @@ pub fn run() {
         line(
             "W6 resident, 1,000 records, 10 peers",
             engine.as_str(),
-            format_args!(
-                "{few:.1} MiB, engine and store alone  goal 25 MiB: {}",
-                verdict(&[(few, 25.0)])
-            ),
+            format_args!("{few:.1} MiB, engine and store alone"),
         );
 
         line(

@@ -58,6 +58,7 @@ pub struct Node {
     /// Keys and values of the last commit, in bytes.
     last_commit: Rows,
     commits: u64,
+    rows_written: usize,
 }
 
 /// What one commit wrote.
@@ -101,6 +102,7 @@ impl Node {
             replies: Vec::new(),
             last_commit: Rows::default(),
             commits: 0,
+            rows_written: 0,
         };
         node.commit(&first.writes);
         node
@@ -213,6 +215,7 @@ impl Node {
         if !writes.is_empty() {
             self.store.commit(writes).expect("the disk takes it");
             self.commits += 1;
+            self.rows_written += writes.len();
             let size_bytes = writes
                 .writes()
                 .map(|(key, value)| key.len() + value.map_or(0, <[u8]>::len))
@@ -313,6 +316,11 @@ impl Node {
     /// How many commits there were.
     pub fn commits(&self) -> u64 {
         self.commits
+    }
+
+    /// How many rows all its commits wrote or removed.
+    pub fn rows_written(&self) -> usize {
+        self.rows_written
     }
 
     /// Ends as the daemon does: what is only in memory is written, and the store is closed.

@@ -102,7 +102,7 @@ pub fn run() -> Result<(), String> {
             "A change, until the company has it",
             "two commits and a message",
             changed,
-            Goal::Ratio(change::GOAL_RATIO),
+            Goal::None,
         ),
         Row::timed(
             "A change through a market, until it is confirmed",
@@ -169,9 +169,9 @@ pub fn run() -> Result<(), String> {
 fn memory_row(mib: Comparison) -> Row {
     let most = end_to_end::GOAL_REST_MIB;
     Row {
-        what: "Memory at rest, with 1,000 records and ten companies".to_owned(),
-        measured: format!("{:.0} MiB", mib.figure),
-        floor: format!("an empty home: {:.0} MiB", mib.floor),
+        what: "A node's own memory at rest, with 1,000 records and ten companies".to_owned(),
+        measured: format!("{:.1} MiB", mib.figure),
+        floor: format!("an empty home: {:.1} MiB", mib.floor),
         ratio: mib.ratio,
         goals: vec![(format!("{most} MiB"), mib.figure, most)],
     }
