@@ -5,8 +5,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
@@ -17,20 +15,18 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # The tests make networks and disks of their own, and the tools are those of Debian 12.
-    container: &debian
+    container:
       image: rust:1.95-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - &micromamba
-        uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
-      - &tools
-        run: |
+      - run: |
           git config --global --add safe.directory "$PWD"
           rustup component add clippy rustfmt
           apt-get update -qq
@@ -61,35 +57,3 @@ jobs:
       - run: cargo test --locked -p allod-crypto -p allod-protocol --test vectors
       - run: cargo build --locked --release
       - run: python tests/systems/job.py target/release/allod
-
-  full:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    container: *debian
-    steps:
-      - uses: actions/checkout@v4
-      - *micromamba
-      - *tools
-      - run: .ci/tools full
-      - run: cargo xtask full
-
-  long:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    strategy:
-      fail-fast: false
-      matrix:
-        # `models` is left out, since nothing here installs Verifpal.
-        part: [links, older, update, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    container: *debian
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          # `older` and `update` build an earlier commit.
-          fetch-depth: 0
-      - *micromamba
-      - *tools
-      - run: .ci/tools full
-      - run: cargo xtask long ${{ matrix.part }}

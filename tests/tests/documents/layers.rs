@@ -180,7 +180,9 @@ fn dependencies_of(name: &str) -> BTreeSet<String> {
         let manifest = std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap();
         let used = manifest
             .lines()
-            .filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
+            .filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next())
+            // The crates in `tests/features` have no code, and reach none of ours.
+            .filter(|used| !used.ends_with("-features"));
         unread.extend(
             used.map(str::to_owned)
                 .filter(|used| reached.insert(used.clone())),

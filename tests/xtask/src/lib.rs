@@ -3,6 +3,7 @@
 
 mod book;
 mod downloads;
+mod features;
 pub mod image;
 mod lint;
 mod long;

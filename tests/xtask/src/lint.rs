@@ -1,9 +1,10 @@
 //! `lint` runs the checks that need no test: the format, the width of lines, the dependencies and
-//! clippy.
+//! their features, and clippy.
 
 use std::{fs, ops::Range, path::Path};
 
 use crate::{
+    features,
     shell::{self, Done, cargo, root},
     systems,
 };
@@ -16,6 +17,7 @@ const TEST_DATA_BYTES: usize = COLUMNS_MAX / 2;
 pub fn run() -> Done {
     shell::run(&mut cargo("fmt --all --check"))?;
     check_width()?;
+    features::check()?;
     if !shell::has_tool("cargo-deny") {
         return Err("cargo-deny is not installed.\ntry: cargo install --locked cargo-deny".into());
     }

@@ -319,9 +319,7 @@ fn check_tests(nextest: &mut Command) -> Done {
     }
 }
 
-/// A command of nextest for the tests of a filterset. It builds the whole workspace, since a
-/// narrower choice would give the libraries other features than they have in the program, and build
-/// them again.
+/// A command of nextest for the tests of a filterset, in any crate but the simulator.
 fn select(verb: &str, filter: &str) -> Done<Command> {
     let mut command = nextest(&format!("{verb} --workspace --exclude allod-sim"))?;
     command.args(["--filterset", filter]);
@@ -373,6 +371,13 @@ mod tests {
             DEFAULT_MEMBERS,
             format!("package(/^allod-({})$/)", names.join("|"))
         );
+    }
+
+    #[test]
+    fn the_weekly_workflow_has_a_job_for_each_group() {
+        let workflow = fs::read_to_string(root().join(".github/workflows/weekly.yml")).unwrap();
+        let names: Vec<_> = FULL.iter().map(|group| group.name).collect();
+        assert_eq!(between(&workflow, "group: [", "]"), names.join(", "));
     }
 
     /// Otherwise a renamed story would leave CI unnoticed.

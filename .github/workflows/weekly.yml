@@ -1,0 +1,58 @@
+# Runs the tests that are too slow for each change. Each job calls one task, which you can also run yourself.
+# This file has passed actionlint, and has never run.
+name: weekly
+
+on:
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [units, lives, systems, shipped, web, phone, browser, redb, faults, network, mail, postgres, company, stories]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    # The tests make networks and disks of their own, and the tools are those of Debian 12.
+    container: &debian
+      image: rust:1.95-bookworm
+      options: --privileged --init
+    steps:
+      - &checkout
+        uses: actions/checkout@v4
+        with:
+          # `long older` and `long update` build an earlier commit.
+          fetch-depth: 0
+      - &micromamba
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - &tools
+        run: |
+          git config --global --add safe.directory "$PWD"
+          rustup component add clippy rustfmt
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends python3-pip
+          .ci/tools full
+      - run: cargo xtask full ${{ matrix.group }}
+
+  long:
+    strategy:
+      fail-fast: false
+      matrix:
+        # `models` is left out, since nothing here installs Verifpal.
+        part: [links, older, update, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    container: *debian
+    steps:
+      - *checkout
+      - *micromamba
+      - *tools
+      - run: cargo xtask long ${{ matrix.part }}
