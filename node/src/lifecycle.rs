@@ -114,6 +114,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             held: counts.grants_held,
         }),
         due: counts.map(|counts| counts.due),
+        quiet: false,
         older_than: counts
             .map(|counts| counts.older_than.clone())
             .unwrap_or_default(),

@@ -45,6 +45,7 @@ mod pending_replies;
 mod presence;
 mod recall_delivery;
 mod resuming;
+mod starting;
 mod sync;
 #[cfg(test)]
 mod tests;
@@ -68,7 +69,6 @@ use recall_delivery::RecallSender;
 use sync::WaitEvent;
 
 use crate::{
-    dispatch::cases::wants_contact,
     engine::event_source::EventSource,
     exchanges::rekey,
     link::{
@@ -86,9 +86,7 @@ use crate::{
     },
     operations::{feed_updates, shared},
     peer::{
-        backlog::Backlog,
-        pairing::{Pairings, erase_unconfirmed},
-        platform::Platform,
+        backlog::Backlog, pairing::Pairings, platform::Platform, quiet_start::StartCause,
         relationship::Relationship,
     },
     sharing::{
@@ -143,6 +141,8 @@ pub struct Settings {
     pub carrier: bool,
     /// The kind of device that the node runs on.
     pub platform: Platform,
+    /// What has started it. After a code, a person's node leaves her companies alone for a while.
+    pub started_by: StartCause,
 }
 
 impl Settings {
@@ -154,6 +154,7 @@ impl Settings {
             kind,
             carrier: false,
             platform: Platform::Computer,
+            started_by: StartCause::Owner,
         }
     }
 }
@@ -170,6 +171,8 @@ struct EngineState {
     settings: Settings,
     sessions: Sessions,
     dialler: Dialler,
+    /// When the quiet start ends. `None` if there is none.
+    quiet_until: Option<Timestamp>,
     denials: denials::Denials,
     post_scheduler: PostScheduler,
     recall_sender: RecallSender,
@@ -270,6 +273,7 @@ impl Engine {
             sessions: Sessions::new(settings.kind),
             settings,
             dialler,
+            quiet_until: None,
             denials: denials::Denials::default(),
             post_scheduler: PostScheduler::new(now.running),
             recall_sender: RecallSender::new(now.running),
@@ -514,28 +518,11 @@ impl EngineState {
         Ok(self.pairings.load_stored(tx)?)
     }
 
-    /// Goes through a person's relationships at the start. It erases those that were not confirmed
-    /// in time, and schedules a dial to every other peer that can be dialled, unless the
-    /// relationship is closed and nothing is left to exchange.
-    fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for relationship in Relationship::load_all(tx)? {
-            if erase_unconfirmed(tx, &relationship, tx.now)? {
-                continue;
-            }
-
-            self.denials.load_notice(tx, relationship.id)?;
-            usage::totals::backfill(tx, &relationship)?;
-            if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
-                self.dialler.add(relationship.id, tx.now.running);
-            }
-        }
-        Ok(())
-    }
-
     /// Handles an event and all that follows from it.
     fn run_step(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
+        let is_command = matches!(event, Event::Command { .. });
         self.route_event(event, tx)?;
-        self.finish_step(tx)?;
+        self.finish_step(tx, is_command)?;
         self.audit.collect_step(tx, self.is_disk_full)?;
         Ok(())
     }
@@ -706,8 +693,9 @@ impl EngineState {
 
     /// Does the follow-up work that any event may have caused. It drops the in-memory state of
     /// erased relationships, answers waiting commands, closes unused links, notifies each peer for
-    /// which there is something new, and updates the feed and the counts.
-    fn finish_step(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+    /// which there is something new, and updates the feed and the counts. Only the news of a
+    /// command ends a quiet start for its peer.
+    fn finish_step(&mut self, tx: &mut Tx<'_>, is_command: bool) -> StepResult<()> {
         self.apply_notes(tx)?;
         for id in tx.take_erased() {
             self.sessions.remove_peer(id);
@@ -736,7 +724,12 @@ impl EngineState {
         self.close_invitation_mailboxes(tx)?;
 
         for id in tx.take_peers_with_news() {
-            self.notify_peer(tx, id)?;
+            if is_command {
+                self.end_quiet_for(tx, id)?;
+            }
+            if !self.leaves_alone(tx, id)? {
+                self.notify_peer(tx, id)?;
+            }
         }
         self.skip_delayed_posts(tx);
         self.send_sync_requests(tx)?;

@@ -24,6 +24,7 @@ pub mod pairing;
 pub mod petname;
 pub mod platform;
 pub(crate) mod postings;
+pub mod quiet_start;
 pub mod relationship;
 pub mod restore_key;
 pub mod routes;

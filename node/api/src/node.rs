@@ -165,6 +165,9 @@ json_structs! {
         /// Peers that know more of this home than it does itself: it is an older copy, and nothing
         /// more is exchanged with them.
         older_than?: Vec<String>,
+        /// A code has opened a phone's app, which has not called all its companies since. Their news
+        /// may be waiting, and `POST /v1/sync` fetches it.
+        quiet?: bool,
         /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
         vault: Word<VaultState> as String,
         store: StoreJson,

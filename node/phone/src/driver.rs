@@ -32,7 +32,7 @@ use allod_platform::rng;
 use allod_protocol::{
     engine::{Settings, Step, host::Host},
     model::{refusal::Refusal, time::Now},
-    peer::platform::Platform,
+    peer::{platform::Platform, quiet_start::StartCause},
     step::{
         command::{Answer, AnyCommand, AnyOutput, NodeKind, Ticket},
         effect::{Effect, MarketAction},
@@ -72,6 +72,7 @@ pub struct Driver {
     pub event_buffer: Arc<EventBuffer>,
     pub markets: ClientPool,
     pub began: Instant,
+    pub started_by: StartCause,
 }
 
 /// An engine with its courier.
@@ -127,6 +128,7 @@ impl Driver {
         let settings = Settings::new(self.home.settings().name, NodeKind::Person);
         let settings = Settings {
             platform: Platform::Phone,
+            started_by: self.started_by,
             ..settings
         };
         let (engine, first) =

@@ -27,7 +27,7 @@ use allod_page::{
     framework::{BrowserInfo, Host, Notifications, Page, PhoneHost, Visit, context::IDLE_MAX},
 };
 use allod_platform::{rng, sandbox::Stopped};
-use allod_protocol::{model::time::Timestamp, step::store::Row};
+use allod_protocol::{model::time::Timestamp, peer::quiet_start::StartCause, step::store::Row};
 use axum::{Router, body::Bytes, http::HeaderMap};
 use maud::Markup;
 use zeroize::Zeroizing;
@@ -63,7 +63,11 @@ struct Session {
 ///
 /// # Errors
 /// The sentence that says why the home can't be opened.
-pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router, String> {
+pub async fn serve(
+    rows: impl Iterator<Item = Row>,
+    lang: &str,
+    started_by: StartCause,
+) -> Result<Router, String> {
     let stored = Home::load(rows);
     let chosen_lang = match &stored {
         Ok(Some((home, _))) => Some(home.settings().lang),
@@ -100,7 +104,9 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
         } else {
             None
         };
-        start_node(home, store, vault).await.map_err(explain)?;
+        start_node(home, store, vault, started_by)
+            .await
+            .map_err(explain)?;
     }
     Ok(page.router())
 }
@@ -110,9 +116,10 @@ async fn start_node(
     home: Home,
     store: MemoryStore,
     vault: Option<Box<Vault>>,
+    started_by: StartCause,
 ) -> Result<(), Failure> {
     let page = PAGE.get().expect("`serve` makes the page first");
-    let (node, api) = node::start(home, store, page);
+    let (node, api) = node::start(home, store, page, started_by);
     API.get_or_init(|| api);
 
     if let Some(vault) = vault {
@@ -148,7 +155,7 @@ impl App {
         vault.set_store_created();
         let bytes = vault.to_bytes(&mut rng());
         let home = Home::create(settings, bytes, &store).await?;
-        start_node(home, store, Some(vault)).await
+        start_node(home, store, Some(vault), StartCause::Owner).await
     }
 }
 

@@ -27,6 +27,7 @@ mod push;
 
 use std::sync::OnceLock;
 
+use allod_protocol::peer::quiet_start::StartCause;
 use axum::{
     Router,
     body::{Body, to_bytes},
@@ -42,13 +43,24 @@ use self::browser::Shell;
 static SCREENS: OnceLock<Router> = OnceLock::new();
 
 /// Starts the app over the stored rows. `lang` is the browser's language, which counts until the
-/// person chooses one.
+/// person chooses one. `has_code` says that a link with a code has opened the app.
 ///
 /// # Errors
 /// The sentence that says why the stored home can't be opened. Nothing of it is changed.
 #[wasm_bindgen]
-pub async fn start(shell: Shell, keys: Array, values: Array, lang: String) -> Result<(), String> {
+pub async fn start(
+    shell: Shell,
+    keys: Array,
+    values: Array,
+    lang: String,
+    has_code: bool,
+) -> Result<(), String> {
     browser::attach(shell);
+    let started_by = if has_code {
+        StartCause::Code
+    } else {
+        StartCause::Owner
+    };
     let to_byte_vectors = |array: &Array| {
         array
             .iter()
@@ -60,6 +72,7 @@ pub async fn start(shell: Shell, keys: Array, values: Array, lang: String) -> Re
             .into_iter()
             .zip(to_byte_vectors(&values)),
         &lang,
+        started_by,
     )
     .await?;
     SCREENS.get_or_init(|| screens);

@@ -33,7 +33,11 @@ use allod_page::framework::{Page, random_token};
 use allod_protocol::{
     model::{refusal::Code, time::Now},
     operations::view,
-    peer::{markets::ManageMarkets, platform::Platform},
+    peer::{
+        markets::ManageMarkets,
+        platform::Platform,
+        quiet_start::{IsQuiet, StartCause},
+    },
     step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
 };
 use axum::{
@@ -87,7 +91,12 @@ pub fn wake() {
 
 /// Starts the node of a home, still locked: its driver, its control API, to which it connects the
 /// page, and its background tasks. Returns the node and the handlers' shared state.
-pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
+pub fn start(
+    home: Home,
+    store: MemoryStore,
+    page: &Page,
+    started_by: StartCause,
+) -> (&'static Node, Api) {
     let event_buffer = Arc::new(EventBuffer::new(random_token()));
     let markets = ClientPool::new(BROWSER, Lease::default());
     let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
@@ -99,6 +108,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         event_buffer: event_buffer.clone(),
         markets: markets.clone(),
         began,
+        started_by,
     };
     spawn_local(driver.run(order_receiver));
 
@@ -253,6 +263,7 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         }),
         due: Some(counts.due),
         older_than: counts.older_than,
+        quiet: api.output(IsQuiet).await?,
         vault: VaultState::Open.into(),
         ..sealed
     })

@@ -157,7 +157,9 @@ async function main() {
   };
   const crashed = ({ error, reason }) => (error ?? reason) instanceof WebAssembly.RuntimeError && end("crashed");
   for (const type of ["error", "unhandledrejection"]) addEventListener(type, crashed);
-  await start(shell, home.keys, home.values, navigator.language).catch((why) => end("unreadable", String(why)));
+  const hasCode = location.hash.length > 1;
+  await start(shell, home.keys, home.values, navigator.language, hasCode)
+    .catch((why) => end("unreadable", String(why)));
   if (ended.signal.aborted) return;
   page = screens(request);
   const resume = () => document.hidden || (home.measure(), wake(), page.look());

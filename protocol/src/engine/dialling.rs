@@ -47,6 +47,8 @@ impl EngineState {
                 continue;
             }
 
+            // Only a command makes a dial due for a peer that is left alone.
+            self.end_quiet_for(tx, id)?;
             let is_over = is_settled(tx, id)?;
             if is_over && tx.has(&Key::peer_to_dial(id))? {
                 tx.delete(&Key::peer_to_dial(id));

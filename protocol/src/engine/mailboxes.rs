@@ -212,17 +212,37 @@ impl EngineState {
             page.iter().map(|(_, PeerRef(id))| *id),
         )?;
         for (_, PeerRef(id)) in page {
+            if self.leaves_alone(tx, id)? {
+                continue;
+            }
             let mut relationship = Relationship::load(tx, id)?;
+            if is_first {
+                self.resume_mailboxes(tx, &mut relationship)?;
+                continue;
+            }
+
             let previous = relationship.boxes.own_markets.clone();
             update_mailboxes(tx, &mut relationship)?;
             self.schedule_post(tx, &relationship);
-            if is_first {
-                reopen_mailboxes(tx, &relationship, previous);
-            } else if previous != relationship.boxes.own_markets {
+            if previous != relationship.boxes.own_markets {
                 // The peer may be reachable now, and has to learn our new boxes.
                 tx.note_has_news(id);
             }
         }
+        Ok(())
+    }
+
+    /// Brings a relationship's market boxes up to date after a start, has the driver read them, and
+    /// schedules a post to the peer's.
+    pub(super) fn resume_mailboxes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+    ) -> StoreResult<()> {
+        let previous = relationship.boxes.own_markets.clone();
+        update_mailboxes(tx, relationship)?;
+        self.schedule_post(tx, relationship);
+        reopen_mailboxes(tx, relationship, previous);
         Ok(())
     }
 

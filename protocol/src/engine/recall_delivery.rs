@@ -103,8 +103,9 @@ impl RecallSender {
 
 impl EngineState {
     /// Schedules the first attempt of each recall that changed in this step.
-    pub(super) fn schedule_changed_recalls(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    pub(super) fn schedule_changed_recalls(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in std::mem::take(&mut self.recall_sender.changed) {
+            self.end_quiet_for(tx, id)?;
             let Some(peer) = Relationship::find(tx, id)? else {
                 continue;
             };

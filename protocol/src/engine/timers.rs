@@ -128,6 +128,11 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::WhenDue,
+        due_in: |state, now| until_wall_time(state.quiet_until, now),
+        work: EngineState::end_quiet,
+    },
+    Timer {
+        runs: Runs::WhenDue,
         due_in: |state, _| immediately_if(state.mailbox_review.is_some()),
         work: EngineState::review_mailboxes,
     },

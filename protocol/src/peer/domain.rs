@@ -20,7 +20,10 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{fallback_addresses::PeerShards, log, relationship::Relationship, subject, watch_event},
+    peer::{
+        fallback_addresses::PeerShards, log, quiet_start::QuietStart, relationship::Relationship,
+        subject, watch_event,
+    },
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
@@ -500,6 +503,10 @@ impl Task for NextCheck {
             // For a closed relationship, the file is fetched only to find a company that has not
             // received the closing.
             if peer.state == PeerState::Closed && !checks.needs_addresses {
+                continue;
+            }
+            // A company sees who fetches its file.
+            if QuietStart::covers(tx, peer.id)? {
                 continue;
             }
 

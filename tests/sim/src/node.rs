@@ -8,7 +8,7 @@ use allod_protocol::{
     engine::{Engine, Settings},
     model::time::{Now, Timestamp},
     operations::backup,
-    peer::platform::Platform,
+    peer::{platform::Platform, quiet_start::StartCause},
     step::store::Batch,
     step::{command::NodeKind, event::Event},
 };
@@ -42,6 +42,8 @@ pub struct SimNode {
     pub kind: NodeKind,
     pub reach: Reach,
     pub platform: Platform,
+    /// What its next starts are told.
+    pub started_by: StartCause,
     /// Which of its addresses it has: a new one each time that it moves.
     pub moved: u32,
     /// Addresses that another node has left, at which this one answers too.
@@ -111,6 +113,7 @@ impl SimNode {
             kind,
             reach,
             platform: Platform::Computer,
+            started_by: StartCause::Owner,
             moved: 0,
             took_over: Vec::new(),
             is_mute: false,
@@ -170,6 +173,7 @@ impl SimNode {
             kind: self.kind,
             carrier,
             platform,
+            started_by: self.started_by,
         }
     }
 

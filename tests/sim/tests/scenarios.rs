@@ -36,6 +36,7 @@ mod scenarios {
     mod postal_addresses;
     mod published_restore_key;
     mod purposes;
+    mod quiet_start;
     mod random_lives;
     mod reads;
     mod recalls;

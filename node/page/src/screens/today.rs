@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_api::{ShowStatus, SyncPeers};
 use allod_core::market::client_pool::Collection;
 use allod_formats::address::Address;
 use allod_messages::fields::ME;
@@ -15,7 +16,8 @@ use crate::{
     framework::{
         Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
         ReplaceableScreen, Routes, Section, Tab, address::AddressForm, agenda::Agenda, bdi,
-        company_page_link, frame, history, lapse, load_own_details, parts::*, revoke_path,
+        company_page_link, frame, history, lapse, load_own_details, parts::*, redirect,
+        revoke_path,
     },
 };
 
@@ -24,10 +26,12 @@ use crate::{
 const NEWS_TIMEOUT: Duration = Duration::from_secs(2);
 const EVENTS_SHOWN: usize = 2;
 const HOLDERS_SHOWN: usize = 5;
+const CHECK_PATH: &str = "/check-for-news";
 
 pub fn routes() -> Routes {
     Routes::new()
         .get("/", today_screen)
+        .post(CHECK_PATH, check_for_news)
         .route("/style.css", routing::get(frame::serve_asset))
         .route("/page.js", routing::get(frame::serve_asset))
         .route("/icon.svg", routing::get(frame::serve_asset))
@@ -55,6 +59,7 @@ async fn today_screen(context: PageContext) -> PageResult {
 
     // A message that is fetched while the news is read may be missing from it.
     let collection = collection_before.max(collection_of(&context));
+    let is_quiet = context.is_phone() && context.call(ShowStatus::new()).await?.quiet;
     let has_no_company = holdings.is_empty() && events.is_empty();
     let is_new = has_no_company && agenda.is_empty() && is_complete;
     let first_steps = if has_no_company {
@@ -67,9 +72,15 @@ async fn today_screen(context: PageContext) -> PageResult {
     let main = if !is_new {
         let footer = html! {
             (all_asks(&asks))
-            @if is_complete { (render_collection(collection)) } @else { (render_incomplete()) }
+            @if !is_complete {
+                (render_incomplete())
+            } @else if is_quiet {
+                (render_quiet(&context))
+            } @else {
+                (render_collection(collection))
+            }
         };
-        let knows_all = is_complete && collection == Collection::Done;
+        let knows_all = is_complete && !is_quiet && collection == Collection::Done;
         agenda.card(&context, knows_all).footer(footer).render()
     } else if has_address {
         Markup::default()
@@ -150,6 +161,20 @@ fn render_collection(collection: Collection) -> Markup {
             html! { (footnote("phone-not-checked")) (link_to("/", "page-look-again")) }
         }
     }
+}
+
+/// Says that the companies have not been called because a code has opened the app, and offers that.
+fn render_quiet(context: &PageContext) -> Markup {
+    html! {
+        (footnote("phone-quiet"))
+        div #quiet { (context.form(CHECK_PATH, secondary_button("phone-quiet-check"))) }
+    }
+}
+
+/// Calls all companies, and leads back to Today.
+async fn check_for_news(context: PageContext) -> PageResult {
+    context.call(SyncPeers::new()).await?;
+    Ok(redirect("/"))
 }
 
 /// Says that a source of news has not answered.

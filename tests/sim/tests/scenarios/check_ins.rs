@@ -85,7 +85,7 @@ fn customer(seed: u64, platform: Platform) -> Shop {
     made
 }
 
-fn add_code(world: &mut World, shop: NodeId, ask: Box<PairingAsk>) -> CodeView {
+pub fn add_code(world: &mut World, shop: NodeId, ask: Box<PairingAsk>) -> CodeView {
     let add = command::AddCode {
         ask: Some(ask),
         at: CodeAddresses::Here,
@@ -98,7 +98,7 @@ fn try_preview(world: &mut World, person: NodeId, text: &str) -> Result<PreviewV
     world.try_run(person, command::Preview { text })
 }
 
-fn preview(world: &mut World, person: NodeId, text: &str) -> PreviewView {
+pub fn preview(world: &mut World, person: NodeId, text: &str) -> PreviewView {
     try_preview(world, person, text).unwrap()
 }
 
@@ -121,7 +121,7 @@ fn receipt(world: &mut World, person: NodeId, company: RelationshipId) -> OwnChe
 }
 
 /// Scans, taps, waits a little, and returns the receipt.
-fn lend_by(world: &mut World, person: NodeId, text: &str) -> OwnCheckInView {
+pub fn lend_by(world: &mut World, person: NodeId, text: &str) -> OwnCheckInView {
     let seen = preview(world, person, text);
     world.run_ok(person, tap(&seen));
     world.run_for(MINUTE / 3);

@@ -100,6 +100,33 @@ fn she_says_no_lends_and_returns_by_any_code_as_one_customer() {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
+fn a_regular_who_says_no_stays_unseen_until_she_checks_for_messages() {
+    let mut counter = Counter::new();
+    let mut phone = counter.phone(0);
+    phone.audits = true;
+    let customer = counter.lend(&phone);
+    phone.go("about:blank");
+
+    // A restart ends her session, and the shop can't call a closed phone.
+    counter.shop.stop();
+    counter.shop.start();
+    let last_seen = || counter.shop.run(&format!("peers show {customer}"))["last_seen"].clone();
+    let before = last_seen();
+
+    counter.scan(&phone, &counter.code);
+    phone.wait_for_text("h1", "you’re here");
+    phone.follow(".decide .second");
+    phone.wait_for_text("main", "hasn’t checked for messages");
+    phone.audit_screen("phone-quiet");
+    assert_eq!(last_seen(), before);
+
+    phone.follow("#quiet button");
+    until("the shop hears from her", 60, || last_seen() != before);
+    assert!(!has(&phone, "#quiet"));
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked() {
     let counter = Counter::new();
     let mut phone = counter.phone(0);

@@ -1,0 +1,107 @@
+//! Takes up a person's relationships when her engine starts: at once, or later if a code has
+//! started it.
+//!
+//! A company that a [`QuietStart`] covers is not dialled, gets no post, and its boxes are not read.
+//! That ends when a command or a revocation concerns it, and for all companies when the time is up.
+
+use std::collections::BTreeSet;
+
+use super::EngineState;
+use crate::{
+    dispatch::cases::wants_contact,
+    exchanges::check_ins::own::OwnCheckIn,
+    model::id::RelationshipId,
+    peer::{
+        pairing::erase_unconfirmed,
+        quiet_start::{QuietStart, StartCause},
+        relationship::Relationship,
+    },
+    sharing::usage,
+    step::{
+        command::{NodeKind, PeerState},
+        store::StoreResult,
+        table::Key,
+        tx::{StepResult, Tx},
+    },
+};
+
+impl EngineState {
+    /// Goes through a person's relationships at the start. It erases those that were not confirmed
+    /// in time, and schedules a dial to the other peers unless they are to be left alone.
+    pub(super) fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let mut left_alone = BTreeSet::new();
+        for relationship in Relationship::load_all(tx)? {
+            if erase_unconfirmed(tx, &relationship, tx.now)? {
+                continue;
+            }
+
+            self.denials.load_notice(tx, relationship.id)?;
+            usage::totals::backfill(tx, &relationship)?;
+            if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship)? {
+                left_alone.insert(relationship.id);
+            } else {
+                self.dial_if_wanted(tx, &relationship)?;
+            }
+        }
+
+        if left_alone.is_empty() {
+            QuietStart::delete(tx)?;
+        } else {
+            self.quiet_until = QuietStart::new(tx, left_alone).save(tx)?;
+        }
+        Ok(())
+    }
+
+    /// Stops leaving this peer alone, and does for it what the start has left out. It does nothing
+    /// for any other peer.
+    pub(super) fn end_quiet_for(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        if !self.leaves_alone(tx, id)? {
+            return Ok(());
+        }
+        if let Some(mut quiet) = QuietStart::find(tx)? {
+            quiet.peers.remove(&id);
+            self.quiet_until = quiet.save(tx)?;
+        }
+
+        if let Some(mut relationship) = Relationship::find(tx, id)? {
+            self.resume_mailboxes(tx, &mut relationship)?;
+            self.dial_if_wanted(tx, &relationship)?;
+        }
+        Ok(())
+    }
+
+    /// Ends the quiet start for all peers.
+    pub(super) fn end_quiet(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let peers = QuietStart::find(tx)?.map(|quiet| quiet.peers);
+        for id in peers.unwrap_or_default() {
+            self.end_quiet_for(tx, id)?;
+        }
+        self.quiet_until = None;
+        Ok(())
+    }
+
+    /// Whether a quiet start covers this peer.
+    pub(super) fn leaves_alone(&self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
+        Ok(self.quiet_until.is_some() && QuietStart::covers(tx, id)?)
+    }
+
+    /// Schedules a dial, unless the relationship is closed and nothing is left to exchange.
+    fn dial_if_wanted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+        if peer.can_be_dialled() && wants_contact(tx, peer)? {
+            self.dialler.add(peer.id, tx.now.running);
+        }
+        Ok(())
+    }
+}
+
+/// Whether contact with a peer can wait. It can't if a revocation is on its way, or if a pairing, a
+/// check-in or a restore is unfinished.
+fn can_wait(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let is_checking_in = OwnCheckIn::find(tx, peer.id)?.is_some_and(|row| row.is_waiting());
+    Ok(peer.their_profile.kind == NodeKind::Company
+        && peer.state == PeerState::Paired
+        && !is_checking_in
+        && !peer.is_doubted()
+        && !peer.is_paused_by_peer()
+        && !tx.has(&Key::recalls(peer.id))?)
+}
