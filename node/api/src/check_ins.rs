@@ -50,6 +50,9 @@ operations! {
         terms: Option<String>,
         /// Lends under the company's own terms, as the preview has them. It overrules `terms`.
         accept_terms: bool,
+        /// The preview's `account`, if it has one. It says that the person has recognised this
+        /// account as their own, since whoever uses it can then read what they lend.
+        account: Option<String>,
     } -> OwnCheckInJson;
 
     /// The person's latest check-in with each company, newest first.

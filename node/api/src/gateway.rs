@@ -21,9 +21,10 @@ operations! {
     POST "/v1/invitations" GatewayInvite(
         /// The company's own number for the customer, which is never sent: 128 bytes at most.
         customer: String,
+        /// The account as its user knows it, such as a verified email address: 128 bytes at most. The
+        /// customer must recognise it as their own before they are linked to it.
+        account: String,
     ) {
-        /// The label of the customer's account, which they see before they confirm.
-        account: Option<String>,
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,
         /// How long it is good, in seconds; 120 unless given.

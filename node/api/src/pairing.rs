@@ -28,7 +28,8 @@ operations! {
         /// The label of the customer's account, which they see before they confirm: 128 bytes at
         /// most.
         account: Option<String>,
-        /// A company's own number for the customer, which is never sent: 128 bytes at most.
+        /// A company's own number for the customer, which is never sent: 128 bytes at most. It
+        /// needs an `account`.
         customer: Option<String>,
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,

@@ -384,7 +384,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
 
         match preview {
             Some(preview) if preview.known || (args.lending.lend && !preview.needs_words()) => {
-                return check_in::check_in(session, &preview, args.lending, consent).await;
+                return check_in::check_in(session, &preview, &args.lending, consent).await;
             }
             _ if args.lending.lend => return Err(CliError::usage("check-in-needs-words")),
             _ => {}

@@ -150,6 +150,7 @@ impl EngineState {
             Some(peer) => drop(Relationship::resolve_paired(tx, &peer.id.to_full_string())?),
             None => check_new_connection(tx, &preview, person)?,
         }
+        preview.check_account(known.as_ref(), tap.account.as_deref())?;
         if let Some(record) = &tap.address
             && *record != other_address::load(tx, person)?
         {

@@ -210,6 +210,7 @@ impl EngineState {
                 mode,
                 terms,
                 address,
+                account,
             } => {
                 let tap = command::CheckIn {
                     token,
@@ -218,6 +219,7 @@ impl EngineState {
                     mode,
                     terms,
                     address,
+                    account,
                 };
                 command::CheckIn::box_output(self.check_in(tx, tap)?)
             }

@@ -665,6 +665,10 @@ refusals! {
     CheckInUnanswered { peer: Text } = "check-in-unanswered", Unreachable;
     /// The preview no longer fits how things stand with the company.
     CheckInFailed { peer: Text } = "check-in-failed", Conflict;
+    /// The invitation links her to an account, and her check-in does not name that one.
+    AccountNotAgreed { peer: Text, account: Text } = "check-in-account-not-agreed", Conflict;
+    /// An invitation with a customer number names no account, so she could not see whose it is.
+    CustomerNeedsAccount { } = "customer-needs-account", Usage;
     /// Nobody answered there.
     CounterSilent { } = "code-silent", Unreachable;
     /// The counter's rate is used up, or the company's disk is nearly full.

@@ -489,6 +489,8 @@ commands! {
         /// The record whose address the company gets from now on. Defaults to the one that it has,
         /// or else to `contact/me`.
         address: Option<RecordPath>,
+        /// The account to which she agrees to be linked. It must be that of the preview.
+        account: Option<String>,
     } -> OwnCheckInView;
     /// Drops the check-in at a company, so that nothing more is sent for it. A sent one stays.
     CancelCheckIn {

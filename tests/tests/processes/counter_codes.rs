@@ -127,8 +127,9 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
         "{said}"
     );
 
-    let mut inviting =
-        shop.spawn("invite --customer K-7 --ask contact/me/email --purpose care --yes --json");
+    let mut inviting = shop.spawn(
+        "invite --customer K-7 --account ben7 --ask contact/me/email --purpose care --yes --json",
+    );
     ben.run(&format!(
         "accept {} --yes",
         inviting.next_json()["invitation"].as_str().unwrap()

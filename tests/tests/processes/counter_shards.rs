@@ -123,9 +123,14 @@ fn any_shards_code_or_invitation_leads_to_her_one_relationship_and_she_keeps_her
     });
 
     for (shard, offered) in [(&first, "K-1"), (&first, "K-2"), (&second, "K-3")] {
-        let mut inviting = shard.spawn(&format!("invite --customer {offered} --yes --json"));
-        let invitation = inviting.next_json();
-        dan.run(&format!("accept {} --yes", text(&invitation["invitation"])));
+        let mut inviting = shard.spawn(&format!(
+            "invite --customer {offered} --account dan7 --yes --json"
+        ));
+        let invited = inviting.next_json();
+        let invitation = text(&invited["invitation"]);
+        let refused = dan.expect_refusal(&format!("accept {invitation} --yes"));
+        assert!(refused.message.contains("dan7"), "{refused:?}");
+        dan.run(&format!("accept {invitation} --account dan7 --yes"));
         assert_eq!(inviting.wait_for_exit().0, 0);
         assert_eq!(row()["who"]["customer"], "K-1", "{offered}");
     }

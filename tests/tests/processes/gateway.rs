@@ -305,18 +305,21 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
         refusal(404, "no-such-pairing")
     );
     assert_eq!(shop.node.items("invitations")[0]["state"], "open");
-    assert_eq!(
-        shop.call(&site, "POST /v1/invitations", json!({ "customer": " " }))
-            .status,
-        400
-    );
+    for unnamed in [
+        json!({ "customer": " ", "account": "ana" }),
+        json!({ "customer": "C7", "account": " " }),
+        json!({ "customer": "C7" }),
+    ] {
+        let answer = shop.call(&site, "POST /v1/invitations", unnamed);
+        assert_eq!(answer.status, 400);
+    }
 
     let ask = json!({ "selectors": ["contact/me/name", "contact/me/city"], "purpose": "delivery" });
     shop.node.run("app https://app.example");
     let invited = shop.ok(
         &site,
         "POST /v1/invitations",
-        json!({ "customer": "C7", "ask": ask, "svg": true }),
+        json!({ "customer": "C7", "account": "ana", "ask": ask, "svg": true }),
     );
     assert!(text(&invited["svg"]).starts_with("<svg"));
     let link = format!("https://app.example/#{}", text(&invited["invitation"]));

@@ -361,7 +361,10 @@ fn by_no_route_does_an_employee_make_a_friend_another_customer() {
         (format!("{his}/customer"), json!({"customer": "10042"})),
         (format!("{his}/account"), json!({"account": "10042"})),
         (format!("{his}/rename"), json!({"to": "10043"})),
-        ("/v1/invitations".to_owned(), json!({"customer": "10044"})),
+        (
+            "/v1/invitations".to_owned(),
+            json!({"customer": "10044", "account": "fritz"}),
+        ),
         ("/v1/invitations".to_owned(), json!({"account": "10044"})),
     ];
 

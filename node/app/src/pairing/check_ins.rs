@@ -284,6 +284,7 @@ async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
         mode: request.mode.as_ref().map(require_mode).transpose()?,
         address: address.map_err(|_| bad_parameter("address", "must name a record"))?,
         terms,
+        account: request.account,
     };
     let view = match answers {
         Some(answers) => api.output(WithAnswers(answers, check_in)).await?,

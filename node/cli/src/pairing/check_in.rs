@@ -24,7 +24,7 @@ use crate::{
         CliError, CliResult, Consent, Session,
         error::Failure,
         formatting::safe_text,
-        screen::{end_if_json, eprint_line, eprint_lines, lang, print_message},
+        screen::{end_if_json, eprint_line, eprint_lines, eprint_message, lang, print_message},
     },
     terms::change_lines,
 };
@@ -33,12 +33,14 @@ use crate::{
 const LOOKS_MAX: usize = 100;
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
-#[derive(Args, Clone, Copy, Default)]
+#[derive(Args, Default)]
 pub struct LendArgs {
     #[arg(long, conflicts_with_all = ["name", "moved"])]
     pub lend: bool,
     #[arg(long, requires = "lend")]
     their_terms: bool,
+    #[arg(long, value_name = "LABEL", conflicts_with_all = ["name", "moved"])]
+    account: Option<String>,
 }
 
 /// Fetches the request of a code. Returns `None` for the invitation of a person or a device.
@@ -59,14 +61,15 @@ pub async fn fetch_preview(
 pub async fn check_in(
     session: &Session,
     preview: &PreviewJson,
-    args: LendArgs,
+    args: &LendArgs,
     consent: Consent,
 ) -> CliResult {
     let peer = &preview.name;
     let identity = describe_stranger(peer, preview.domain.as_ref());
     let lacking = lacking_selectors(preview);
 
-    let mut request = CheckIn::new(&preview.id);
+    let account = agree_to_account(preview, args, &identity, consent).await?;
+    let mut request = CheckIn::new(&preview.id).account(account);
     if let Some(detail) = &preview.request
         && args.lend
         && !lacking.is_empty()
@@ -81,7 +84,7 @@ pub async fn check_in(
         }
         consent.confirm(msg!("grant-ask", peer)).await?;
         request = request.lend(&lacking).accept_terms(args.their_terms);
-    } else {
+    } else if preview.account.is_none() {
         if consent.will_prompt() {
             eprint_line(&identity);
         }
@@ -96,6 +99,32 @@ pub async fn check_in(
         print_message(msg!("check-in-lacks", peer, selectors))?;
     }
     Ok(())
+}
+
+/// Returns the account to which the person agrees to be linked: the one that `--account` names, or
+/// else the invitation's if they say yes to it. `--yes` agrees to none, so the node refuses.
+async fn agree_to_account(
+    preview: &PreviewJson,
+    args: &LendArgs,
+    identity: &str,
+    consent: Consent,
+) -> CliResult<Option<String>> {
+    let Some(account) = &preview.account else {
+        return Ok(None);
+    };
+    if args.account.is_some() || consent.yes {
+        return Ok(args.account.clone());
+    }
+
+    let peer = &preview.name;
+    if consent.will_prompt() {
+        eprint_line(identity);
+        eprint_message(msg!("check-in-link-risk", peer));
+    }
+    consent
+        .confirm(msg!("check-in-link-ask", account, peer))
+        .await?;
+    Ok(Some(account.clone()))
 }
 
 /// The required selectors that the company does not have. A sensitive one is never among them,
@@ -115,7 +144,7 @@ fn lacking_selectors(preview: &PreviewJson) -> Vec<String> {
 }
 
 /// Fails if a detail has no value, or if the company's own terms were not accepted.
-fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: LendArgs) -> CliResult {
+fn require_lendable(detail: &AskDetailJson, lacking: &[String], args: &LendArgs) -> CliResult {
     let has_value = |selector: &String| {
         let mut values = detail.values.iter();
         values.any(|value| value.selector.as_text() == selector || value.path == *selector)

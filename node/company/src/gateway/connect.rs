@@ -35,10 +35,13 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
     if customer.trim().is_empty() {
         return Err(bad_parameter("customer", "is empty"));
     }
+    if account.trim().is_empty() {
+        return Err(bad_parameter("account", "is empty"));
+    }
 
     let invitation = Invite {
         expires_s,
-        account,
+        account: Some(account),
         customer: Some(customer),
         ask,
         ..Invite::new()

@@ -222,6 +222,7 @@ fn limited_members() -> Vec<MemberKeywords> {
     let mut all = vec![
         ("GatewayGiveRecord", "fields", fields),
         ("GatewayInvite", "customer", json!({ "pattern": r"\S" })),
+        ("GatewayInvite", "account", json!({ "pattern": r"\S" })),
         (
             "GatewayUsed",
             "paths",

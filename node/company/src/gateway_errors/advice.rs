@@ -62,7 +62,7 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "rights-owes-no-part" => {
             "the key of a system that GET /v1/rights names under \"waiting_for\""
         }
-        "bad-account" => "another \"account\", or none",
+        "bad-account" => "another \"account\"",
         "bad-path" | "needs-field" => {
             "a path with three parts, such as contact/me/email, whose last is in lower case"
         }

@@ -7,7 +7,10 @@
 use allod_api::{
     AskDetailJson, CheckIn, DomainState, PeerJson, PreviewJson, ShowPreview, TermsState, Url,
 };
-use allod_messages::fields::{is_of_address, is_own_address};
+use allod_messages::{
+    Message,
+    fields::{is_of_address, is_own_address},
+};
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
 
@@ -19,11 +22,14 @@ use crate::{
     },
     domain,
     framework::{
-        FormData, PageContext, PageError, PageResult, Routes, Section, bdi, list_held_details,
-        parts::*, redirect,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, bdi,
+        list_held_details, parts::*, redirect,
     },
     peers, resume,
 };
+
+/// The name of the box that says that an account is hers.
+const OWN_ACCOUNT: &str = "mine";
 
 pub fn routes() -> Routes {
     Routes::new().get_post("/previews/{id}", show, answer)
@@ -100,15 +106,42 @@ impl Sheet {
         }
     }
 
-    /// Renders the account that an invitation names, and what holds up a known company's loans.
+    /// Renders what holds up a known company's loans.
     fn render_notices(&self, context: &PageContext) -> Markup {
-        let account = self.preview.account.as_ref();
-        let account =
-            account.map(|account| Notice::new(Icon::Person, msg!("page-words-account", account)));
         let doubt = self.company.as_ref().and_then(|company| {
             resume::waiting_notice(company).or_else(|| peers::doubt_notice(context, company))
         });
-        Notice::render_joined(account.into_iter().chain(doubt))
+        Notice::render_joined(doubt)
+    }
+
+    /// The sheet's question. If an invitation links her to an account, it asks that and not the
+    /// `usual` one.
+    fn question_or(&self, usual: Message) -> Message {
+        match &self.preview.account {
+            Some(account) => msg!("check-in-link-ask", account, peer = &self.preview.name),
+            None => usual,
+        }
+    }
+
+    /// Renders the box with which she says that an invitation's account is hers.
+    fn render_account_choice(&self) -> Markup {
+        if self.preview.account.is_none() {
+            return Markup::default();
+        }
+        let risk = msg!("check-in-link-risk", peer = &self.preview.name);
+        Choice::checkbox(OWN_ACCOUNT, OWN_ACCOUNT, "yes")
+            .required(true)
+            .label_with_title("page-check-in-own-account", risk)
+    }
+
+    /// The check-in that lends nothing. It agrees to an account only if she has ticked its box.
+    fn check_in(&self, sent: &FormData) -> CheckIn {
+        let check_in = CheckIn::new(&self.preview.id);
+        if sent.has(OWN_ACCOUNT) {
+            check_in.account(self.preview.account.clone())
+        } else {
+            check_in
+        }
     }
 }
 
@@ -171,14 +204,15 @@ async fn show_request(
         }
         (render_namesake(preview.namesake.as_ref()))
         (context.section(Section::BeforeLending(&preview.hosts())).await?)
+        (sheet.render_account_choice())
         (render_carriers(context, preview))
         (form.render_decision(secondary_button_to("/", "label-say-no")))
-        @if preview.known {
+        @if preview.known && preview.account.is_none() {
             button.plain #here name="here" value="yes" formnovalidate { (say("page-check-in-only-here")) }
         }
     };
 
-    let title = msg!("page-lend-title", peer = &preview.name);
+    let title = sheet.question_or(msg!("page-lend-title", peer = &preview.name));
     context
         .sheet(&title)
         .bad_request_if(sent.is_some())
@@ -204,16 +238,28 @@ fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
 /// nothing.
 async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
     let preview = &sheet.preview;
-    let (title, line, yes) = if preview.known {
-        (
+    let (title, line, no, yes) = match (preview.known, &preview.account) {
+        // The line beside her box says what a link does.
+        (_, Some(_)) => (
             "page-check-in-here-title",
-            "page-check-in-nothing-new",
+            Markup::default(),
+            "label-say-no",
+            "page-check-in-link",
+        ),
+        (true, None) => (
+            "page-check-in-here-title",
+            say("page-check-in-nothing-new"),
+            "page-not-now",
             "page-check-in-here",
-        )
-    } else {
-        ("page-by-code-title", "page-connect-lead", "label-connect")
+        ),
+        (false, None) => (
+            "page-by-code-title",
+            say("page-connect-lead"),
+            "page-not-now",
+            "label-connect",
+        ),
     };
-    let title = msg!(title, peer = &preview.name);
+    let title = sheet.question_or(msg!(title, peer = &preview.name));
 
     let mut has = Card::new("page-check-in-has");
     if let Some(company) = &sheet.company {
@@ -224,14 +270,19 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
         has = has.footer(link_to(more, "page-check-in-more"));
     }
 
-    let no = secondary_button_to("/", "page-not-now");
+    let no = secondary_button_to("/", no);
     let yes = html! { button #here name="here" value="yes" { (say(yes)) } };
+    let fields = html! {
+        (sheet.render_account_choice())
+        (render_carriers(context, preview))
+        (decision(line, no, yes))
+    };
     context.sheet(&title).show(html! {
         (PageHeader::new(title).badge(icon_badge(Tone::Good, Icon::Shop)).line(sheet.render_identity()))
         (sheet.render_notices(context))
         (has)
         (render_namesake(preview.namesake.as_ref()))
-        (context.form(path(&preview.id), html! { (render_carriers(context, preview)) (decision(line, no, yes)) }))
+        (context.form(path(&preview.id), fields))
     })
 }
 
@@ -241,7 +292,7 @@ async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageRes
         Some(request) if !sent.has("here") => request,
         // A form that is sent twice finds nothing left to lend.
         _ => {
-            let check_in = context.call(CheckIn::new(&id)).await?;
+            let check_in = context.call(sheet.check_in(&sent)).await?;
             return receipt::show_once_sent(&context, &check_in.person).await;
         }
     };
@@ -252,7 +303,7 @@ async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageRes
         .save(&sent, &sheet.preview.person, here.as_str())
         .await?
     {
-        Ok(loan) => match context.try_call(lending(&id, loan, &sent)).await {
+        Ok(loan) => match context.try_call(lending(&sheet, loan, &sent)).await {
             Ok(check_in) => return receipt::show_once_sent(&context, &check_in.person).await,
             Err(error) => failure_text(bdi(&context.refusal_text(&error)?)),
         },
@@ -268,8 +319,9 @@ async fn answer(mut context: PageContext, id: String, sent: FormData) -> PageRes
     }
 }
 
-fn lending(id: &str, loan: Loan, sent: &FormData) -> CheckIn {
-    CheckIn::new(id)
+fn lending(sheet: &Sheet, loan: Loan, sent: &FormData) -> CheckIn {
+    sheet
+        .check_in(sent)
         .lend(loan.selectors)
         .address(loan.address)
         .until(loan.until)

@@ -235,6 +235,22 @@ impl SeenPreview {
         shared::with_shard_byte(tx, tx.invitation_tag(first_half).into())
     }
 
+    /// Refuses a check-in that would link her to an account other than the `agreed` one. Whoever
+    /// asked the company for an invitation can pass it on, and confirms its words without her.
+    pub(crate) fn check_account(
+        &self,
+        known: Option<&Relationship>,
+        agreed: Option<&str>,
+    ) -> Result<(), Refusal> {
+        match &self.signed.body.account {
+            Some(account) if Some(account.0.as_str()) != agreed => Err(Refusal::AccountNotAgreed {
+                peer: known.map_or_else(|| self.name(), |peer| peer.petname.clone()),
+                account: account.0.clone(),
+            }),
+            _ => Ok(()),
+        }
+    }
+
     /// What the company calls itself, without what could pass for our own judgement.
     pub(crate) fn name(&self) -> String {
         petname::clean_name(&self.signed.body.name)

@@ -87,6 +87,10 @@ impl Pairings {
             .as_deref()
             .map(normalise_label)
             .filter(|customer| !customer.is_empty());
+        let account = account.filter(|account| !normalise_label(account).is_empty());
+        if customer.is_some() && account.is_none() {
+            return Err(Refusal::CustomerNeedsAccount {}.into());
+        }
 
         let (open_max, begun_max) = if is_company {
             (COMPANY_INVITATIONS_MAX, COMPANY_INVITATIONS_MAX)

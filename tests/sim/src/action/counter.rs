@@ -159,6 +159,7 @@ fn check_in(actors: &mut Actors<'_>, person: NodeId, shop: NodeId, text: String)
         mode: None,
         terms: CheckInTerms::Default,
         address: None,
+        account: None,
     };
     actors.command(person, tap);
     actors.model.observe_choices(actors.world);

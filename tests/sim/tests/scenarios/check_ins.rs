@@ -112,6 +112,7 @@ fn tap(seen: &PreviewView) -> command::CheckIn {
         mode: None,
         terms: CheckInTerms::Default,
         address: None,
+        account: seen.account.clone(),
     }
 }
 
@@ -857,6 +858,7 @@ fn an_invitation_gives_a_known_customer_a_number_after_the_words_and_never_repla
         ];
         for (number, words, kept) in rounds {
             let invite = command::Invite {
+                account: Some("alice@example.org".to_owned()),
                 customer: Some(number.to_owned()),
                 ask: Some(asking(PHONE)),
                 ..command::Invite::new(2 * MINUTE)
@@ -882,6 +884,47 @@ fn an_invitation_gives_a_known_customer_a_number_after_the_words_and_never_repla
             assert_eq!(again.err(), Some(Refusal::InvitationUsed {}));
         }
         assert_eq!(world.text(shop, alice, PHONE), "0600");
+    }
+}
+
+#[test]
+fn an_invitation_that_a_stranger_passes_on_links_her_only_to_an_account_that_she_names() {
+    for platform in PLATFORMS {
+        let Shop {
+            mut world,
+            shop,
+            alice,
+            ..
+        } = customer(78_131, platform);
+        let invite = |account: Option<&str>| command::Invite {
+            account: account.map(str::to_owned),
+            customer: Some("guest-7".to_owned()),
+            ask: Some(asking(PHONE)),
+            ..command::Invite::new(2 * MINUTE)
+        };
+        for hidden in [None, Some(""), Some(" ")] {
+            let refused = world.try_run(shop, invite(hidden));
+            assert_eq!(refused.err(), Some(Refusal::CustomerNeedsAccount {}));
+        }
+
+        let (id, text, _) = world.run_ok(shop, invite(Some("eve@example.org")));
+        let seen = preview(&mut world, alice, &text);
+        for agreed in [None, Some("alice@example.org")] {
+            for lend in [Vec::new(), tap(&seen).lend] {
+                let check_in = command::CheckIn {
+                    account: agreed.map(str::to_owned),
+                    lend,
+                    ..tap(&seen)
+                };
+                let refused = world.try_run(alice, check_in);
+                assert!(matches!(refused, Err(Refusal::AccountNotAgreed { .. })));
+            }
+        }
+
+        world.run_for(MINUTE / 3);
+        let unused = world.run_ok(shop, command::Pairing { id });
+        assert_eq!((unused.stage, unused.person), (PairingStage::Open, None));
+        assert_eq!(world.peer(shop, alice).customer, None);
     }
 }
 

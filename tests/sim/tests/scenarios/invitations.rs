@@ -32,7 +32,7 @@ pub fn asking(selector: &str) -> Box<PairingAsk> {
 fn invite(customer: &str, ask: Option<Box<PairingAsk>>) -> Invite {
     Invite {
         lifetime: HOUR,
-        account: None,
+        account: Some("alice@example.org".to_owned()),
         customer: Some(customer.to_owned()),
         ask,
     }
@@ -63,8 +63,8 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
     );
     let scanned = world.accept_invitation(alice, &text);
     assert_eq!(
-        (&scanned.customer, &scanned.account),
-        (&None, &None),
+        (&scanned.customer, scanned.account.as_deref()),
+        (&None, Some("alice@example.org")),
         "the number is never sent"
     );
     let allod_sim::world::CommandResult::Answer(Ok((shown, _))) = world.wait_for(awaited) else {

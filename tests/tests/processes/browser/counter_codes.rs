@@ -1,7 +1,7 @@
 //! The screens of a counter code: the shop makes, prints and withdraws it, and a person scans it.
 
 use allod_harness::{
-    Engine, World,
+    Engine, Node, World,
     browser::{Browser, BrowserSetup},
 };
 
@@ -26,7 +26,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         });
         ana.run("set 'contact/me/name=Ana Martin' 'contact/me/phone=06 39 98 12 34'");
         ana.run("set 'contact/me/street=18 quai Perrache' contact/me/postcode=69002 contact/me/city=Lyon");
-        let enter = |node: &allod_harness::Node, path: &str| {
+        let enter = |node: &Node, path: &str| {
             browser.go(node.run("open")["url"].as_str().unwrap());
             browser.go(path);
         };
@@ -85,6 +85,8 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.find("#receipt");
         assert_eq!(shop.items("peers").len(), 1);
 
+        link_an_account(&browser, &shop, name);
+
         ana.run(&format!("forget '{SHOP}' --yes"));
         enter(&shop, "/code");
         browser.follow("a[href$='/withdraw']");
@@ -118,6 +120,34 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.find("#receipt");
         assert_eq!(browser.clicks.get(), 2);
     }
+}
+
+/// Opens an invitation to an account in her browser. Its button alone links nothing, also in a
+/// browser that ignores `required`.
+fn link_an_account(browser: &Browser, shop: &Node, customer: &str) {
+    let mut inviting = shop.spawn("invite --customer K-7 --account ana@example.org --yes --json");
+    let invitation = inviting.next_json()["invitation"].clone();
+    let open = || {
+        browser.go(&format!("/connect?text={}", invitation.as_str().unwrap()));
+        browser.follow(BUTTON);
+        browser.wait_for_text("h1", "ana@example.org");
+    };
+    let number = || shop.run(&format!("peers show {customer}"))["customer"].clone();
+
+    open();
+    browser.with_phone_size(|browser| browser.audit_screen("code-link"));
+    browser.run_script("document.querySelector('#mine').required = false");
+    browser.follow("#here");
+    browser.audit_screen("code-link-refused");
+    assert_eq!(shop.items("invitations")[0]["state"], "open");
+    assert!(number().is_null());
+
+    open();
+    browser.click("#mine");
+    browser.follow("#here");
+    browser.find("#receipt");
+    assert_eq!(inviting.wait_for_exit().0, 0);
+    assert_eq!(number(), "K-7");
 }
 
 /// Checks that the request fits a phone's screen, with the button below all that she has to see,

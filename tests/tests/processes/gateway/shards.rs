@@ -124,7 +124,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         single.ok(
             key,
             "POST /v1/invitations",
-            json!({ "customer": "B", "expires_s": 3_600 }),
+            json!({ "customer": "B", "account": "b", "expires_s": 3_600 }),
         )
     };
     let old = std::iter::repeat_with(invite)
@@ -148,8 +148,13 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     let b = accepts(&ben, &old, gateways[1], key);
 
     // The emptiest shard invites, and a burst is spread.
-    let invite =
-        |gateway: &Gateway| gateway.ok(key, "POST /v1/invitations", json!({ "customer": "C" }));
+    let invite = |gateway: &Gateway| {
+        gateway.ok(
+            key,
+            "POST /v1/invitations",
+            json!({ "customer": "C", "account": "c" }),
+        )
+    };
     let new = eventually("the counts", 60, || {
         Some(invite(gateways[2])).filter(|one| shard_of(&text(&one["id"])) == 1)
     });
@@ -222,7 +227,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
             gateway.ok(
                 &named(key, name),
                 "POST /v1/invitations",
-                json!({ "customer": "D" }),
+                json!({ "customer": "D", "account": "d" }),
             )
         };
         let asks = |person: &str| {
