@@ -259,8 +259,7 @@ impl Engine {
     /// step like any other.
     ///
     /// # Errors
-    /// `StoreFault` if the store fails, is damaged, or has a layout that this program does not
-    /// read.
+    /// `StoreFault` if the store fails or is damaged.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -494,7 +493,6 @@ impl EngineState {
     /// boxes and invitations. A person's peers are scheduled for dialling here. A company reads the
     /// peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        crate::operations::layout::require_current(tx)?;
         // Records whether this home lends as a company or as a person. If that has changed, the
         // grants with a `*` are suspended.
         reassign::adopt_rule(tx, self.settings.kind)?;

@@ -8,7 +8,6 @@ pub mod customer_list;
 pub(crate) mod feed_updates;
 pub mod fulfil;
 pub mod import;
-pub(crate) mod layout;
 pub mod peer_overview;
 pub mod pruning;
 pub mod push;

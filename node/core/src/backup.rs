@@ -42,10 +42,8 @@ const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 const ROW_TAG: u8 = 1;
 /// The tag that precedes the final row count.
 const END_TAG: u8 = 0;
-/// The content version.
-const VERSION: u32 = 5;
-/// The oldest version that is read. It is written for a node without a gateway.
-const VERSION_WITHOUT_GATEWAY: u32 = 4;
+/// The content version, which also stands for the layout of the rows. No other one is read.
+const VERSION: u32 = 6;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -149,11 +147,6 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     }
 
     fn push_metadata(&mut self, metadata: &BackupMetadata) -> io::Result<()> {
-        let version = if metadata.gateway.is_empty() {
-            VERSION_WITHOUT_GATEWAY
-        } else {
-            VERSION
-        };
         let kind = u8::from(metadata.kind == ConfiguredKind::Company);
         let carry = match metadata.carry {
             None => 0,
@@ -163,7 +156,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let listen = metadata.listen.join("\n");
         let announce = metadata.announce.join("\n");
 
-        self.push(&version.to_le_bytes())?;
+        self.push(&VERSION.to_le_bytes())?;
         self.push(&metadata.created_at.as_millis().to_le_bytes())?;
         self.push_length_prefixed(metadata.node_id.as_bytes(), PETNAME_MAX_BYTES)?;
         self.push_length_prefixed(metadata.name.as_bytes(), PETNAME_MAX_BYTES)?;
@@ -172,10 +165,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         self.push(&metadata.peers.to_le_bytes())?;
         self.push_length_prefixed(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         self.push_length_prefixed(announce.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        if version > VERSION_WITHOUT_GATEWAY {
-            self.push_length_prefixed(metadata.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        }
-        Ok(())
+        self.push_length_prefixed(metadata.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)
     }
 
     /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as
@@ -437,7 +427,7 @@ impl<R: Read> RowReader<R> {
                 version: version.into(),
             });
         }
-        if version < VERSION_WITHOUT_GATEWAY {
+        if version < VERSION {
             return Err(ReadError::Older);
         }
 
@@ -460,11 +450,7 @@ impl<R: Read> RowReader<R> {
             peers: u64::from_le_bytes(self.read_array()?),
             listen: self.read_addresses()?,
             announce: self.read_addresses()?,
-            gateway: if version > VERSION_WITHOUT_GATEWAY {
-                self.read_text(CONFIG_MAX_BYTES as usize)?
-            } else {
-                String::new()
-            },
+            gateway: self.read_text(CONFIG_MAX_BYTES as usize)?,
         })
     }
 
@@ -698,8 +684,8 @@ mod tests {
     }
 
     #[test]
-    fn backups_from_before_packs_are_refused_as_older() {
-        for (version, lists) in [(1_u32, 0), (2, 1), (3, 2)] {
+    fn a_backup_of_an_earlier_version_is_refused_as_older() {
+        for version in 1..VERSION {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
@@ -715,7 +701,7 @@ mod tests {
             writer.push(&version.to_le_bytes()).unwrap();
 
             // Each number is zero, and each name and list is empty.
-            writer.push(&vec![0; 34 + 4 * lists]).unwrap();
+            writer.push(&[0; 46]).unwrap();
             writer.push_length_prefixed(b"the vault", 9).unwrap();
             writer.write_row(b"Ra", b"loose").unwrap();
             let made = Made {

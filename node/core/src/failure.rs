@@ -516,7 +516,6 @@ impl From<StoreFault> for Failure {
             StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail }.into(),
             StoreFault::Full => Refusal::DiskFull {}.into(),
             StoreFault::Io { detail } => NodeRefusal::StoreIo { detail }.into(),
-            StoreFault::Older => NodeRefusal::HomeOlder {}.into(),
         }
     }
 }

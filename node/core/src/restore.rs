@@ -124,7 +124,7 @@ impl<R: Read> UnlockedBackup<R> {
     /// failure the store must be discarded.
     ///
     /// # Errors
-    /// If the backup's rows are unreadable, damaged or of an earlier layout, or if the store fails.
+    /// If the backup's rows are unreadable or damaged, or if the store fails.
     pub fn restore_into(
         &mut self,
         store: &mut dyn Store,
@@ -137,13 +137,9 @@ impl<R: Read> UnlockedBackup<R> {
         let vault = &self.vault;
         let kind = self.about.kind.into_kind();
         let now = clock();
-        let begun = commit_steps(store, |view, after| {
+        commit_steps(store, |view, after| {
             incarnation::prepare_page(view, vault, kind, now, rng, after)
-        });
-        if let Err(StoreFault::Older) = begun {
-            return Err(read_failure(&self.path, ReadError::Older));
-        }
-        begun?;
+        })?;
 
         let mut tx = Tx::new(store, vault, rng, now);
         for name in DROPPED_ROWS {

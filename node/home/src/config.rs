@@ -47,7 +47,7 @@ pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program reads and writes.
-pub const FORMAT: u32 = 2;
+pub const FORMAT: u32 = 3;
 
 /// The end of a company's settings file.
 const GATEWAY_EXAMPLE: &str = "
@@ -346,7 +346,7 @@ impl Settings {
     }
 
     /// Parses the text of a settings file, whose `path` is used in errors. The format version is
-    /// read first, so that a newer file is reported as newer and not as invalid.
+    /// read first, so that a file of another format is not reported as invalid.
     fn parse(text: &str, path: &Path) -> Result<Self, Failure> {
         let to_refusal = |error: toml::de::Error| {
             let line = error
@@ -365,14 +365,10 @@ impl Settings {
             }
             .into());
         }
-
-        let settings: Self = toml::from_str(text).map_err(to_refusal)?;
-        // The format says nothing about rows in PostgreSQL, which the engine checks when it opens
-        // them.
-        if settings.format < FORMAT && settings.store.postgres.is_none() {
+        if format < FORMAT {
             return Err(NodeRefusal::HomeOlder {}.into());
         }
-        Ok(settings)
+        Ok(toml::from_str(text).map_err(to_refusal)?)
     }
 
     /// The file as `init` writes it.
@@ -600,8 +596,8 @@ mod tests {
     #[test]
     fn settings_of_a_newer_program_are_known_as_such_even_if_they_do_not_read() {
         let failure =
-            read("format = 3\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
-        assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
+            read("format = 999\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
+        assert_eq!(failure, NodeRefusal::HomeNewer { version: 999 }.into());
         assert_eq!(failure.code, Code::Failed);
     }
 
@@ -620,7 +616,7 @@ mod tests {
     #[test]
     fn settings_that_are_no_text_are_bad_settings() {
         let home = tempfile::tempdir().unwrap();
-        fs::write(home.path().join(FILE), b"format = 2\nnode = \"\xff\"\n").unwrap();
+        fs::write(home.path().join(FILE), b"format = 3\nnode = \"\xff\"\n").unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
         assert_eq!(
             (failure.id, failure.code),
@@ -630,7 +626,7 @@ mod tests {
 
     #[test]
     fn settings_left_out_have_defaults() {
-        let read = read("format = 2\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        let read = read("format = 3\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
         assert_eq!(
             (read.listen.len(), read.store.engine, read.forwards_hints()),
             (4, EngineName::Sled, false)
@@ -677,7 +673,7 @@ mod tests {
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
             (
-                "format = 2\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
+                "format = 3\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
                 "[store]\n",
             ),
         ] {

@@ -24,8 +24,8 @@ use crate::browser;
 
 const SETTINGS_KEY: [u8; 2] = [RESERVED_TABLE, b's'];
 const VAULT_KEY: [u8; 2] = [RESERVED_TABLE, b'v'];
-/// The layout of these two rows. An app that finds a later one leaves the home alone.
-const FORMAT: u64 = 1;
+/// The layout of the home's rows. An app that finds another one leaves the home alone.
+const FORMAT: u64 = 2;
 
 /// What is known before the vault is open. Like a computer's settings, it is not sealed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -97,10 +97,12 @@ impl Home {
         let settings: serde_json::Value = settings
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default();
-        if let Some(version) = settings["format"].as_u64()
-            && version > FORMAT
-        {
-            return Err(NodeRefusal::HomeNewer { version }.into());
+        match settings["format"].as_u64() {
+            Some(version) if version > FORMAT => {
+                return Err(NodeRefusal::HomeNewer { version }.into());
+            }
+            Some(version) if version < FORMAT => return Err(NodeRefusal::HomeOlder {}.into()),
+            _ => {}
         }
         let Ok(settings) = serde_json::from_slice(settings.to_string().as_bytes()) else {
             return Err(NodeRefusal::VaultDamaged {}.into());

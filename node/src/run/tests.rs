@@ -5,7 +5,9 @@ use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 use allod_core::kind::ConfiguredKind;
 use allod_crypto::ProtectionKind;
 use allod_home::{
-    RestoreOptions, restore,
+    RestoreOptions,
+    config::FORMAT,
+    restore,
     vault_file::{self, VaultSecret},
 };
 use allod_protocol::{
@@ -97,9 +99,10 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 async fn a_home_of_an_older_program_is_refused_untouched() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    let text = fs::read_to_string(&settings)
-        .unwrap()
-        .replace("format = 2", "format = 1");
+    let text = fs::read_to_string(&settings).unwrap().replace(
+        &format!("format = {FORMAT}"),
+        &format!("format = {}", FORMAT - 1),
+    );
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
     let failure = refused(home.parts(&script(), None)).await;
@@ -113,11 +116,11 @@ async fn a_home_of_a_newer_program_is_refused_untouched() {
     let settings = home.dir().join(allod_home::config::FILE);
     let text = fs::read_to_string(&settings)
         .unwrap()
-        .replace("format = 2", "format = 3\nfleet = true");
+        .replace(&format!("format = {FORMAT}"), "format = 999\nfleet = true");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
+    assert_eq!(failure, NodeRefusal::HomeNewer { version: 999 }.into());
     assert_eq!(files(&home.dir()), before);
     assert_eq!(
         fs::read_dir(home.dir().join(init::STORE)).unwrap().count(),

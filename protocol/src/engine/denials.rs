@@ -99,7 +99,7 @@ impl EngineState {
         let is_counter_due =
             std::mem::take(&mut series.is_at_counter) || turn % COUNTER_EVERY == 1 || may_be_erased;
         let counter_routes = if is_counter_due && series.count < DENIALS_BEFORE_NOTICE {
-            peer.counter_routes(tx)?
+            peer.counter_routes()
         } else {
             Vec::new()
         };

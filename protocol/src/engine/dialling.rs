@@ -77,7 +77,7 @@ impl EngineState {
         let met_stranger = self.dialler.met_stranger(relationship.id);
         let routes = [
             relationship.routes(),
-            relationship.counter_routes_without_peer_box(tx)?,
+            relationship.counter_routes_without_peer_box(),
         ]
         .concat();
 

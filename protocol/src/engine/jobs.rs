@@ -7,10 +7,10 @@ use crate::{
         id::{GrantId, RelationshipId, Scoped},
         limits::{SELECTORS_MAX, STEP_MAX_BYTES},
     },
-    peer::{backlog::Backlog, case::Case, relationship::Relationship},
-    sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
+    peer::{backlog::Backlog, relationship::Relationship},
+    sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, systems},
     step::{
-        job::{Announce, Job, ResealRound, ResealStage},
+        job::{Job, ResealRound, ResealStage},
         table::{Key, Sealing, Table},
         tx::{StepResult, Tx},
     },
@@ -94,8 +94,6 @@ impl Job {
                     after => tx.put(key, &Self::NotifyFollowers { after }),
                 }
             }
-            // This kind of job has no work. An earlier release may have stored one.
-            Self::Pack { .. } => tx.delete(key),
             // It needs the sessions, so the engine's state runs it.
             Self::ResumeGifts { .. } => {}
             Self::DropDue { grant } => {
@@ -107,10 +105,9 @@ impl Job {
                 relationship,
                 grant,
                 selectors,
-                announce,
             } => {
                 if delete_cells(tx, relationship, grant, &selectors)? {
-                    finish_purge(tx, relationship, grant, &selectors, announce)?;
+                    finish_purge(tx, relationship, grant, &selectors)?;
                     tx.delete(key);
                 }
             }
@@ -192,13 +189,12 @@ fn delete_cells(
     Ok(rows_left > 0)
 }
 
-/// Ends a purge whose cells are all deleted, and confirms it to the lender if `announce` says so.
+/// Ends a purge whose cells are all deleted, and confirms it to the lender.
 fn finish_purge(
     tx: &mut Tx<'_>,
     lender: RelationshipId,
     grant: GrantId,
     selectors: &[u16],
-    announce: Announce,
 ) -> StepResult<()> {
     let relationship = Relationship::load(tx, lender)?;
     // The store's old bytes still hold the destroyed keys, in the grant's bucket and in the chain
@@ -206,17 +202,13 @@ fn finish_purge(
     Job::schedule_reseal(tx, grant.as_bytes()[0])?;
     Job::schedule_reseal(tx, relationship.id.as_bytes()[0])?;
 
-    if announce == Announce::Notify {
-        // The list is split to fit, because a job whose entry is refused would be retried for ever.
-        for chunk in selectors.chunks(SELECTORS_MAX) {
-            let body = Purged::Selectors {
-                grant,
-                selectors: chunk.to_vec(),
-            };
-            systems::confirm_purge(tx, &relationship, body)?;
-        }
-    } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
-        systems::mark_purged(tx, &mut row);
+    // The list is split to fit, because a job whose entry is refused would be retried for ever.
+    for chunk in selectors.chunks(SELECTORS_MAX) {
+        let body = Purged::Selectors {
+            grant,
+            selectors: chunk.to_vec(),
+        };
+        systems::confirm_purge(tx, &relationship, body)?;
     }
 
     // This purge may have been the last reason to stay connected.

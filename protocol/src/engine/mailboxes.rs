@@ -16,7 +16,7 @@ use crate::{
     },
     peer::{
         boxes::{self, BoxNeed},
-        log, markets,
+        markets,
         pairing::{invitation::Scanned, invitation_boxes},
         platform::Platform,
         postings::{PendingReply, Postings},
@@ -103,8 +103,8 @@ pub(super) fn dial_chooser(
 }
 
 /// Opens and closes our market boxes for one relationship, so that they match our markets and its
-/// state. Boxes at removed markets and those of an earlier release stay open while we hold grants
-/// of the peer, who may leave a revocation there.
+/// state. Boxes at removed markets stay open while we hold grants of the peer, who may leave a
+/// revocation there.
 pub(super) fn update_mailboxes(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -118,8 +118,7 @@ pub(super) fn update_mailboxes(
         .boxes
         .at_former_markets(&our_markets)
         .next()
-        .is_some()
-        || !relationship.legacy_boxes.is_empty();
+        .is_some();
     let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
         BoxNeed::HoldingGrants
     } else if wants_contact(tx, relationship)?
@@ -133,27 +132,15 @@ pub(super) fn update_mailboxes(
     let mut mailboxes = relationship.boxes.clone();
     mailboxes.update_own_markets(&our_markets, usage);
     relationship.set_boxes(tx, mailboxes);
-
-    if !relationship.legacy_boxes.is_empty() && usage != BoxNeed::HoldingGrants {
-        let peer_knows_new_mailboxes = !relationship.boxes.needs_announcing
-            && !log::load_own(tx, relationship)?.has_unacknowledged();
-        if peer_knows_new_mailboxes || usage == BoxNeed::Settled {
-            relationship.close_legacy_boxes(tx);
-        }
-    }
     Ok(())
 }
 
 /// Has the driver open a relationship's market boxes again after a start: those at the `previous`
-/// markets that it still uses, and those that an earlier release made. Boxes at new markets have
-/// been opened already.
+/// markets that it still uses. Boxes at new markets have been opened already.
 fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<MarketAccess>) {
     let serves = BoxAudience::Peer(relationship.id);
     previous.retain(|mailbox| relationship.boxes.own_markets.contains(mailbox));
     boxes::move_boxes(tx, &relationship.box_seed(), serves, &[], &previous);
-
-    let legacy_seed = relationship.legacy_box_seed();
-    boxes::move_boxes(tx, &legacy_seed, serves, &[], &relationship.legacy_boxes);
 }
 
 impl EngineState {

@@ -239,7 +239,7 @@ impl EngineState {
         outgoing: &OutgoingRecall,
         failures: u32,
     ) -> StoreResult<bool> {
-        let boxes = peer.recall_boxes(tx)?;
+        let boxes = peer.recall_boxes(tx.wall());
         // A peer that answers in a session needs no post. If it falls silent, the next attempt
         // makes one.
         let is_answering = self.sessions.is_connected(peer.id)
@@ -402,13 +402,9 @@ impl EngineState {
         {
             let outcomes = recalls::apply(tx, &peer, &recall)?;
             let binding = peer.recall_binding(Direction::Held);
-            // A relationship of an earlier release has no live key yet, and its peer could verify
-            // no receipt.
-            if let Some(live_key) = peer.live_identity() {
-                let receipt = RecallReceipt::new(outcomes, &recall, &binding, &live_key);
-                let sealed = receipt.seal(&binding, tx.rng);
-                answer = Some(SessionAnswer::Receipt { sealed });
-            }
+            let receipt = RecallReceipt::new(outcomes, &recall, &binding, &peer.live_identity());
+            let sealed = receipt.seal(&binding, tx.rng);
+            answer = Some(SessionAnswer::Receipt { sealed });
         }
 
         // A refusal could cost the sender its link, over which a hello is on its way.

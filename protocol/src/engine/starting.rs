@@ -16,7 +16,6 @@ use crate::{
         quiet_start::{QuietStart, StartCause},
         relationship::Relationship,
     },
-    sharing::usage,
     step::{
         command::{NodeKind, PeerState},
         store::StoreResult,
@@ -36,7 +35,6 @@ impl EngineState {
             }
 
             self.denials.load_notice(tx, relationship.id)?;
-            usage::totals::backfill(tx, &relationship)?;
             if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship)? {
                 left_alone.insert(relationship.id);
             } else {

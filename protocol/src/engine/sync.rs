@@ -20,7 +20,7 @@ use crate::{
         relationship::{PeerRef, Relationship},
         watch_event,
     },
-    sharing::{clauses::sets, delivery, expiry, grant::Grant, recalls::Recalls, usage},
+    sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
     step::{
         command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
@@ -144,7 +144,7 @@ impl EngineState {
         }
 
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
-            // An older program stored claims without checking them.
+            // A claim that our clock made invalid when it came may be valid now.
             domain::schedule_check(tx, &relationship)?;
             self.send_profile_if_changed(tx, Relationship::load(tx, id)?)?;
             usage::send_report(tx, &relationship)?;
@@ -582,8 +582,7 @@ impl EngineState {
 }
 
 /// Does the upkeep that has to wait for a message from the peer, which it wrote at `written_at`. It
-/// clears the record that our market box for the peer was lost, and gives a relationship of an
-/// earlier release the live keys, which no backup holds.
+/// clears the record that our market box for the peer was lost.
 pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -591,15 +590,6 @@ pub(super) fn on_peer_alive(
 ) -> StepResult<()> {
     if !relationship.is_doubted() {
         relationship.clear_lost_box(tx, written_at)?;
-    }
-
-    if relationship.live_seed.is_none() && relationship.state != PeerState::Pending {
-        relationship.replace_legacy_keys(tx);
-        for grant in Grant::load_all_with(tx, relationship.id)? {
-            if grant.direction == Direction::Given && !grant.awaiting_purge().is_empty() {
-                Recalls::add_revocation(tx, &grant)?;
-            }
-        }
     }
     Ok(())
 }

@@ -20,7 +20,6 @@ use crate::{
     },
     step::{
         command::{Direction, PeerState},
-        job::Announce,
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -94,7 +93,6 @@ impl EntryHandler for Profile {
     ) -> StepResult<()> {
         peer.set_their_profile(entry.body().clone(), entry.extras(), tx.wall());
         domain::schedule_check(tx, peer)?;
-        peer.learn_live_key(entry.extras().get());
         company_key::learn(tx, peer, entry.extras())?;
         tx.note(Note::ProfileReceived(peer.id));
         peer.save(tx);
@@ -146,7 +144,7 @@ fn handle_closed_by_peer(
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {
                 let ended = Ended::Revoked { at };
-                drop_all(tx, relationship, &mut grant, ended, Announce::Notify)?;
+                drop_all(tx, relationship, &mut grant, ended)?;
             }
             Direction::Held => {}
             Direction::Given => {

@@ -85,13 +85,11 @@ pub fn export_row<'row>(
         | Table::UseReports
         | Table::Jobs
         | Table::PeersToDial
-        | Table::LogIds
         | Table::Overdue
         | Table::ImportDigests
         | Table::Identities
         | Table::Imports
         | Table::ImportPages
-        | Table::LentOnce
         | Table::RecordSubjects
         | Table::RecordsBySubject
         | Table::Suspended

@@ -225,7 +225,6 @@ pub fn prepare_page(
 /// Does what a restore needs once for the whole home. For a company, it returns the key that signs
 /// this restore.
 fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningIdentity>> {
-    crate::operations::layout::require_current(tx)?;
     // An invitation that was used after the backup must not be open again.
     tx.delete_all(&Key::table(Table::Invitations))?;
     tx.delete_all(&Key::table(Table::OwnCheckIns))?;
@@ -359,9 +358,6 @@ pub(crate) fn switch_to_offered_log(
         incarnation.replace_peer_log(tx, relationship, offer)?;
     }
 
-    if relationship.live_seed.is_none() {
-        relationship.replace_legacy_keys(tx);
-    }
     if !incarnation.awaits_peer {
         incarnation.peer_restore_count += 1;
         incarnation.replace_own_log(tx, relationship)?;

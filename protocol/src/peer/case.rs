@@ -195,10 +195,7 @@ pub trait Case: Coded + Registered {
 
     /// The open cases with a peer, both ways.
     fn load_open_with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
-        let mut cases: Vec<Self> = load_cases(tx, &[CaseTable::Open], relationship.as_bytes())?;
-        // Older releases left ended asks among the open ones.
-        cases.retain(|case| !case.is_over());
-        Ok(cases)
+        load_cases(tx, &[CaseTable::Open], relationship.as_bytes())
     }
 
     /// All cases with a peer, the open ones first.

@@ -3,7 +3,7 @@
 //!
 //! A petname often comes from what the peer calls itself, so it does not identify the peer. These
 //! labels do, since nothing that a peer sends can change them. A relationship without a row has
-//! none, and that includes all those from older releases.
+//! none.
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;

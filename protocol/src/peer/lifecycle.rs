@@ -81,20 +81,6 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// Closes the market boxes that an earlier release opened for this relationship, whose secrets
-    /// are in its backups.
-    pub(crate) fn close_legacy_boxes(&mut self, tx: &mut Tx<'_>) {
-        let open = std::mem::take(&mut self.legacy_boxes);
-        boxes::move_boxes(
-            tx,
-            &self.legacy_box_seed(),
-            BoxAudience::Peer(self.id),
-            &open,
-            &[],
-        );
-        self.save(tx);
-    }
-
     /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds
     /// anything else. The other person may have cancelled just as ours confirmed.
     pub(crate) fn may_be_one_sided(&self, tx: &Tx<'_>) -> StoreResult<bool> {
@@ -137,13 +123,6 @@ impl Relationship {
                 &self.boxes.own_markets,
                 &[],
             );
-            boxes::move_boxes(
-                tx,
-                &self.legacy_box_seed(),
-                BoxAudience::Peer(self.id),
-                &self.legacy_boxes,
-                &[],
-            );
             tx.delete(&Key::peer_with_boxes(self.id));
             tx.delete(&Key::postings(self.id));
         }
@@ -154,7 +133,6 @@ impl Relationship {
         tx.delete(&Key::unrecognised(self.id));
         tx.delete(&Key::sweeps(self.id));
         tx.delete(&Key::recalls(self.id));
-        tx.delete(&Key::counter_boxes(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));
         tx.delete(&Key::other_address(self.id));

@@ -222,7 +222,7 @@ fn create_relationship(
     labels.save(tx, relationship.id)?;
 
     if let Some(seed) = pairing.live_seed.take() {
-        relationship.live_seed = Some(seed);
+        relationship.live_seed = seed;
     }
     relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;

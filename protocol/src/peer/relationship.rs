@@ -18,7 +18,7 @@ use crate::{
         codec::Coded,
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
-        market::{BoxAddress, BoxName, MarketAccess, MarketUrl},
+        market::{BoxAddress, BoxName, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
         suggest,
@@ -150,8 +150,7 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Spare keys of the newest generation, derived before its secret was erased. An older row has
-    /// none until its keys next change.
+    /// Spare keys of the newest generation, derived before its secret was erased. A backup has none.
     pub(crate) reserved_keys: Option<ReservedKeys>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
     /// key is checked elsewhere.
@@ -173,9 +172,8 @@ pub struct Relationship {
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
     pub(crate) former_forward_key: Option<StoredKey>,
-    /// The seed of our live key and our boxes. No backup holds it. A row of an earlier release has
-    /// none until the next contact with its peer.
-    pub(crate) live_seed: Option<StoredKey>,
+    /// The seed of our live key and our boxes. No backup holds it.
+    pub(crate) live_seed: StoredKey,
     /// The peer's live key. It stays that of the peer's former home while we doubt the present one.
     pub(crate) their_live: Option<LiveKey>,
     /// The boxes of the peer's counter that it has signed, or through which we paired.
@@ -188,8 +186,6 @@ pub struct Relationship {
     pub(crate) announced_counter: Option<BoxName>,
     /// The markets that have opened our box, so that its loss is noticed.
     pub(crate) opened_markets: Vec<MarketUrl>,
-    /// Where we still read the boxes that we had before the live seed.
-    pub(crate) legacy_boxes: Vec<MarketAccess>,
 }
 
 impl Coded for Relationship {}
@@ -274,14 +270,13 @@ impl Relationship {
             boxes: RelationshipBoxes::default(),
             is_public_only: false,
             former_forward_key: None,
-            live_seed: Some(StoredKey::random(tx.rng)),
+            live_seed: StoredKey::random(tx.rng),
             their_live: None,
             their_counter: Vec::new(),
             listed_counter: Vec::new(),
             their_former_boxes: Vec::new(),
             announced_counter: None,
             opened_markets: Vec::new(),
-            legacy_boxes: Vec::new(),
         }
     }
 

@@ -4,11 +4,8 @@
 //! get our revocations, since whoever named the present ones may be a thief. Neither kind makes us
 //! contact a market that our person has not accepted.
 
-use serde::{Deserialize, Serialize};
-
 use crate::{
     model::{
-        codec::Coded,
         limits::{FORMER_BOXES_MAX, FORMER_BOXES_RETENTION, MARKETS_MAX},
         market::{BoxAddress, BoxName, BoxSecret, MarketAccess, MarketUrl},
         refusal::Refusal,
@@ -18,18 +15,11 @@ use crate::{
     step::{
         effect::MarketRoute,
         store::StoreResult,
-        table::Key,
         task::Task,
         tx::{Note, StepResult, Tx},
     },
     wire::extras::{CounterList, Extras, LiveKey},
 };
-
-/// The counter of a pairing that an earlier release made. Later ones are in the relationship's row.
-#[derive(Default, Serialize, Deserialize)]
-struct PairedCounter(Vec<BoxAddress>);
-
-impl Coded for PairedCounter {}
 
 impl Relationship {
     /// Replaces the list of the peer's market boxes. Those that drop out are remembered for a while
@@ -57,15 +47,13 @@ impl Relationship {
     /// Adds the extras that locate and identify this home: its boxes, its counter's boxes and its
     /// live key.
     pub(crate) fn add_home_extras(&self, tx: &Tx<'_>, extras: Extras) -> StoreResult<Extras> {
-        let live = self
-            .live_identity()
-            .map(|live| LiveKey(live.public().to_bytes()));
+        let live = LiveKey(self.live_identity().public().to_bytes());
         let counter_boxes = self.own_counter(tx)?;
         let counter = (!counter_boxes.is_empty()).then_some(CounterList(counter_boxes));
         Ok(extras
             .with_optional(self.box_list())
             .with_optional(counter)
-            .with_optional(live))
+            .with(&live))
     }
 
     /// The name of the first market box of our counter, or `None` if this peer gets no list of
@@ -101,59 +89,47 @@ impl Relationship {
     }
 
     /// The routes to the peer's counter, at most one for each of the markets where we have a box.
-    pub(crate) fn counter_routes(&self, tx: &Tx<'_>) -> StoreResult<Vec<MarketRoute>> {
-        if self.boxes.own_markets.is_empty() {
-            return Ok(Vec::new());
-        }
-
-        let PairedCounter(paired) = tx.get(&Key::counter_boxes(self.id))?.unwrap_or_default();
+    pub(crate) fn counter_routes(&self) -> Vec<MarketRoute> {
         let mut routes = Vec::new();
         for market in &self.boxes.own_markets {
-            let mut candidates = self
-                .listed_counter
-                .iter()
-                .chain(&self.their_counter)
-                .chain(&paired);
+            let mut candidates = self.listed_counter.iter().chain(&self.their_counter);
             if let Some(counter) = candidates.find(|counter| counter.market == market.url) {
                 routes.push(self.route_to(market.clone(), counter.name));
             }
         }
-        Ok(routes)
+        routes
     }
 
     /// The routes to the peer's counter at those markets where we know no box that the peer has for
     /// this relationship.
-    pub(crate) fn counter_routes_without_peer_box(
-        &self,
-        tx: &Tx<'_>,
-    ) -> StoreResult<Vec<MarketRoute>> {
-        let mut routes = self.counter_routes(tx)?;
+    pub(crate) fn counter_routes_without_peer_box(&self) -> Vec<MarketRoute> {
+        let mut routes = self.counter_routes();
         routes.retain(|route| {
             self.boxes
                 .peer_boxes
                 .iter()
                 .all(|address| address.market != route.market.url)
         });
-        Ok(routes)
+        routes
     }
 
     /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes
     /// change when it restores a backup, and this copy of our home may not have heard of that.
-    pub(crate) fn recall_boxes(&self, tx: &Tx<'_>) -> StoreResult<Vec<(MarketAccess, BoxName)>> {
+    pub(crate) fn recall_boxes(&self, now: Timestamp) -> Vec<(MarketAccess, BoxName)> {
         let mut boxes: Vec<_> = self.boxes.shared_boxes().collect();
         boxes.extend(
-            self.counter_routes(tx)?
+            self.counter_routes()
                 .into_iter()
                 .map(|route| (route.market, route.to)),
         );
         for former in &self.their_former_boxes {
-            if tx.wall().since(former.replaced_at) < FORMER_BOXES_RETENTION
+            if now.since(former.replaced_at) < FORMER_BOXES_RETENTION
                 && let Some(market) = self.boxes.access_to(&former.address.market)
             {
                 boxes.push((market.clone(), former.address.name));
             }
         }
-        Ok(boxes)
+        boxes
     }
 
     /// The markets at which the peer has a box, by its profile or its domain's file, and at which

@@ -30,7 +30,7 @@ pub(crate) struct Unreviewed {
 /// Whether what the company gives and lends goes on without a command for each customer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum SharingReview {
-    /// This is no company, or an older program has restored it.
+    /// This is no restored company.
     #[default]
     ByHand,
     Unreviewed,

@@ -29,7 +29,7 @@ pub(crate) use self::removals::{
 use crate::{
     model::{
         codec::Coded,
-        id::{GrantId, LogId, Pseudonym, RelationshipId},
+        id::{GrantId, Pseudonym, RelationshipId},
         limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
         path::{FieldPath, RecordPath, Selector},
         postal::{Line, is_home_line},
@@ -81,17 +81,6 @@ impl DueRow {
 }
 
 impl Coded for DueRow {}
-
-/// The range of our log entries that carry the cells of a `once` grant. It is stored from the
-/// grant's creation to its end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct LentOnceRow {
-    log: LogId,
-    first: u64,
-    next: u64,
-}
-
-impl Coded for LentOnceRow {}
 
 /// The version that each value in one entry of a `once` grant has in our own records, by its
 /// selector's index and its record's pseudonym.
@@ -319,72 +308,23 @@ struct CellBatch {
     own_versions: OnceVersionsRow,
 }
 
-/// Seals all values of a `once` grant into `Cells` entries, in the step that creates the grant, and
-/// records the range of those entries.
+/// Seals all values of a `once` grant into `Cells` entries, in the step that creates the grant.
 pub(crate) fn cut_once(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<()> {
-    let first = log::load_own(tx, relationship)?.next_sequence;
     while is_due(tx, grant)? {
         cut_entry(tx, relationship, grant, None)?;
     }
-
-    let own = log::load_own(tx, relationship)?;
-    tx.put(
-        &Key::lent_once(grant.id),
-        &LentOnceRow {
-            log: own.log,
-            first,
-            next: own.next_sequence,
-        },
-    );
     Ok(())
 }
 
 /// Loads the versions of our fields that a `once` grant lent, so that the same values can be
 /// resent.
-///
-/// A grant from an earlier release has no stored list. Its `Cells` entries name our own versions,
-/// so they are read from the log.
-fn load_once_versions(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    grant: &Grant,
-) -> StoreResult<Versions> {
+fn load_once_versions(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Versions> {
     let recorded = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
-    if !recorded.is_empty() {
-        return Ok(recorded.into_iter().flat_map(|(_, row)| row.0).collect());
-    }
-
-    let ranges = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
-        Some(row) => vec![(row.log, row.first..row.next)],
-        None => [
-            relationship.my_first_log,
-            log::load_own(tx, relationship)?.log,
-        ]
-        .map(|log| (log, 1..u64::MAX))
-        .to_vec(),
-    };
-    let mut versions = Versions::new();
-    for (log, sequences) in ranges {
-        for sequence in sequences {
-            let Some(wire) = log::load_body(tx, relationship, log, sequence)? else {
-                break;
-            };
-            if let Some(cells) = wire.decode_as::<Cells>()
-                && cells.grant == grant.id
-            {
-                for cell in cells.cells.iter().filter(|cell| !cell.gone) {
-                    versions
-                        .entry((cell.selector, cell.record))
-                        .or_insert(cell.version);
-                }
-            }
-        }
-    }
-    Ok(versions)
+    Ok(recorded.into_iter().flat_map(|(_, row)| row.0).collect())
 }
 
 /// Seals the next values that a grant has to deliver into one `Cells` entry, and returns the
@@ -414,7 +354,7 @@ pub(crate) fn cut_without_waiting(
     grant: &mut Grant,
 ) -> StepResult<Option<u64>> {
     let versions = match grant.mode {
-        Mode::Once => Some(load_once_versions(tx, relationship, grant)?),
+        Mode::Once => Some(load_once_versions(tx, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
     };
     cut_entry(tx, relationship, grant, versions)

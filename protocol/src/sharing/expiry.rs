@@ -23,7 +23,6 @@ use crate::{
     },
     step::{
         command::{Direction, PurgeState},
-        job::Announce,
         store::StoreResult,
         table::Key,
         tx::{Note, StepResult, Tx},
@@ -112,7 +111,7 @@ pub(crate) fn settle_overdue(
             Some(_) if end > trusted_head_at => continue,
             Some(mut grant) if grant.ended.is_none() => {
                 let ended = Ended::Expired { at: end };
-                holding::drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
+                holding::drop_all(tx, peer, &mut grant, ended)?;
             }
             Some(_) | None => {}
         }
@@ -165,7 +164,7 @@ impl EntryHandler for Expired {
             let ended = Ended::Expired {
                 at: end.min(tx.wall()),
             };
-            holding::drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
+            holding::drop_all(tx, peer, &mut grant, ended)?;
         }
         Ok(())
     }

@@ -20,7 +20,7 @@ use crate::{
     },
     step::{
         command::Direction,
-        job::{Announce, Job},
+        job::Job,
         store::StoreResult,
         tx::{StepError, StepResult, Tx},
     },
@@ -50,7 +50,7 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> St
 fn end_locally(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
     let at = tx.wall();
     grant.given_back = true;
-    holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Notify)?;
+    holding::drop_all(tx, peer, grant, Ended::Revoked { at })?;
     grant_history::emit_for_grant(tx, peer, "gave_back", grant, at);
     Ok(())
 }
@@ -89,7 +89,6 @@ pub(crate) fn resend(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
         relationship: peer.id,
         grant: grant.id,
         selectors,
-        announce: Announce::Notify,
     }
     .start(tx);
     Ok(())

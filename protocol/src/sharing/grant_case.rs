@@ -24,7 +24,6 @@ use crate::{
     },
     step::{
         command::{Direction, Mode, PeerState, PurgeState},
-        job::Announce,
         table::{Key, Table},
         tx::{StepResult, Tx},
     },
@@ -88,7 +87,7 @@ impl Case for Grant {
             .is_some_and(|head| head.at >= end)
         {
             let ended = Ended::Expired { at: end };
-            holding::drop_all(tx, peer, &mut self, ended, Announce::Notify)?;
+            holding::drop_all(tx, peer, &mut self, ended)?;
         } else {
             // Our clock alone cannot end it for good. The lender's next head confirms the end.
             tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));

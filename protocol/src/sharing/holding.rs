@@ -34,7 +34,7 @@ use crate::{
     },
     step::{
         command::{Direction, Mode, NodeKind, PurgeState},
-        job::{Announce, Job},
+        job::Job,
         secret::StoredKey,
         store::StoreResult,
         table::Key,
@@ -515,7 +515,7 @@ pub(crate) fn end_selectors(
         return Ok(());
     }
 
-    drop_selectors(tx, relationship, grant, indexes, at, Announce::Notify)?;
+    drop_selectors(tx, relationship, grant, indexes, at)?;
     record_in_feed(tx, grant, ActivityKind::TookBack, indexes)?;
     if grant.live_indexes().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
@@ -545,7 +545,6 @@ fn drop_selectors(
     grant: &mut Grant,
     indexes: &[u16],
     at: Timestamp,
-    announce: Announce,
 ) -> StoreResult<()> {
     destroy_keys(tx, grant.scoped(), indexes)?;
     for index in indexes {
@@ -561,7 +560,6 @@ fn drop_selectors(
         relationship: relationship.id,
         grant: grant.id,
         selectors: indexes.to_vec(),
-        announce,
     }
     .start(tx);
     Ok(())
@@ -574,12 +572,11 @@ pub(crate) fn drop_all(
     relationship: &Relationship,
     grant: &mut Grant,
     ended: Ended,
-    announce: Announce,
 ) -> StoreResult<()> {
     let (Ended::Revoked { at } | Ended::Expired { at }) = ended;
     let indexes = grant.live_indexes();
     if !indexes.is_empty() {
-        drop_selectors(tx, relationship, grant, &indexes, at, announce)?;
+        drop_selectors(tx, relationship, grant, &indexes, at)?;
     }
 
     if matches!(ended, Ended::Expired { .. }) {
@@ -610,9 +607,9 @@ pub(crate) fn resume_after_restore(
         grant.live_indexes().into_iter().partition(is_listed);
     if continuing.is_empty() {
         let ended = Ended::Revoked { at };
-        drop_all(tx, relationship, grant, ended, Announce::Notify)?;
+        drop_all(tx, relationship, grant, ended)?;
     } else if !unlisted.is_empty() {
-        drop_selectors(tx, relationship, grant, &unlisted, at, Announce::Notify)?;
+        drop_selectors(tx, relationship, grant, &unlisted, at)?;
         grant.save(tx);
     }
 

@@ -128,7 +128,6 @@ fn withdraw_flights(
 /// Deletes what an ended grant still had to deliver, and the versions that it lent once.
 fn drop_pending_delivery(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if grant.mode == Mode::Once {
-        tx.delete(&Key::lent_once(grant.id));
         tx.delete_all(&Key::once_versions_of(grant.id))?;
     }
     if tx.has_any(&Key::due_of(grant.id))? {

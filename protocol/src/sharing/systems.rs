@@ -61,8 +61,7 @@ pub struct System {
     confirmed_through: u64,
     /// People before that position whose copies it could not bring up to date.
     pub except: Vec<RelationshipId>,
-    /// Oldest first. While there are none, the row stays one that an older release reads.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// Oldest first.
     former_secrets: Vec<FormerSecret>,
 }
 
@@ -330,7 +329,7 @@ fn send_purged(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResul
 }
 
 /// Records on the holder's side that a grant's purge is complete.
-pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
+fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
     grant.purge = PurgeState::Confirmed;
     grant.purged_at = Some(tx.wall());
     grant.save(tx);

@@ -105,8 +105,7 @@ const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fich
 const DOWNLOAD_TAG: [u8; 16] = [0; 16];
 /// Like [`DOWNLOAD_TAG`], for the note that a system retains a grant's values.
 const KEPT_TAG: [u8; 16] = [1; 16];
-/// The key of a stored report has this byte more if it is about a download. Older releases still
-/// read the row.
+/// The key of a stored report has this byte more if it is about a download.
 const DOWNLOAD_MARK: u8 = 1;
 
 /// The bytes that one line of a report costs the peer's budget. It is small, so that years of

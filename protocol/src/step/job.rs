@@ -41,8 +41,6 @@ pub enum Job {
         grant: GrantId,
         /// The indexes of its revoked selectors.
         selectors: Vec<u16>,
-        /// Whether the lender gets a confirmation.
-        announce: Announce,
     },
     /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no
     /// longer open.
@@ -63,7 +61,7 @@ pub enum Job {
         below: Vec<(u16, u32)>,
         /// The key of the last row that was handled.
         after: Option<Vec<u8>>,
-        /// Whom to move in a company's feed at the end. An earlier release stored none.
+        /// Whom to move in a company's feed at the end.
         lender: Option<RelationshipId>,
     },
     /// After a start, apply the entries that waited for an update, one relationship per step.
@@ -85,12 +83,6 @@ pub enum Job {
     NotifyFollowers {
         /// The last relationship that was handled.
         after: Option<RelationshipId>,
-    },
-    /// Does nothing. Jobs are stored by the number of their variant, so this one keeps its
-    /// position.
-    Pack {
-        /// The cursor that an earlier release stored.
-        after: Option<Vec<u8>>,
     },
     /// Resume the gifts and grants to the customers who synced before the company's review of a
     /// restore.
@@ -115,15 +107,6 @@ pub enum ResealStage {
     },
     /// No row needs the old key, but it is still in the vault file.
     Finished,
-}
-
-/// Whether the other side is notified of the end of a purge.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Announce {
-    /// It gets a `Purged` entry.
-    Notify,
-    /// Found only in jobs that an earlier release stored.
-    Silent,
 }
 
 impl Coded for Job {}
@@ -159,7 +142,6 @@ impl Job {
             relationship,
             grant,
             selectors,
-            announce: Announce::Notify,
         };
         tx.put(&key, &job);
         tx.note_job();

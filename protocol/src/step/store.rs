@@ -33,9 +33,6 @@ pub enum StoreFault {
         /// The error of the operating system or the database.
         detail: String,
     },
-    /// The rows are intact, but in a layout that this program does not read.
-    #[error("the store has the layout of an older program")]
-    Older,
 }
 
 impl StoreFault {

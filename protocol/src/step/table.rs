@@ -113,7 +113,7 @@ tables! {
     Flights = b'q', Unpadded;
     /// The deadlines of cases and of unconfirmed pairings, in order of time.
     Deadlines = b'e', Unpadded;
-    /// Open asks, both ways. Older releases also left ended asks here.
+    /// Open asks, both ways.
     Asks = b'A', Unpadded;
     /// Ended asks, kept apart so that counting the open ones stays cheap.
     EndedAsks = b'S', Unpadded;
@@ -129,8 +129,6 @@ tables! {
     Invitations = b'v', Unpadded;
     /// The peers that a company has to dial, because they lack entries.
     PeersToDial = b'W', Unpadded;
-    /// Retired: a store with such rows is refused.
-    LogIds = b'l', Unpadded;
     /// Held grants that have ended by our clock alone, by peer and time, until the peer's head
     /// confirms the end.
     Overdue = b'o', Unpadded;
@@ -143,8 +141,6 @@ tables! {
     Imports = b'm', Unpadded;
     /// What each page of an import wrote, for undoing it.
     ImportPages = b'p', Unpadded;
-    /// Where our log names the versions that a grant lent once.
-    LentOnce = b'n', Unpadded;
     /// Whom a company's record is about.
     RecordSubjects = b'w', Unpadded;
     /// The reverse index: the records about a peer, or about everybody, by kind.
@@ -645,7 +641,6 @@ keys! {
     due(grant: GrantId, selector: u16, record: [u8; 16]) =
         Due[grant.as_bytes(), &selector.to_be_bytes(), &record];
     due_of(grant: GrantId) = Due[grant.as_bytes()];
-    lent_once(grant: GrantId) = LentOnce[grant.as_bytes()];
     once_versions(grant: GrantId, sequence: u64) =
         OnceVersions[grant.as_bytes(), &sequence.to_be_bytes()];
     once_versions_of(grant: GrantId) = OnceVersions[grant.as_bytes()];
@@ -678,8 +673,6 @@ keys! {
     postings(id: RelationshipId) = Postings[id.as_bytes()];
     pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
-    /// The counter's boxes through which the relationship began.
-    counter_boxes(id: RelationshipId) = Arrivals[id.as_bytes(), &[0]];
     last_check_in(id: RelationshipId) = Arrivals[id.as_bytes(), &[1]];
     own_check_in(id: RelationshipId) = OwnCheckIns[id.as_bytes()];
     code(id: CodeId) = Codes[id.as_bytes()];

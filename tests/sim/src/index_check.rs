@@ -141,26 +141,18 @@ fn due(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .collect()
 }
 
-/// Checks that exactly the open grants in mode once have a `LentOnce` row.
+/// Checks that only open grants in mode once have a list of the versions that they lent.
 fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let lends = |grant: &&Grant| {
         (grant.direction, grant.mode, grant.ended.is_none()) == (Direction::Given, Mode::Once, true)
     };
-    let wanted: BTreeSet<Key> = grants
-        .iter()
-        .filter(lends)
-        .map(|grant| Key::lent_once(grant.id))
-        .collect();
-    let there = keys(tx, Table::LentOnce);
-    let stray = wanted.symmetric_difference(&there);
+    let open: BTreeSet<GrantId> = grants.iter().filter(lends).map(|grant| grant.id).collect();
 
-    stray
-        .map(|key| {
-            format!(
-                "a stray note of {}, which lends once",
-                GrantId::from_bytes(key.first_id())
-            )
-        })
+    keys(tx, Table::OnceVersions)
+        .iter()
+        .map(|key| GrantId::from_bytes(key.first_id()))
+        .filter(|grant| !open.contains(grant))
+        .map(|grant| format!("a stray note of {grant}, which lends once"))
         .collect()
 }
 

@@ -1,9 +1,8 @@
-//! The homes and backups that version 0.1 and commit 5cbe43c3 made still open, and earlier layouts
-//! are refused.
+//! The homes and backups that version 0.1 made still open, and a home of an earlier format is refused.
 //!
-//! `tests/homes/make.py` made the archives, with a clock in 2024. In that of the commit, Alice
-//! lends her city to the shop, and has revoked her email address. In that of 0.1 she lends her
-//! whole address, and also has a bill and a corrected contract. The shop has an employee there.
+//! `tests/homes/make.py` made the archive, with a clock in 2024. Alice lends her whole address to
+//! the shop, has revoked her email address, and has a bill and a corrected contract. The shop has an
+//! employee.
 
 use std::{
     fs::{self, DirBuilder, File},
@@ -12,16 +11,7 @@ use std::{
     os::unix::fs::{DirBuilderExt, OpenOptionsExt},
 };
 
-use allod_core::{
-    backup::{self, BackupMetadata},
-    kind::ConfiguredKind,
-};
-use allod_crypto::Vault;
 use allod_harness::{Engine, Node, World, eventually, raw_store, root, until};
-use allod_protocol::step::{
-    store::Batch,
-    table::{Key, Table},
-};
 use serde_json::Value;
 use zip::ZipArchive;
 
@@ -29,30 +19,6 @@ use super::{backup::restored, staff::Tablet};
 
 /// The address at which the two homes know each other. No [`World`] uses it.
 const HOST: &str = "127.5.0.1";
-
-#[test]
-fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loans_and_revocations()
-{
-    let _turn = take_turn();
-    let world = unpacked("5cbe43c3");
-    let mut shop = world.uninitialised_node("shop");
-    let mut alice = world.uninitialised_node("alice");
-    shop.listen = vec![format!("/ip4/{HOST}/tcp/4001")];
-    shop.start();
-    alice.start();
-
-    assert_intact(&alice, &shop, "active");
-    shop.wait_for_value("contact/me/city", "alice", "Paris");
-    alice.run("set contact/me/city=Lyon contact/me/email=new@example.org");
-    shop.wait_for_value("contact/me/city", "alice", "Lyon");
-    shop.wait_for_refusal("contact/me/email", "alice", "revoked");
-    alice.stop();
-    shop.stop();
-
-    let alice = from_backup(&world, "alice");
-    let shop = from_backup(&world, "shop");
-    assert_intact(&alice, &shop, "suspended");
-}
 
 #[test]
 fn the_homes_of_version_0_1_open_and_reconnect_and_a_loan_is_taken_back() {
@@ -99,56 +65,23 @@ fn each_backup_of_version_0_1_is_restored_and_reconnects_and_a_loan_is_taken_bac
 }
 
 #[test]
-fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes() {
-    let retired = [Table::Records, Table::Identities, Table::LogIds]
-        .map(|table| Key::table(table).join(&[7; 16]));
-    let instructions = "docs/reference/compatibility.md";
-    assert!(allod_harness::root().join(instructions).is_file());
-    for key in retired.into_iter().chain([Key::meta("gifts")]) {
-        let world = unpacked("5cbe43c3");
-        let alice = world.uninitialised_node("alice");
-        let mut store = raw_store::open(&alice, Engine::Sled);
-        let mut batch = Batch::new();
-        batch.put(key.as_bytes().to_vec(), vec![7; 100]);
-        store.commit(&batch).unwrap();
-        let before = store.scan(&[], None, 100_000).unwrap();
-
-        let file = world.directory().join("earlier.backup");
-        let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap())
+fn a_home_of_an_earlier_format_is_refused_with_the_advice_to_export_and_no_row_changes() {
+    let world = unpacked("0.1.0");
+    let alice = world.uninitialised_node("alice");
+    let file = alice.home.join("config.toml");
+    let settings = fs::read_to_string(&file).unwrap();
+    let format = settings.lines().find(|line| line.starts_with("format ="));
+    fs::write(&file, settings.replace(format.unwrap(), "format = 2")).unwrap();
+    let rows = || {
+        raw_store::open(&alice, Engine::Sled)
+            .scan(&[], None, 100_000)
             .unwrap()
-            .unlock_unprotected()
-            .unwrap();
-        let about = BackupMetadata::new(
-            "0123abcd".to_owned(),
-            "alice".to_owned(),
-            ConfiguredKind::Person,
-        );
-        backup::write(
-            File::create(&file).unwrap(),
-            &about,
-            &*store,
-            &vault,
-            &mut allod_platform::rng(),
-        )
-        .unwrap();
-        drop(store);
+    };
+    let before = rows();
 
-        let refused = alice.expect_refusal("run");
-        assert!(refused.attempt.contains(instructions), "{refused:?}");
-        assert_eq!(
-            raw_store::open(&alice, Engine::Sled)
-                .scan(&[], None, 100_000)
-                .unwrap(),
-            before
-        );
-
-        let back = world.uninitialised_node("back");
-        let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled)
-            .json()
-            .unwrap_err();
-        assert!(refused.attempt.contains(instructions), "{refused:?}");
-        assert!(!back.home.join("store").exists());
-    }
+    let refused = alice.expect_refusal("run");
+    assert!(refused.attempt.contains("allod export"), "{refused:?}");
+    assert_eq!(rows(), before);
 }
 
 /// The address is fixed, so all tests on one machine take turns. A turn ends when this is dropped.
@@ -184,35 +117,6 @@ fn unpacked(version: &str) -> World {
 
 fn words(world: &World, name: &str) -> String {
     fs::read_to_string(world.directory().join(format!("{name}.words"))).unwrap()
-}
-
-fn from_backup(world: &World, name: &str) -> Node {
-    let node = world.uninitialised_node(&format!("restored-{name}"));
-    let file = world.directory().join(format!("{name}.backup"));
-    restored(&node, &file, &words(world, name), Engine::Sled)
-        .json()
-        .unwrap();
-    node.started()
-}
-
-/// Checks the records, loans and logs of both. `running` is the state in which Alice has the loan
-/// of her city.
-fn assert_intact(alice: &Node, shop: &Node, running: &str) {
-    assert_eq!(alice.get("contact/me/city"), "Paris");
-    assert_eq!(alice.get("contact/me/email"), "alice@example.org");
-    assert_eq!(shop.get("note/hours/text"), "mornings");
-
-    for (node, city) in [(alice, running), (shop, "active")] {
-        let grants = node.items("grants");
-        for (path, state) in [("contact/me/city", city), ("contact/me/email", "revoked")] {
-            let grant = grants
-                .iter()
-                .find(|grant| grant["selectors"][0] == path)
-                .unwrap();
-            assert_eq!(grant["state"], state, "{}: {path}", node.name);
-        }
-        assert_eq!(node.run("log --verify")["ok"], true);
-    }
 }
 
 /// Starts Alice and the shop, and checks that they have all that the archive of 0.1 was given.

@@ -17,7 +17,6 @@ use super::snapshot::ChangeMarks;
 use crate::server::{Api, Reply};
 
 const ROW: &str = "market-backup/plan";
-const FORMER_ROW: &str = "market-backup";
 
 /// The markets that the person chose, and what each market may have.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -113,16 +112,9 @@ impl From<BackupVersion> for Version {
 }
 
 impl BackupPlan {
-    /// Loads the plan, or converts the row of an earlier release.
     pub(super) async fn load(api: &Api) -> Reply<Self> {
-        api.step(|tx| {
-            if let Some(plan) = tx.get(&Key::meta(ROW))? {
-                return Ok(plan);
-            }
-            let former = tx.get::<FormerChoice>(&Key::meta(FORMER_ROW))?;
-            Ok(former.map(Self::from).unwrap_or_default())
-        })
-        .await
+        api.step(|tx| Ok(tx.get(&Key::meta(ROW))?.unwrap_or_default()))
+            .await
     }
 
     pub(super) async fn save(&self, api: &Api) -> Reply<()> {
@@ -202,89 +194,7 @@ impl Task for SavePlan {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        tx.delete(&Key::meta(FORMER_ROW));
         tx.put(&Key::meta(ROW), &self.0);
         Ok(Revision::begin(tx)?)
-    }
-}
-
-/// The row of an earlier release, which kept one backup without a version.
-#[derive(Serialize, Deserialize)]
-struct FormerChoice {
-    market: Option<MarketUrl>,
-    stored: Option<(Timestamp, [[u8; 32]; 2])>,
-    too_large: Option<[[u8; 32]; 2]>,
-    deleting: Vec<MarketUrl>,
-}
-
-impl Coded for FormerChoice {}
-
-impl From<FormerChoice> for BackupPlan {
-    /// Converts the old row. Its era is the time of its last upload, so of two devices with such a
-    /// row, the one that uploaded last has the higher version.
-    fn from(former: FormerChoice) -> Self {
-        let at = former.stored.map(|(at, _)| at);
-        let since = at.unwrap_or_default();
-        let mut plan = Self {
-            chosen: former.market.iter().cloned().collect(),
-            since,
-            replicas: Vec::new(),
-        };
-        for market in &former.deleting {
-            plan.replica_or_insert(market);
-        }
-
-        if let Some(market) = &former.market {
-            let version = Version::first(since);
-            plan.replica_or_insert(market).stored = at.map(|at| ConfirmedUpload {
-                version,
-                at,
-                marks: ChangeMarks::default(),
-                shortened: Vec::new(),
-            });
-        }
-        plan
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_choice_of_an_earlier_release_is_kept() {
-        #[derive(Clone, Copy, Serialize, Deserialize)]
-        struct Digests {
-            present: [u8; 32],
-            ended: [u8; 32],
-        }
-        #[derive(Serialize, Deserialize)]
-        struct Written(
-            Option<MarketUrl>,
-            Option<(Timestamp, Digests)>,
-            Option<Digests>,
-            Vec<MarketUrl>,
-        );
-        impl Coded for Written {}
-
-        let [kept, left] =
-            ["kept.example", "left.example"].map(|host| MarketUrl::parse(host).unwrap());
-        let at = Timestamp::from_millis(1_795_507_200_820);
-        let digests = Digests {
-            present: [1; 32],
-            ended: [2; 32],
-        };
-        let written = Written(
-            Some(kept.clone()),
-            Some((at, digests)),
-            Some(digests),
-            vec![left.clone()],
-        )
-        .encode();
-
-        let plan = BackupPlan::from(FormerChoice::decode(&written).unwrap());
-        assert_eq!(plan.find(&kept).unwrap().stored.as_ref().unwrap().at, at);
-        assert_eq!(plan.leftovers(&plan.targets(&[]))[0].market, left);
-        assert_eq!(plan.chosen, [kept]);
     }
 }

@@ -41,7 +41,6 @@ impl ThreadExit {
             Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
             Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),
             Self::Store(StoreFault::Io { .. }) => Refusal::StoreFailed {}.into(),
-            Self::Store(StoreFault::Older) => NodeRefusal::HomeOlder {}.into(),
             Self::Vault(failure) => failure.clone(),
             Self::Shard(ended) => ended.clone().into(),
             Self::Engine(detail) => NodeRefusal::EngineFault {

@@ -3,8 +3,8 @@
 //! A shard's `position` grows with each commit. A takeover and a commit both change the shard's
 //! row, so PostgreSQL puts them in one order. Each statement about `sealed` names one shard.
 
-/// The version of the schema that this program writes and reads.
-pub(super) const VERSION: i32 = 1;
+/// The version of the schema, and of the rows in it, that this program writes and reads.
+pub(super) const VERSION: i32 = 2;
 
 /// The shard's row changes with each commit, so its page is left mostly empty and the vault lies
 /// outside it.

@@ -28,7 +28,6 @@ use crate::{
             self, Command, DeliveryObstacle, Direction, PeerState, PurgeState, RevokedGrant,
             RevokedView, Ticket,
         },
-        job::Announce,
         tx::{StepResult, Tx},
     },
     wire::body::Closed,
@@ -310,7 +309,7 @@ impl EngineState {
         );
         // Without an entry to wait for, the recall is the only carrier of the revocation.
         let relies_on_recall = delivery.sequence.is_none();
-        let should_post_recall = relies_on_recall && !peer.recall_boxes(tx)?.is_empty();
+        let should_post_recall = relies_on_recall && !peer.recall_boxes(tx.wall()).is_empty();
         delivery.recall = Some(RecallProgress {
             post_stage: if should_post_recall {
                 PostStage::Scheduled
@@ -459,7 +458,7 @@ fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String
             }
             Direction::Held => {
                 let ended = Ended::Revoked { at: tx.wall() };
-                drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
+                drop_all(tx, peer, &mut grant, ended)?;
             }
         }
     }

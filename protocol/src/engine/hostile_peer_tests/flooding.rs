@@ -134,21 +134,6 @@ fn more_routine_entries_cost_the_screens_no_further_row() {
 }
 
 #[test]
-fn a_home_without_totals_shows_the_same_numbers_and_stores_them_at_its_start() {
-    let (mut ours, mut peer, grant) = lent();
-    (0..5).for_each(|round| reports(&mut ours, &mut peer, grant, round));
-    let expected = totals(&mut ours, &peer);
-    let key = Key::use_totals(peer.ours);
-
-    ours.memory.0.remove(key.as_bytes()).unwrap();
-    assert_eq!(totals(&mut ours, &peer), expected);
-
-    ours.starts_again_as(NodeKind::Person);
-    assert!(ours.memory.0.contains_key(key.as_bytes()));
-    assert_eq!(totals(&mut ours, &peer), expected);
-}
-
-#[test]
 fn pages_of_uses_have_each_line_once() {
     let (mut ours, mut peer, grant) = lent();
     (0..5).for_each(|round| reports(&mut ours, &mut peer, grant, round));

@@ -15,7 +15,7 @@ use crate::{
     step::{
         command::{self, GrantState, PurgeState},
         effect::Effect,
-        job::{Announce, Job},
+        job::Job,
         table::EntryPart,
     },
     wire::body::Purged,
@@ -237,7 +237,6 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
             relationship: with,
             grant: id(),
             selectors,
-            announce: Announce::Notify,
         }
         .start(tx);
     });

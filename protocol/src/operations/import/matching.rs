@@ -323,8 +323,7 @@ impl Matcher<'_, '_> {
             return Ok(candidates);
         }
 
-        // Older programs stored identifiers without a scope, and so does an import that names
-        // nobody.
+        // An import that names nobody stores identifiers without a scope.
         for IndexedRecord { record: tag, .. } in self.look_up(identifier.full_tag)? {
             let matched = self.load_match(tag)?;
             let is_same = match &matched.row {

@@ -154,7 +154,7 @@ pub(crate) fn judge_offer_while_restored(
     first: Option<&FirstEntry>,
 ) -> StoreResult<Option<Admitted>> {
     let is_believed = match first {
-        // The backups of earlier releases know no live key.
+        // Another implementation may have no live key.
         Some(first) => first.is_from_live_home || relationship.their_live.is_none(),
         None => Incarnation::load(tx, relationship)?.is_none_or(|row| !row.was_doubted),
     };

@@ -54,10 +54,8 @@ pub(super) fn write_answer(
     statement: &Resumed,
 ) -> StepResult<()> {
     let logs = [log::load_own(tx, peer)?.log, log::load_peer(tx, peer)?.log];
-    let proof = peer
-        .live_identity()
-        .map(|live| LiveProof::new(&live, &peer.tag, peer.side.role(), logs));
-    write_statement(tx, peer, statement, Extras::from_option(proof.as_ref()))
+    let proof = LiveProof::new(&peer.live_identity(), &peer.tag, peer.side.role(), logs);
+    write_statement(tx, peer, statement, Extras::default().with(&proof))
 }
 
 /// Appends the statement as our log's first entry, with these extras and the sweeps that we have

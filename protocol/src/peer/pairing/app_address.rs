@@ -4,7 +4,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::code::CodeRow;
 use crate::{
     model::codec::Coded,
     step::{
@@ -55,16 +54,10 @@ pub(crate) const SHARED: SharedKind = SharedKind {
     },
 };
 
-/// The app's URL. Earlier releases stored one with each code, so a home that has never set it has
-/// that of its newest code.
+/// The app's URL, if one is set.
 pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Option<String>> {
-    if let Some(AppRow(url)) = tx.get(&AppRow::key())? {
-        return Ok(url);
-    }
-
-    let mut codes = CodeRow::load_all(tx)?;
-    codes.sort_by_key(|code| code.created_at);
-    Ok(codes.into_iter().rev().find_map(|code| code.legacy_app))
+    let AppRow(url) = tx.get(&AppRow::key())?.unwrap_or_default();
+    Ok(url)
 }
 
 /// Returns the app's URL, if one is set.

@@ -45,8 +45,6 @@ pub(crate) struct CodeRow {
     pub(crate) ask: Option<Box<PlannedAsk>>,
     /// Whether its addresses are the company's front, which no node gives out as its own.
     pub(crate) is_front: bool,
-    /// The app's URL in a row of an earlier release, which had no setting for it.
-    pub(super) legacy_app: Option<String>,
 }
 
 impl Coded for CodeRow {}
@@ -141,7 +139,6 @@ impl CodeRow {
             is_withdrawn: false,
             ask,
             is_front,
-            legacy_app: None,
         };
         row.save(tx);
         Some(row)

@@ -46,33 +46,13 @@ struct DecisionRow {
 #[derive(Debug, Serialize, Deserialize)]
 struct AnsweredRow([u8; 8]);
 
-/// Separates the grants that need a gift to be accepted from those that an older release made.
-#[derive(Debug, Default, Serialize, Deserialize)]
-struct EraRow {
-    /// Grants from before this count were made and shown to the person when every gift counted.
-    /// They are left unchanged.
-    acceptance_needed_from: u64,
-    /// The count up to which the giver of each gift is recorded.
-    noted: u64,
-}
-
 impl Coded for DecisionRow {}
 impl Coded for AnsweredRow {}
-impl Coded for EraRow {}
-
-fn load_era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
-    tx.get(&Key::meta("gifts-era"))
-}
 
 /// Increments the gift counter for a delivery or an acceptance, and returns the new value.
 pub(super) fn increment_counter(tx: &mut Tx<'_>) -> StoreResult<u64> {
     let counter = load_counter(tx)? + 1;
-    let row = EraRow {
-        noted: counter,
-        ..load_era(tx)?.unwrap_or_default()
-    };
     tx.put(&Key::meta("gifts"), &super::CountRow(counter));
-    tx.put(&Key::meta("gifts-era"), &row);
     Ok(counter)
 }
 
@@ -213,10 +193,9 @@ pub(super) fn is_accepted_for(
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(predates_acceptance(tx, grant)?
-        || ownership_satisfies(tx, record, field, |standing| {
-            is_before_grant(standing.since, grant)
-        })?)
+    ownership_satisfies(tx, record, field, |standing| {
+        is_before_grant(standing.since, grant)
+    })
 }
 
 /// Whether any value of a field may have been our own when a grant of ours began.
@@ -226,15 +205,9 @@ pub(super) fn was_ever_accepted_for(
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(predates_acceptance(tx, grant)?
-        || ownership_satisfies(tx, record, field, |standing| {
-            is_before_grant(standing.first, grant)
-        })?)
-}
-
-/// Whether the grant was made by an older release, in which gifts did not need to be accepted.
-fn predates_acceptance(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
-    Ok(load_era(tx)?.is_some_and(|era| grant.gifts_before < era.acceptance_needed_from))
+    ownership_satisfies(tx, record, field, |standing| {
+        is_before_grant(standing.first, grant)
+    })
 }
 
 /// Whether the gift counter had reached `count` when the grant began. `None` means never.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::{ReportRow, is_download};
+use super::ReportRow;
 use crate::{
     model::{
         codec::Coded,
@@ -21,7 +21,7 @@ use crate::{
     peer::{case::Case, relationship::Relationship},
     sharing::{grant::Grant, suspended},
     step::{
-        command::{Direction, UnusualUse},
+        command::UnusualUse,
         store::StoreResult,
         table::Key,
         task::Task,
@@ -34,14 +34,11 @@ use crate::{
 const TALLIES_MAX: usize = 64;
 /// The most uses that one line of a report adds, so that no sum overflows.
 const COUNT_MAX: u64 = u32::MAX as u64;
-/// The reports that are in memory together while totals are rebuilt.
-const REBUILT_AT_ONCE: usize = 1_000;
 
 /// The uses of each field by purpose and reason. The reason is empty if there is none.
 pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
 
-/// The stored totals of one relationship. Each report about our grants updates them, and they are
-/// rebuilt from the reports if the row is missing.
+/// The stored totals of one relationship. Each report about our grants updates them.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Totals {
     /// The newest month with a use, as [`month_number`] counts it.
@@ -119,58 +116,8 @@ impl TotalsUpdate {
 }
 
 impl Totals {
-    /// Loads the totals of a relationship. If an older release stored its reports, they are rebuilt
-    /// from those.
     pub(super) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
-        match tx.get(&Key::use_totals(peer.id))? {
-            Some(totals) => Ok(totals),
-            None => Self::rebuild(tx, peer),
-        }
-    }
-
-    /// Computes the totals from all stored reports.
-    fn rebuild(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
-        let mut totals = Self::default();
-        let mut months = BTreeMap::<i32, Tallies>::new();
-        let mut grants = super::GrantCache::default();
-        let mut after = None;
-        loop {
-            let mut page = tx.scan::<ReportRow>(
-                &Key::use_reports_of(peer.id),
-                after.as_ref(),
-                REBUILT_AT_ONCE,
-            )?;
-            let mut additions = BTreeMap::<i32, TotalsUpdate>::new();
-            for (key, report) in &page {
-                if report.direction == Direction::Given
-                    && let Some(grant) = grants.grant_of_line(tx, peer.id, &report.line)?
-                {
-                    let month = clamped_month(tx, peer, report.at);
-                    additions
-                        .entry(month)
-                        .or_default()
-                        .push(grant, report, is_download(key));
-                }
-            }
-
-            for (month, addition) in additions {
-                totals.note_downloads_and_retention(tx, peer, &addition)?;
-                addition.add_to(months.entry(month).or_default());
-            }
-
-            after = page.pop().map(|(key, _)| key);
-            if after.is_none() {
-                break;
-            }
-        }
-
-        for (month, tallies) in months {
-            if !tallies.is_empty() {
-                totals.begin_month(month);
-                totals.tallies = tallies;
-            }
-        }
-        Ok(totals)
+        Ok(tx.get(&Key::use_totals(peer.id))?.unwrap_or_default())
     }
 
     /// Adds the lines of a report that is dated `at` to the totals. A report from a later month
@@ -267,15 +214,6 @@ impl Totals {
         }
         Ok(retained)
     }
-}
-
-/// Computes and stores a relationship's totals if it has reports and no totals, as an older release
-/// left it. The reports then need not be read again.
-pub(crate) fn backfill(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
-        Totals::rebuild(tx, peer)?.save(tx, peer);
-    }
-    Ok(())
 }
 
 /// The month of a report. The peer dates it, so the date is clamped to the lifetime of the

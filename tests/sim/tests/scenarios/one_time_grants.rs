@@ -3,10 +3,7 @@
 
 use std::time::Duration;
 
-use allod_protocol::{
-    model::refusal::Code,
-    step::{command::Mode, store::Batch, table::Table},
-};
+use allod_protocol::{model::refusal::Code, step::command::Mode};
 use allod_sim::{World, network::NodeId, scenario::GrantOptions};
 
 use super::restore::backup;
@@ -91,39 +88,18 @@ fn a_column_brings_the_values_and_records_that_it_had() {
 
 #[test]
 fn after_a_restore_the_version_that_was_lent_comes_again() {
-    for is_noted in [true, false] {
-        let mut world = World::seeded(902);
-        let (alice, shop) = world.paired("alice", "shop");
-        world.set(alice, "contact/me/city", "Paris");
-        lends_once(&mut world, alice, shop, &["contact/me/city"]);
-        writes_in_the_past(&mut world, alice, &[("contact/me/city", "Lyon")]);
-        if !is_noted {
-            forgets_where_it_lent(&mut world, alice);
-        }
+    let mut world = World::seeded(902);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, "contact/me/city", "Paris");
+    lends_once(&mut world, alice, shop, &["contact/me/city"]);
+    writes_in_the_past(&mut world, alice, &[("contact/me/city", "Lyon")]);
 
-        let backup = backup(&world, alice);
-        world.stop_and_restore(alice, backup);
-        world.settle();
-        world.resume(alice, shop);
-        world.confirm_restore(shop, alice);
-        world.settle();
-        assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-        assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
-    }
-}
-
-/// Makes the home look like one from before these rows existed.
-fn forgets_where_it_lent(world: &mut World, owner: NodeId) {
-    let disk = &mut world.nodes[owner.0].disk;
-    let mut batch = Batch::new();
-    for key in disk.rows().keys().filter(|key| {
-        matches!(
-            Table::from_key(key),
-            Some(Table::LentOnce | Table::OnceVersions)
-        )
-    }) {
-        batch.delete(key.clone());
-    }
-    assert_eq!(batch.len(), 2);
-    disk.commit(&batch).unwrap();
+    let backup = backup(&world, alice);
+    world.stop_and_restore(alice, backup);
+    world.settle();
+    world.resume(alice, shop);
+    world.confirm_restore(shop, alice);
+    world.settle();
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+    assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
 }
