@@ -11,19 +11,24 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    # As in release.yml, so that both take the same compiler from conda-forge and give the same checksums.
+    # As in release.yml, so that both give the same checksums. No third party's action runs in this job.
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
         with:
-          init-shell: none
-          micromamba-binary-path: /usr/local/bin/micromamba
+          persist-credentials: false
+      - run: rustup target add wasm32-unknown-unknown
       - run: cargo xtask web && cat target/web/SHA256SUMS
       - uses: actions/upload-pages-artifact@v3
         with:
           path: target/web
+      - uses: actions/upload-artifact@v4
+        with:
+          name: checksums
+          path: target/web/SHA256SUMS
+          if-no-files-found: error
 
+  # Only this job may sign and publish, and it runs none of the project's code or dependencies.
   publish:
     needs: build
     runs-on: ubuntu-24.04
@@ -31,5 +36,12 @@ jobs:
     permissions:
       pages: write
       id-token: write
+      attestations: write
     steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: checksums
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-checksums: SHA256SUMS
       - uses: actions/deploy-pages@v4

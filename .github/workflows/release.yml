@@ -1,6 +1,6 @@
 # A version's tag, such as v0.1.0, builds the downloads and attaches them to a draft release, which the owner publishes.
-# It runs no tests, signs nothing and hosts nothing. The book must never be served under the host name of the phone's
-# app, whose data its scripts could then read: see docs/reference/publish.md.
+# It attests the files, runs no tests and hosts nothing. The book must never be served under the host name of the
+# phone's app, whose data its scripts could then read: see docs/reference/publish.md.
 # This file has passed actionlint, and has never run.
 name: release
 
@@ -22,14 +22,16 @@ jobs:
         with:
           persist-credentials: false
       - run: cargo xtask check-tag "$GITHUB_REF_NAME"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
         with:
+          micromamba-version: 2.9.0-0
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: .ci/tools book
       - run: cargo xtask book
       - run: cargo xtask release
       - run: cargo xtask image target/release/allod
+      - run: rustup target add wasm32-unknown-unknown
       - run: cargo xtask web
       - run: cargo xtask downloads
       - uses: actions/upload-artifact@v4
@@ -38,20 +40,25 @@ jobs:
           path: target/downloads
           if-no-files-found: error
 
-  # Only this job may write to the repository, and it runs none of the project's code or dependencies.
+  # Only this job may sign and write to the repository, and it runs none of the project's code or dependencies.
   draft:
     needs: build
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      id-token: write
+      attestations: write
     steps:
       - uses: actions/download-artifact@v4
         with:
           name: downloads
       - run: sha256sum --check SHA256SUMS
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-checksums: SHA256SUMS
       - run: >-
           gh release create "$GITHUB_REF_NAME" ./* --repo "$GITHUB_REPOSITORY" --verify-tag --draft
           --title "Allod ${GITHUB_REF_NAME#v}"
-          --notes "CHANGELOG.md says what this version does. No file is signed: compare its checksum with SHA256SUMS."
+          --notes "CHANGELOG.md says what this version does. To check a file, run: gh attestation verify FILE --repo $GITHUB_REPOSITORY"
         env:
           GH_TOKEN: ${{ github.token }}

@@ -22,8 +22,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
         with:
+          micromamba-version: 2.9.0-0
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: |

@@ -91,6 +91,21 @@ mod tests {
         }
     }
 
+    /// Whoever can move a tag could otherwise change the files that are published.
+    #[test]
+    fn each_action_of_a_third_party_is_pinned_to_a_commit() {
+        for workflow in shell::files(&shell::root().join(".github/workflows")).unwrap() {
+            let text = fs::read_to_string(&workflow).unwrap();
+            for rest in text.split("uses: ").skip(1) {
+                let action = rest.split_whitespace().next().unwrap();
+                let (name, version) = action.split_once('@').unwrap();
+                let is_commit =
+                    version.len() == 40 && version.chars().all(|c| c.is_ascii_hexdigit());
+                assert!(is_commit || name.starts_with("actions/"), "{action}");
+            }
+        }
+    }
+
     #[test]
     fn a_packed_site_keeps_the_times_of_its_files_and_leaves_the_top_folder_alone() {
         let place = env::temp_dir().join(format!("allod-site-{}", std::process::id()));
