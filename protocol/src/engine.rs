@@ -236,8 +236,8 @@ struct EngineState {
     next_reseal: Option<Duration>,
     /// No session is dismissed before this time, because the candidates were busy.
     dismissals_resume_at: Duration,
-    /// The bytes that each peer has made us send in sessions through markets, which are
-    /// rate-limited.
+    /// The bytes that each peer has made us send through markets, in sessions and as receipts.
+    /// They are rate-limited.
     frame_shares: Shares,
     /// When each of our limits was last reached, and by whom.
     reached_limits: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,

@@ -335,6 +335,15 @@ impl Ours {
         step
     }
 
+    /// Counts these bytes against a peer's share at markets, as if we had sent them.
+    pub fn has_sent_through_markets(&mut self, peer: &Peer, bytes: usize) {
+        let running = self.now().running;
+        self.engine
+            .state
+            .frame_shares
+            .charge(peer.ours, bytes, running);
+    }
+
     /// How long the engine would sleep.
     pub fn sleeps(&self) -> Option<Duration> {
         self.engine.wake_in(self.now())
@@ -449,7 +458,7 @@ impl Ours {
         ))
     }
 
-    fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
+    pub fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
         let bytes = request.encode();
         let now = self.now();
         let step = self.takes(Event::Request {

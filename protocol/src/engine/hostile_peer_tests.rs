@@ -5,6 +5,7 @@ mod claiming;
 mod colluding;
 mod flooding;
 mod lending;
+mod recalling;
 mod versions;
 
 use std::time::Duration;

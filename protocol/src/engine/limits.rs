@@ -20,8 +20,8 @@ use crate::{
 const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 
 impl EngineState {
-    /// Whether a session with this peer may go on over this link. A direct link always may, and one
-    /// through a market only while the peer is within its rate limit. Otherwise this reports that
+    /// Whether this peer may get a session or a receipt over this link. Over a direct link it always
+    /// may, and through a market only while the peer is within its rate limit. Otherwise this reports that
     /// the limit was reached. The two then use kept messages, which carry revocations regardless of
     /// the limit.
     pub(super) fn check_market_share(

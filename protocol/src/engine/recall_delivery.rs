@@ -388,7 +388,8 @@ impl EngineState {
     }
 
     /// Applies a recall that came over a link, and answers with a signed receipt. All failures are
-    /// answered with `Unknown`, so that nobody learns which routes exist.
+    /// answered with `Unknown`, so that nobody learns which routes exist. So is a peer that has spent
+    /// its share at markets, although its recall is applied.
     pub(super) fn answer_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -401,10 +402,17 @@ impl EngineState {
             && self.accepts_hello(tx, link, peer.id)?
         {
             let outcomes = recalls::apply(tx, &peer, &recall)?;
-            let binding = peer.recall_binding(Direction::Held);
-            let receipt = RecallReceipt::new(outcomes, &recall, &binding, &peer.live_identity());
-            let sealed = receipt.seal(&binding, tx.rng);
-            answer = Some(SessionAnswer::Receipt { sealed });
+            if self.check_market_share(tx, link, peer.id) {
+                let binding = peer.recall_binding(Direction::Held);
+                let receipt =
+                    RecallReceipt::new(outcomes, &recall, &binding, &peer.live_identity());
+                let sealed = receipt.seal(&binding, tx.rng);
+                if link.is_through_market() {
+                    self.frame_shares
+                        .charge(peer.id, sealed.len(), tx.now.running);
+                }
+                answer = Some(SessionAnswer::Receipt { sealed });
+            }
         }
 
         // A refusal could cost the sender its link, over which a hello is on its way.

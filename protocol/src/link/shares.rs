@@ -36,7 +36,7 @@ pub(crate) struct Rates {
     total: Rate,
 }
 
-/// Sessions, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit
+/// Sessions and receipts, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit
 /// at once.
 pub(crate) const FRAME_RATES: Rates = Rates {
     per_peer: Rate {
