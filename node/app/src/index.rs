@@ -1,5 +1,7 @@
 //! The node's own records in memory, and the routes under `/v1/kinds`, which list them by kind.
 
+pub mod customer_numbers;
+
 use allod_api::{Items, KindJson, ListKinds, ListOfKind, SortedRecordJson};
 use allod_search::Index;
 
@@ -18,10 +20,16 @@ pub(crate) fn routes() -> Routes {
 
 /// Updates the index and runs `work` on it, on a thread that may block. If the update fails, the
 /// index is rebuilt next time.
+///
+/// It first links the records of customers who have got a number, so that `work` never meets such a
+/// customer's record as a stranger's.
 pub async fn with_index<T: Send + 'static>(
     api: &Api,
     work: impl FnOnce(&mut Index) -> T + Send + 'static,
 ) -> Reply<T> {
+    // A node that can't write must still be able to search.
+    let _ = customer_numbers::link_queued(api).await;
+
     // This runs in its own task, so that the index is not lost when a caller disconnects.
     api.run_to_completion(|api| refresh_and_run(api, work))
         .await

@@ -20,7 +20,6 @@ pub mod books;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod computed;
-pub mod customer_numbers;
 pub mod devices;
 pub mod domain;
 pub mod events;

@@ -21,7 +21,7 @@ use allod_protocol::{
 use futures::future::join_all;
 
 use crate::{
-    customer_numbers::renumber,
+    index::customer_numbers::renumber,
     markets::own_markets,
     server::{Api, Reply, Routes, parse_page},
 };

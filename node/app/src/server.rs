@@ -131,6 +131,15 @@ impl Api {
         command
     }
 
+    /// Returns this API without the request's actor and rider, for work that is the node's own.
+    pub(crate) fn unattributed(&self) -> Self {
+        Self {
+            actor: None,
+            rider: None,
+            ..self.clone()
+        }
+    }
+
     /// The id of the login whose request this is.
     pub fn login(&self) -> Option<String> {
         Some(self.actor.as_ref()?.login_id()?.to_full_string())

@@ -13,13 +13,17 @@ pub struct TestHome {
 }
 
 impl TestHome {
-    /// A new home with this passphrase, or without any.
+    /// A person's new home with this passphrase, or without any.
     pub fn new(passphrase: Option<&str>) -> Self {
+        Self::of_kind(NodeKind::Person, passphrase)
+    }
+
+    pub fn of_kind(kind: NodeKind, passphrase: Option<&str>) -> Self {
         let outside = tempfile::tempdir().unwrap();
         let options = InitOptions {
             home: outside.path().join("home"),
             name: "alice".to_owned(),
-            kind: NodeKind::Person,
+            kind,
             passphrase: passphrase.map(|text| text.to_owned().into()),
         };
         let mut phrase = String::new();

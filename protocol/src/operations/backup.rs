@@ -67,6 +67,7 @@ pub fn export_row<'row>(
         | Table::Meta
         | Table::Petnames
         | Table::ChosenNames
+        | Table::NumbersToLink
         | Table::Routes
         | Table::EntryKeys
         | Table::ForkProofs

@@ -22,7 +22,7 @@ use crate::{
     step::{
         command::{PeerState, RecordSubject},
         store::{StoreFault, StoreResult},
-        table::Key,
+        table::{Key, Table},
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -113,8 +113,8 @@ pub enum Label {
     Customer(Option<String>),
 }
 
-/// Changes a label of a customer. Its output is their id, and the number whose records are now to
-/// be linked to them.
+/// Changes a label of a customer. If they get a number, it is queued for linking. Its output is their
+/// id.
 ///
 /// If they lose their number, the records that carry it are unlinked in the same step, since it may
 /// have been a typo. Those that were given to them stay, and so do all records of a customer who
@@ -128,7 +128,7 @@ pub struct Renumber {
 }
 
 impl Task for Renumber {
-    type Output = (RelationshipId, Option<String>);
+    type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Relationship { id, state, .. } = Relationship::resolve(tx, &self.peer)?;
@@ -154,8 +154,10 @@ impl Task for Renumber {
         }
 
         let number = labels.customer_or_account();
-        let should_link = number != old_number || number == typed;
-        Ok((id, if should_link { number } else { None }))
+        if number != old_number || number == typed {
+            ChosenLabels::queue_linking(tx, id)?;
+        }
+        Ok(id)
     }
 }
 
@@ -171,6 +173,45 @@ fn unlink_by_number(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> St
         }
     }
     assign_subjects(tx, &links)
+}
+
+/// Lists the customers whose records are yet to be linked, each with their number.
+#[derive(Debug)]
+pub struct ListNumbersToLink {
+    /// The most customers to list.
+    pub limit: usize,
+}
+
+impl Task for ListNumbersToLink {
+    type Output = Vec<(RelationshipId, Option<String>)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let mut queued = Vec::new();
+        for (key, _) in tx.scan_raw(&Key::table(Table::NumbersToLink), None, self.limit)? {
+            let id = key.relationship_id();
+            let number = ChosenLabels::load_or_default(tx, id)?.customer_or_account();
+            queued.push((id, number));
+        }
+        Ok(queued)
+    }
+}
+
+/// Takes these customers off the queue, since the records that carry these numbers are linked. A
+/// customer who has got another number meanwhile stays.
+#[derive(Debug)]
+pub struct FinishLinking(pub Vec<(RelationshipId, Option<String>)>);
+
+impl Task for FinishLinking {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for (id, linked) in self.0 {
+            if ChosenLabels::load_or_default(tx, id)?.customer_or_account() == linked {
+                tx.delete(&Key::number_to_link(id));
+            }
+        }
+        Ok(())
+    }
 }
 
 /// Finds the customer of each number, where exactly one has it. A person's home refuses.

@@ -11,6 +11,7 @@ use crate::{
     model::{id::RelationshipId, time::Timestamp},
     peer::{
         case::{Case, CaseTable},
+        chosen_labels::ChosenLabels,
         log,
         relationship::{Freeze, Relationship},
         subject,
@@ -164,7 +165,7 @@ impl ShownState {
 }
 
 /// Reports that a customer joined, left or changed, if the step changed what the feed shows of the
-/// relationship.
+/// relationship. A customer's number counts from the step in which they join.
 fn apply_relationship_change(
     tx: &mut Tx<'_>,
     key: &Key,
@@ -177,7 +178,10 @@ fn apply_relationship_change(
     }
 
     match (old, new) {
-        (None, _) => feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?,
+        (None, _) => {
+            feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?;
+            ChosenLabels::queue_linking(tx, person)?;
+        }
         (Some(old), Some(new))
             if old.state != PeerState::Closed && new.state == PeerState::Closed =>
         {

@@ -63,6 +63,10 @@ impl ChosenLabels {
             tx.put(&index_prefix(tx, label).join(id.as_bytes()), &LabelIndexRow);
         }
 
+        if old.has_number() && !new.has_number() {
+            tx.delete(&Key::number_to_link(id));
+        }
+
         if new == Self::default() {
             tx.delete(&Key::chosen_names(id));
         } else {
@@ -76,6 +80,15 @@ impl ChosenLabels {
         Ok(tx.get(&Key::chosen_names(id))?.unwrap_or_default())
     }
 
+    /// Notes that the records which carry this customer's number are to be linked to them. Without
+    /// a number it does nothing.
+    pub(crate) fn queue_linking(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+        if Self::load_or_default(tx, id)?.has_number() {
+            tx.put_raw(&Key::number_to_link(id), Vec::new());
+        }
+        Ok(())
+    }
+
     /// The relationships that have this label. The match is case-sensitive.
     pub(crate) fn peers_with_label(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<RelationshipId>> {
         let keys = tx.scan_keys(&index_prefix(tx, &normalise_label(label)))?;
@@ -83,6 +96,11 @@ impl ChosenLabels {
             .into_iter()
             .map(|key| RelationshipId::from_bytes(key.last_id()))
             .collect())
+    }
+
+    /// Whether there is a customer number or an account.
+    pub(crate) const fn has_number(&self) -> bool {
+        self.customer.is_some() || self.account.is_some()
     }
 
     /// The customer number, or else the account.

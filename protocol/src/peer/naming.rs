@@ -146,19 +146,20 @@ pub(crate) fn adopt_labels(
     customer: Option<String>,
 ) -> StepResult<ChosenLabels> {
     let mut labels = ChosenLabels::load_or_default(tx, peer.id)?;
-    if labels.account.is_none() && labels.customer.is_none() {
+    if !labels.has_number() {
         for label in account.iter().chain(&customer) {
             prepare_label(tx, &peer.id.to_full_string(), Some(label))?;
         }
         labels.account = account;
         labels.customer = customer;
         labels.clone().save(tx, peer.id)?;
+        ChosenLabels::queue_linking(tx, peer.id)?;
     }
     Ok(labels)
 }
 
 /// Gives a customer the labels of another shard's invitation that she has used, unless she has an
-/// account or a customer number already. Its output is the labels that she has afterwards.
+/// account or a customer number already.
 #[derive(Debug)]
 pub struct AdoptLabels {
     /// The customer's petname or id.
@@ -170,11 +171,12 @@ pub struct AdoptLabels {
 }
 
 impl Task for AdoptLabels {
-    type Output = ChosenLabels;
+    type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<ChosenLabels> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let peer = Relationship::resolve(tx, &self.peer)?;
-        adopt_labels(tx, &peer, self.account, self.customer)
+        adopt_labels(tx, &peer, self.account, self.customer)?;
+        Ok(())
     }
 }
 

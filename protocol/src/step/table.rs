@@ -290,6 +290,9 @@ tables! {
     DeliveredAddresses = 0xc9, Unpadded;
     /// The deliveries that carry a change of a person's address. The rows are empty.
     AddressChanges = 0xca, Raw;
+    /// The customers who have got a number, until the records that carry it are linked to them. The
+    /// rows are empty.
+    NumbersToLink = 0xe3, Raw;
 }
 
 impl Table {
@@ -608,6 +611,7 @@ keys! {
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
     lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
+    number_to_link(id: RelationshipId) = NumbersToLink[id.as_bytes()];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) =

@@ -83,7 +83,7 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     // A row is found again after its customer has connected, though it changed and a namesake came
     // in before it.
     invites(&shop, &world.person("Camille"), "--account 0041");
-    until("her row is linked", 20, || rows(&shop, true).len() == 3);
+    assert_eq!(rows(&shop, true), ["Ben", "Camille", "Zoé"]);
     let namesakes =
         (1..9).map(|number| format!("9{number},Camille,Martin,c{number}@example.org,,,\n"));
     file(

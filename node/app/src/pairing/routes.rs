@@ -36,8 +36,8 @@ use super::{
     retrying,
 };
 use crate::{
-    customer_numbers::link_numbers,
     devices,
+    index::customer_numbers::link_queued,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{parse_asked_selectors, require_mode_for, require_purpose},
@@ -304,8 +304,8 @@ pub async fn confirm_words(
 
     let pairing = api.output(command::Confirm { id, words }).await?;
     if pairing.is_returning && pairing.stage == PairingStage::Paired {
-        // If this fails, the screen of each such record still offers the link.
-        let _ = link_numbers(api, pairing.customer.iter().cloned().collect()).await;
+        // The pairing is done even if this fails.
+        let _ = link_queued(api).await;
     }
     Ok(pairing)
 }

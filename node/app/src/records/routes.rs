@@ -73,7 +73,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     };
 
     let (written, deliveries) = api.run(command::Set { items, about }).await?;
-    crate::customer_numbers::link_records(&api, numbered_records).await?;
+    crate::index::customer_numbers::link_records(&api, numbered_records).await?;
     labels::remember(&api, new_labels).await?;
     Ok(WrittenJson {
         written: convert_all(written),

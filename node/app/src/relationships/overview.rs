@@ -16,9 +16,12 @@ use allod_protocol::{
 };
 use jiff::tz::TimeZone;
 
-use crate::server::{
-    Api, Reply, Routes,
-    input::{parse_purpose, require_purpose},
+use crate::{
+    index::customer_numbers::link_queued,
+    server::{
+        Api, Reply, Routes,
+        input::{parse_purpose, require_purpose},
+    },
 };
 
 /// A customer's choices are looked for among all standing offers, which are made for no single
@@ -40,6 +43,9 @@ pub fn routes() -> Routes {
 /// Handles `GET /v1/peers/{name}/dealings`, which returns the asks, requests, terms and records of
 /// one peer. A company also gets the offers that this customer chose.
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
+    // A customer who has just paired is shown with their records, unless those can't be linked now.
+    let _ = link_queued(&api).await;
+
     let dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
     let chosen = if api.is_company() {
         load_chosen_offers(&api, name).await?

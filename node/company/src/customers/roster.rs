@@ -17,7 +17,7 @@ use std::{
 };
 
 use allod_api::CustomerNameJson;
-use allod_app::{customer_numbers::link_numbers, server::Api};
+use allod_app::{index::customer_numbers::link_queued, server::Api};
 use allod_core::failure::Failure;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
@@ -74,11 +74,6 @@ const FOLLOW_PAUSE: Duration = Duration::from_millis(250);
 pub struct Roster {
     cursor: Option<Cursor>,
     word_hasher: RandomState,
-    /// When it first read the feed.
-    started_at: Option<Timestamp>,
-    /// The numbers of those who have connected since then, until the records that carry them are
-    /// linked.
-    new_numbers: HashSet<String>,
     /// Whether it has been at the end of the feed.
     is_filled: bool,
     /// The customers, stored contiguously in the order in which they were read, since each screen
@@ -429,15 +424,6 @@ impl Roster {
 
     /// Adds a customer, or replaces the former entry.
     fn insert(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
-        let was_connected = self
-            .people
-            .get(&view.id)
-            .is_some_and(|known| known.state != PeerState::Pending);
-        let paired_since_start = self.started_at.is_some_and(|start| start <= view.since);
-        if !was_connected && paired_since_start {
-            self.new_numbers.extend(view.customer.clone());
-        }
-
         // Small grants come first, so that a long column can't keep an address from being found.
         view.grants.sort_by_key(|grant| grant.records.len());
         let hashes = self.hash_lent_words(&view.grants);
@@ -523,7 +509,6 @@ impl Roster {
     /// Reads a page of the feed, and returns whether that was its end. If this is cancelled, the
     /// roster is still correct up to its cursor.
     async fn read_next_page(&mut self, api: &Api) -> Result<bool, Failure> {
-        self.started_at.get_or_insert_with(|| api.now());
         let page = api
             .output(ReadFeed {
                 after: self.cursor,
@@ -704,17 +689,17 @@ pub async fn update(api: Api) {
         return;
     }
 
-    let numbers = loop {
+    loop {
         match lock_complete(&api).await {
-            Ok(mut roster) => break std::mem::take(&mut roster.new_numbers),
+            Ok(_) => break,
             Err(failure) if failure.code == Code::Locked || *api.stopping().borrow() => return,
             // Screens never complete a partial roster, so this must try again.
             Err(_) => tokio::time::sleep(4 * FOLLOW_PAUSE).await,
         }
-    };
+    }
 
-    // If this fails, the screen of each such record still offers the link.
-    let _ = link_numbers(&api, numbers).await;
+    // If this fails, the next change or search tries again.
+    let _ = link_queued(&api).await;
 }
 
 /// Keeps the roster up to date until the node stops, so that no screen has much to catch up with.

@@ -6,10 +6,13 @@ use allod_api::{
     GatewaySetCustomer, GatewayUsed, GivenJson, LapsedLoanJson, LentRecordJson, PassedJson,
     PausedLoanJson, PersonJson, PersonState, Time, convert_all,
 };
-use allod_app::server::{
-    Api, Reply, bad_parameter,
-    input::{parse_field_path, parse_purpose, require_purpose},
-    internal_failure,
+use allod_app::{
+    index::customer_numbers::renumber,
+    server::{
+        Api, Reply, bad_parameter,
+        input::{parse_field_path, parse_purpose, require_purpose},
+        internal_failure,
+    },
 };
 use allod_core::failure::NodeRefusal;
 use allod_formats::json;
@@ -161,8 +164,7 @@ pub async fn passed(
 /// Sets a customer's number.
 pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
     let peer = find_customer(&api, request.person).await?.to_full_string();
-    let id = allod_app::customer_numbers::renumber(&api, peer, Label::Customer(request.customer))
-        .await?;
+    let id = renumber(&api, peer, Label::Customer(request.customer)).await?;
 
     let view = read_one_customer(&api, id, Vec::new(), Usage::NoValues).await?;
     Ok(ChangedPersonJson {

@@ -5,7 +5,7 @@
 
 use allod_api::{AdoptPeerLabels, ClaimPairing, DoneJson, Request};
 use allod_app::{
-    customer_numbers::link_numbers,
+    index::customer_numbers::link_queued,
     server::{Api, Hooks, Reply, Routes, bad_parameter},
 };
 use allod_client::ClientError;
@@ -44,14 +44,13 @@ async fn claim_pairing(api: Api, request: ClaimPairing) -> Reply<DoneJson> {
 }
 
 async fn adopt_labels(api: Api, request: AdoptPeerLabels) -> Reply<DoneJson> {
-    let labels = api
-        .output(AdoptLabels {
-            peer: request.name,
-            account: request.account,
-            customer: request.customer,
-        })
-        .await?;
-    link_numbers(&api, labels.customer_or_account().into_iter().collect()).await?;
+    api.run(AdoptLabels {
+        peer: request.name,
+        account: request.account,
+        customer: request.customer,
+    })
+    .await?;
+    link_queued(&api).await?;
     Ok(DoneJson::done())
 }
 

@@ -5,6 +5,7 @@ use std::{sync::Arc, time::Duration};
 use allod_daemon::engine;
 use allod_formats::time_text::{format_sortable, now, parse_rfc3339};
 use allod_platform::signals::ShutdownCause;
+use allod_protocol::step::command::NodeKind;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -31,7 +32,11 @@ async fn started(home: &TestHome) -> Daemon {
 
 impl Running {
     async fn new() -> Self {
-        let home = TestHome::new(None);
+        Self::of_kind(NodeKind::Person).await
+    }
+
+    async fn of_kind(kind: NodeKind) -> Self {
+        let home = TestHome::of_kind(kind, None);
         let daemon = started(&home).await;
         Self { home, daemon }
     }
@@ -129,6 +134,36 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
             )
             .await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_customer_is_never_listed_beside_his_own_card_even_if_the_shop_restarts_while_he_pairs() {
+    let shop = Running::of_kind(NodeKind::Company).await;
+    let ben = Running::new().await;
+    let card = json!({ "items": [{ "path": "contact/ben/customer_number", "text": "0042" }] });
+    shop.done("POST", "/v1/set", card).await;
+
+    let invitation = json!({ "account": "0042" });
+    let invited = shop.done("POST", "/v1/invitations", invitation).await;
+    let accepted = json!({ "text": invited["invitation"] });
+    let scanned = ben.done("POST", "/v1/accept", accepted).await;
+    let [at_shop, at_ben] =
+        [invited, scanned].map(|view| format!("/v1/pairings/{}", view["id"].as_str().unwrap()));
+    let same = json!({ "same": true });
+    shop.done("GET", &format!("{at_shop}?seen=open"), Value::Null)
+        .await;
+    shop.done("POST", &format!("{at_shop}/confirm"), same.clone())
+        .await;
+
+    let shop = shop.restarted().await;
+    ben.done("POST", &format!("{at_ben}/confirm"), same).await;
+    let table = shop
+        .until("/v1/customers", |table| {
+            table["items"][0]["connected"] == true
+        })
+        .await;
+    assert_eq!(table["found"], 1, "{table}");
+    assert_eq!(table["items"][0]["contact"]["record"], "contact/ben");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

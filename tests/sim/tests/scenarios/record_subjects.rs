@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{path::FieldName, refusal::Refusal, value::Value},
+    operations::customer_list::{FinishLinking, Label, ListNumbersToLink, Renumber},
     peer::{
         naming::SetAccount,
         relationship::Relationship,
@@ -296,6 +297,33 @@ fn an_account_outlives_its_relationship_and_means_nobody_while_two_have_it() {
         )
         .unwrap();
     assert_eq!([shop.reads("10042"), shop.about("order/1")], [next, former]);
+}
+
+#[test]
+fn a_new_number_waits_for_its_records_through_a_crash_and_a_change_of_number() {
+    let mut shop = Shop::new(6_290);
+    shop.pairs("Ana", true, None, None);
+    let ben = shop.invites("Ben", "0042");
+    let Shop(mut world, shop) = shop;
+    let queued = |world: &mut World| world.run_ok(shop, ListNumbersToLink { limit: 9 });
+    let renumber = |world: &mut World, number: &str| {
+        let label = Label::Account(Some(number.to_owned()));
+        let peer = ben.clone();
+        world.run_ok(shop, Renumber { peer, label })
+    };
+
+    world.crash(shop);
+    world.start(shop);
+    let first = queued(&mut world);
+    let id = renumber(&mut world, "0043");
+    assert_eq!(first, [(id, Some("0042".to_owned()))]);
+
+    world.run_ok(shop, FinishLinking(first));
+    let second = queued(&mut world);
+    assert_eq!(second, [(id, Some("0043".to_owned()))]);
+
+    world.run_ok(shop, FinishLinking(second));
+    assert_eq!(queued(&mut world), []);
 }
 
 #[test]

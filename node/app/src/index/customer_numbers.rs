@@ -1,0 +1,82 @@
+//! Links a company's records to its customers by their number, whichever of the two gets it first.
+//!
+//! This happens only at the moment when one of them gets the number. So a record that was unlinked
+//! by hand stays so. Only the index can find the records that carry a number, so the engine queues
+//! each customer who gets one. [`link_queued`] empties that queue before anybody reads the index.
+
+use std::collections::HashSet;
+
+use allod_core::system::downcast_answer;
+use allod_protocol::{
+    model::{id::RelationshipId, path::RecordPath},
+    operations::customer_list::{FinishLinking, Label, LinkByNumber, ListNumbersToLink, Renumber},
+    step::command::Command,
+};
+
+use super::refresh_and_run;
+use crate::server::{Api, Reply, input::parse_record_path};
+
+/// How many records the engine links in one step, and how many customers it takes off its queue.
+const LINKS_PER_STEP: usize = 250;
+
+/// Sets or removes a customer's account or number, and links the records that carry it. Returns the
+/// customer's id.
+pub async fn renumber(api: &Api, peer: String, label: Label) -> Reply<RelationshipId> {
+    let id = api.output(Renumber { peer, label }).await?;
+    link_queued(api).await?;
+    Ok(id)
+}
+
+/// Links the records of each customer who has got a number. If this fails, the customer stays in the
+/// queue for the next call.
+pub async fn link_queued(api: &Api) -> Reply<()> {
+    if !api.is_company() {
+        return Ok(());
+    }
+
+    // The links are no act of the employee or the program whose request happens to come next.
+    api.unattributed().run_to_completion(drain_queue).await
+}
+
+async fn drain_queue(api: Api) -> Reply<()> {
+    loop {
+        let list = ListNumbersToLink {
+            limit: LINKS_PER_STEP,
+        };
+        let answer = api.system().read_erased(list.into_any()).await?;
+        let (queued, _): (Vec<(RelationshipId, Option<String>)>, _) = downcast_answer(answer)?;
+        if queued.is_empty() {
+            return Ok(());
+        }
+
+        let numbers = queued.iter().filter_map(|(_, number)| number.clone());
+        link_numbers(&api, numbers.collect()).await?;
+
+        let is_last_page = queued.len() < LINKS_PER_STEP;
+        api.run(FinishLinking(queued)).await?;
+        if is_last_page {
+            return Ok(());
+        }
+    }
+}
+
+/// Links each record that has no subject yet, and carries one of these customer numbers, to the
+/// customer with that number.
+async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
+    let finding = refresh_and_run(api.clone(), move |index| {
+        index.unlinked_with_numbers(&numbers)
+    });
+    let records = finding.await?;
+    let paths = records.iter().map(|record| parse_record_path(record));
+    let paths = paths.collect::<Result<_, _>>()?;
+    link_records(api, paths).await
+}
+
+/// Links each of these records that has no subject yet to the customer whose number it carries, if
+/// exactly one customer has that number.
+pub(crate) async fn link_records(api: &Api, records: Vec<RecordPath>) -> Reply<()> {
+    for batch in records.chunks(LINKS_PER_STEP) {
+        api.run(LinkByNumber(batch.to_vec())).await?;
+    }
+    Ok(())
+}
