@@ -480,12 +480,21 @@ impl Theft {
     /// Lets time pass, and checks the invariant after each step.
     fn run_for(&mut self, span: Duration) {
         let until_us = self.world.now_us + micros(span);
+        let mut checked = None;
         while self.world.step_before(until_us) {
-            self.check_confirmations();
+            self.note_confirmations();
+
+            // Only a commit of the shop or a further confirmation can change the outcome.
+            let shop_commits = self.world.nodes[self.shop.0].disk.commits;
+            let state = Some((shop_commits, self.confirmed.len()));
+            if state != checked {
+                self.check_confirmations();
+                checked = state;
+            }
         }
     }
 
-    fn check_confirmations(&mut self) {
+    fn note_confirmations(&mut self) {
         // Both a confirmation and the end of a pause are announced, or else lead to an
         // announcement.
         if self.seen != self.world.happened.len() {
@@ -494,7 +503,9 @@ impl Theft {
                 self.look_at(device);
             }
         }
+    }
 
+    fn check_confirmations(&self) {
         for (device, grant) in &self.confirmed {
             let is_excused = self.deceived.contains(device);
             let name = self.world.name(*device);

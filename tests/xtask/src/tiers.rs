@@ -105,7 +105,7 @@ pub static FULL: &[Group] = &[
         name: "lives",
         about: "The simulator's lives, up to the 300th.",
         tests: &[],
-        run: |_| simulate(LIVES_IN_CI, LIVES_IN_FULL),
+        run: |_| simulate_further_lives(),
     },
     Group {
         name: "systems",
@@ -202,7 +202,11 @@ pub fn ci() -> Done {
     shell::run(&mut cargo("test --quiet --workspace --doc"))?;
 
     shell::run(&mut nextest("run --cargo-profile sim --package allod-sim")?)?;
-    simulate(0, LIVES_IN_CI)
+
+    // So few lives would not repay the build of `cargo simulate`.
+    shell::run(&mut cargo(&format!(
+        "run --quiet --profile sim --package allod-sim -- --seeds {LIVES_IN_CI}"
+    )))
 }
 
 /// Runs the groups that are named, or all of [`FULL`] if none is. A failed group does not stop the
@@ -346,10 +350,10 @@ fn shipped() -> Done {
     shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
 }
 
-/// Simulates `count` lives, whose seeds begin at `first`.
-fn simulate(first: u32, count: u32) -> Done {
+/// Simulates the lives that follow those of CI.
+fn simulate_further_lives() -> Done {
     shell::run(&mut cargo(&format!(
-        "run --quiet --profile sim --package allod-sim -- --from {first} --seeds {count}"
+        "simulate --from {LIVES_IN_CI} --seeds {LIVES_IN_FULL}"
     )))
 }
 
