@@ -22,6 +22,7 @@ from functools import partial
 
 # A party is found by this identifier, never by an e-mail address, which is lent and can be taken back.
 MARK = "allod:"
+LINES = ("street", "address_extra", "post_office_box", "postcode", "city", "region", "country")
 WAIT = 20  # Seconds. It is also how late a copy may be dropped after its time has run out.
 FAILURES = (OSError, http.client.HTTPException)  # The other side refuses, is away, or stops in the middle of an answer.
 
@@ -125,6 +126,10 @@ def follow(state, person):
         return set_active(person, False)
     loans = [loan for loan in answer["lent"] if loan["record"] == "contact/me"]
     lent = {name: value for loan in loans for name, value in loan["fields"].items() if isinstance(value, str)}
+    # Two loans may lend different addresses, whose lines must not be mixed. The latest comes last.
+    if addresses := [loan["fields"] for loan in loans if "address" in loan]:
+        lent = {name: value for name, value in lent.items() if name not in LINES}
+        lent |= {name: value for name, value in addresses[-1].items() if name in LINES and isinstance(value, str)}
     contact = {name: " ".join(value.replace("\0", " ").split())[:250] for name, value in lent.items()}
     times = [loan.get(name) for loan in loans for name in ("ends", "readable_until")]
     ends = [datetime.fromisoformat(at.replace("Z", "+00:00")).timestamp() for at in times if at]

@@ -258,7 +258,7 @@ mod contract {
             "post /v1/set",
             "post /v1/address",
             "get /v1/addresses",
-            "post /v1/peers/{name}/address",
+            "post /v1/grants/{id}/replace-address",
             "post /v1/grants/{id}/complete-address",
             "get /v1/fields",
             "get /v1/records",

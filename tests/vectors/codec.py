@@ -647,6 +647,7 @@ EXTRAS = {
     37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
     39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
     41: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
+    43: Extra((7,), U32, lambda number: number > 0),
 }
 
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{DoneJson, GrantedJson, WrittenJson};
+use crate::{GrantedJson, WrittenJson};
 
 /// The lines of a postal address by the names of their fields: `street`, `address_extra`,
 /// `post_office_box`, `postcode`, `city`, `region` and `country`. Empty lines are left out.
@@ -23,16 +23,18 @@ operations! {
 
     /// The person's home address, and those that she has saved.
     GET "/v1/addresses" ListAddresses {
-        /// The peer whose address is named as `chosen`.
+        /// The peer for which an address is `proposed`.
         peer: Option<String>,
+        /// The purpose of the loan for which it is proposed.
+        purpose: Option<String>,
     } -> AddressesJson;
 
-    /// Chooses the address that a peer gets under the paths of `contact/me`. Loans that follow
-    /// changes get it at once.
-    POST "/v1/peers/{name}/address" ChooseAddress[name](
+    /// Ends a loan, and makes a new one on the same terms that lends another address. No other loan
+    /// changes.
+    POST "/v1/grants/{id}/replace-address" ReplaceAddress[id](
         /// `contact/me`, or a record of the kind `address`.
         record: String,
-    ) -> DoneJson;
+    ) -> GrantedJson;
 
     /// Lends whole an address of which a loan lacks lines, in a new loan on the same terms.
     POST "/v1/grants/{id}/complete-address" CompleteAddress[id] -> GrantedJson;
@@ -42,8 +44,9 @@ json_structs! {
     pub struct AddressesJson {
         /// The home address comes first, unless it is empty.
         items: Vec<SavedAddressJson>,
-        /// The record whose address the peer gets. Without a peer, it is `contact/me`.
-        chosen: String,
+        /// The record that a new loan lends unless another is chosen: that of an earlier loan to the
+        /// peer, for the same purpose if there is one, or else `contact/me`.
+        proposed: String,
     }
 
     /// One of a person's addresses.

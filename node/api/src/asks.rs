@@ -90,7 +90,8 @@ operations! {
         mode: Option<Word<Mode>>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
-        /// The record whose address the asker gets from now on, such as `address/office`.
+        /// The record whose address this loan lends, such as `address/office`; the one that
+        /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
     } -> GrantedJson;
 

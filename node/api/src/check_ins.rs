@@ -43,8 +43,8 @@ operations! {
         /// `follow`, `once` or `reference`; as asked unless given.
         #[schema(value_type = Option<String>)]
         mode: Option<Word<Mode>>,
-        /// The record whose address the company gets, such as `address/office`. Earlier loans get
-        /// it too, but only once the check-in is sent.
+        /// The record whose address this loan lends, such as `address/office`; the one that
+        /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,

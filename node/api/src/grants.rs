@@ -35,6 +35,9 @@ operations! {
         lease_s: Option<u64>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
+        /// The record whose address this loan lends, such as `address/office`; the one that
+        /// `GET /v1/addresses` proposes unless given.
+        address: Option<String>,
     } -> GrantedJson;
 
     /// The exact values that would leave for a peer under these selectors.
@@ -47,6 +50,10 @@ operations! {
         skip_missing: bool,
         /// Shows a computed answer as `peer` was lent it, which may have been in an earlier month.
         as_lent: bool,
+        /// The loan's purpose, by which an address is proposed.
+        purpose: Option<String>,
+        /// The record whose address the loan lends, in place of the proposed one.
+        address: Option<String>,
     } -> Items<FieldJson>;
 
     /// Every grant and its state. A company with more than 1,000 customers lists them one after the
@@ -121,6 +128,7 @@ impl CopyAccess {
 
 json_structs! {
     /// One grant.
+    #[derive(Clone)]
     pub struct GrantJson from grant: GrantView {
         grant: String,
         peer: String,
@@ -166,13 +174,19 @@ json_structs! {
         /// For a grant of ours: the record whose address it lends under the paths of `contact/me`,
         /// if that is another one.
         address?: Option<String>,
-        /// For a grant of ours: each record whose address it may have delivered under those paths,
-        /// oldest first. It is absent if that is `contact/me` alone.
-        addresses_delivered?: Option<Vec<String>>,
+        /// Grants of one lender with the same number lend the same address. It is absent for the
+        /// first address that the holder was lent.
+        address_number?: Option<u32> = Some(grant.address_number).filter(|number| *number > 0),
     }
 }
 
 impl GrantJson {
+    /// For a grant of ours: the record that fills its lines of `contact/me`.
+    #[must_use]
+    pub fn address_record(&self) -> &str {
+        self.address.as_deref().unwrap_or("contact/me")
+    }
+
     /// Whether it has not ended.
     #[must_use]
     pub fn is_open(&self) -> bool {

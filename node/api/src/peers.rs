@@ -421,6 +421,8 @@ json_structs! {
         value: serde_json::Value,
         /// When it was lent, if it does not follow changes.
         as_of?: Option<Time>,
+        /// The whole id of the grant that lends it. Two grants may lend different addresses.
+        grant?: Option<String>,
     }
 
     /// A relationship that is closed.

@@ -1,7 +1,7 @@
-//! Routes that write an address whole, and choose the one that a peer gets.
+//! Routes that write an address whole, and change the one that a loan lends.
 
 use allod_api::{
-    AddressLines, AddressesJson, ChooseAddress, CompleteAddress, ListAddresses, SavedAddressJson,
+    AddressLines, AddressesJson, CompleteAddress, ListAddresses, ReplaceAddress, SavedAddressJson,
     SetAddress, WrittenJson, convert_all, deliveries_json,
 };
 use allod_formats::{
@@ -9,14 +9,14 @@ use allod_formats::{
     text::plain,
 };
 use allod_protocol::{
-    model::value::Value,
+    model::{path::RecordPath, purpose::Purpose, value::Value},
     operations::addresses,
     step::command::{self, Input, SetItem},
 };
 
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
-    input::{parse_field_path, parse_record_path},
+    input::{parse_field_path, parse_purpose, parse_record_path},
 };
 
 pub fn routes() -> Routes {
@@ -25,8 +25,8 @@ pub fn routes() -> Routes {
         [
             set_address,
             list_addresses,
-            choose_address = |ChooseAddress { name, record }| Ok(addresses::ChooseAddress {
-                peer: name,
+            replace_address = |ReplaceAddress { id, record }| Ok(command::ReplaceAddress {
+                grant: id,
                 record: parse_record_path(&record)?,
             }),
             complete_address = |CompleteAddress { id }| Ok(command::CompleteAddress { grant: id })
@@ -43,6 +43,20 @@ pub fn parse_lines(parameter: &'static str, lines: &AddressLines) -> Reply<Addre
     Ok(Address::from_fields(
         lines.iter().map(|(name, text)| (name, plain(text))),
     ))
+}
+
+/// Reads the record of the address that a request chooses for a loan.
+pub fn parse_choice(record: Option<&str>) -> Reply<Option<RecordPath>> {
+    match record {
+        Some(record) => Ok(Some(parse_record_path(record)?)),
+        None => Ok(None),
+    }
+}
+
+/// Reads the purpose of a loan that is only being considered. A company may ask for one that is
+/// unknown here, and no earlier loan has that.
+pub fn parse_loan_purpose(purpose: Option<&str>) -> Option<Purpose> {
+    parse_purpose(purpose?).ok()
 }
 
 /// The lines of an address as the engine takes them.
@@ -85,8 +99,12 @@ async fn set_address(api: Api, request: SetAddress) -> Reply<WrittenJson> {
 }
 
 /// Handles `GET /v1/addresses`.
-async fn list_addresses(api: Api, ListAddresses { peer }: ListAddresses) -> Reply<AddressesJson> {
-    let (saved, chosen) = api.output(addresses::ListAddresses { peer }).await?;
+async fn list_addresses(api: Api, request: ListAddresses) -> Reply<AddressesJson> {
+    let list = addresses::ListAddresses {
+        peer: request.peer,
+        purpose: parse_loan_purpose(request.purpose.as_deref()),
+    };
+    let (saved, proposed) = api.output(list).await?;
     let items = saved.into_iter().map(|saved| SavedAddressJson {
         record: saved.record.to_string(),
         label: saved.label,
@@ -95,6 +113,6 @@ async fn list_addresses(api: Api, ListAddresses { peer }: ListAddresses) -> Repl
     });
     Ok(AddressesJson {
         items: items.collect(),
-        chosen: chosen.to_string(),
+        proposed: proposed.to_string(),
     })
 }

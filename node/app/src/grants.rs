@@ -19,7 +19,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    books,
+    addresses, books,
     log::entry_json,
     server::{
         Api, Reply, Routes, bad_parameter,
@@ -63,9 +63,11 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         purpose: lending.purpose.clone(),
     };
     let lease = request.lease_s.map(Duration::from_secs);
+    let address = addresses::parse_choice(request.address.as_deref())?;
     let make_command = || command::Grant {
         lending: lending.clone(),
         lease,
+        address: address.clone(),
     };
 
     let terms = lending.terms.clone();
@@ -104,6 +106,8 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
         selectors: texts,
         skip_missing,
         as_lent,
+        purpose,
+        address,
     } = request;
     let missing = if skip_missing {
         OnMissingField::Skip
@@ -122,6 +126,8 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
                 peer: peer.clone(),
                 selectors: stored,
                 missing,
+                purpose: addresses::parse_loan_purpose(purpose.as_deref()),
+                address: addresses::parse_choice(address.as_deref())?,
             })
             .await?;
     }

@@ -1,22 +1,27 @@
-//! The `addresses` command, which lists a person's addresses, gives a company another one, or lends
-//! it the lines that it lacks.
+//! The `addresses` command, which lists a person's addresses, lends another one in place of a
+//! loan's, or lends the lines that a loan lacks.
 
 use allod_api::{
-    AddressesJson, ChooseAddress, CompleteAddress, GrantDirection, ListAddresses, ListGrants,
-    SavedAddressJson,
+    AddressesJson, AskJson, CompleteAddress, FieldJson, GrantDirection, GrantJson, ListAddresses,
+    ListGrants, PreviewGrant, ReplaceAddress, SavedAddressJson,
 };
 use allod_formats::address::Address;
-use allod_messages::{fields::loans_to_complete, plain};
+use allod_messages::{
+    fields::{is_home_line, loans_following_address, loans_to_complete},
+    plain,
+};
 use allod_protocol::model::refusal::Refusal;
 use clap::Args;
 
 use crate::{
     grants,
     terminal::{
-        CliResult, Consent, Session,
+        CliError, CliResult, Consent, Session,
         help_notes::HelpNotes,
-        row::print_table,
-        screen::{lang, print_message, translate},
+        row::{print_table, tabulate},
+        screen::{
+            eprint_line, eprint_lines, lang, print_message, purpose_name, render_table, translate,
+        },
     },
 };
 
@@ -31,6 +36,8 @@ pub struct AddressesArgs {
     peer: Option<String>,
     #[arg(long, value_name = "RECORD", requires = "peer")]
     r#use: Option<String>,
+    #[arg(long, value_name = "ID", requires = "use")]
+    loan: Option<String>,
     #[arg(long, requires = "peer", conflicts_with = "use")]
     complete: bool,
     #[command(flatten)]
@@ -42,23 +49,47 @@ async fn addresses(session: &Session, args: AddressesArgs) -> CliResult {
     match (&args.peer, &args.r#use) {
         (Some(peer), Some(record)) => {
             let address = find_line(&session.call(request).await?, record)?;
-            let question = msg!("address-use-ask", peer, address);
+            let loan = choose_loan(session, peer, args.loan.as_deref()).await?;
+            if args.consent.has_human_reader() {
+                eprint_lines(crate::recipients::describe_for_new_loan(
+                    peer,
+                    &loan.recipients,
+                ));
+            }
+
+            let purpose = purpose_name(&loan.purpose);
+            let question = msg!("address-use-ask", peer, address, purpose);
             args.consent.confirm(question).await?;
-            session
-                .call_or_print_json(ChooseAddress::new(peer, record))
-                .await?;
-            print_message(msg!("address-chosen", peer))
+            let request = ReplaceAddress::new(&loan.grant, record);
+            grants::print_granted(session.call_or_print_json(request).await?)
         }
         (Some(peer), None) if args.complete => {
-            let addresses = session.call(request).await?;
-            let address = find_line(&addresses, &addresses.chosen)?;
-            complete(session, peer, &address, args.consent).await
+            complete(session, peer, &session.call(request).await?, args.consent).await
         }
         _ => {
             let addresses = session.call_or_print_json(request).await?;
             print_addresses(&addresses, args.peer.is_some())
         }
     }
+}
+
+/// Replaces the lines of the address among the `values` that an ask would get by those of `record`.
+pub async fn put_into_values(
+    session: &Session,
+    ask: &AskJson,
+    record: &str,
+    values: &mut Vec<FieldJson>,
+) -> CliResult {
+    let asked = ask.selectors.iter().map(|asked| asked.selector.as_str());
+    let lines = Vec::from_iter(asked.filter(|selector| is_home_line(selector)));
+    if lines.is_empty() {
+        return Ok(());
+    }
+
+    let request = PreviewGrant::new(&lines).address(record).skip_missing(true);
+    values.retain(|value| !is_home_line(&value.path));
+    values.extend(session.call(request).await?.items);
+    Ok(())
 }
 
 fn one_line(saved: &SavedAddressJson) -> String {
@@ -76,16 +107,45 @@ fn find_line(addresses: &AddressesJson, record: &str) -> CliResult<String> {
     }
 }
 
-/// Lends the whole address under the oldest loan to this peer that lacks a line.
-async fn complete(session: &Session, peer: &str, address: &str, consent: Consent) -> CliResult {
+async fn load_loans(session: &Session, peer: &str) -> CliResult<Vec<GrantJson>> {
     let request = ListGrants::new()
         .peer(peer)
         .direction(GrantDirection::Given);
-    let loans = session.call(request).await?.items;
+    Ok(session.call(request).await?.items)
+}
+
+/// The loan to this peer whose address is to be replaced. If several keep an address up to date,
+/// `id` must name one.
+async fn choose_loan(session: &Session, peer: &str, id: Option<&str>) -> CliResult<GrantJson> {
+    let given = load_loans(session, peer).await?;
+    let mut loans = loans_following_address(&given);
+    if let Some(id) = id {
+        loans.retain(|loan| loan.grant.starts_with(id) || id.starts_with(&loan.grant));
+    }
+
+    match loans.as_slice() {
+        [loan] => Ok((*loan).clone()),
+        [] => Err(CliError::usage(msg!("address-no-loan", peer))),
+        _ => {
+            eprint_line(&render_table(tabulate(loans, grants::summary_row)));
+            Err(CliError::usage(msg!("address-which-loan", peer)))
+        }
+    }
+}
+
+/// Lends the whole address under the oldest loan to this peer that lacks a line.
+async fn complete(
+    session: &Session,
+    peer: &str,
+    addresses: &AddressesJson,
+    consent: Consent,
+) -> CliResult {
+    let loans = load_loans(session, peer).await?;
     let Some(loan) = loans_to_complete(&loans).into_iter().next() else {
         return print_message(msg!("address-lacks-nothing", peer));
     };
 
+    let address = find_line(addresses, loan.address_record())?;
     consent
         .confirm(msg!("address-complete-ask", peer, address))
         .await?;
@@ -98,11 +158,11 @@ fn print_addresses(addresses: &AddressesJson, is_for_peer: bool) -> CliResult {
         return print_message("address-none");
     }
     print_table(&addresses.items, |saved| {
-        let is_chosen = is_for_peer && saved.record == addresses.chosen;
+        let is_proposed = is_for_peer && saved.record == addresses.proposed;
         row! {
             "column-path" => saved.record,
             "page-thing-address" => one_line(saved),
-            "column-state" => is_chosen.then(|| translate("address-is-chosen")),
+            "column-state" => is_proposed.then(|| translate("address-is-proposed")),
         }
     })
 }

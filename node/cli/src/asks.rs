@@ -27,6 +27,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::{
+    addresses,
     assistants::describe_destination,
     grants,
     peers::descriptions,
@@ -440,6 +441,8 @@ pub struct AnswerArgs {
     mode: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
+    #[arg(long, value_name = "RECORD")]
+    address: Option<String>,
     #[command(flatten)]
     consent: Consent,
 }
@@ -500,6 +503,9 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let AskDetailJson {
         ask, mut values, ..
     } = offer_similar_values(session, detail, consent.will_prompt()).await?;
+    if let Some(record) = &args.address {
+        addresses::put_into_values(session, &ask, record, &mut values).await?;
+    }
     let unset = selectors_without_value(&ask, &values);
     let chosen = choose_selectors(&ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
@@ -538,7 +544,8 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         .only(chosen)
         .until(until)
         .mode(args.mode.as_deref().map(Word::parse))
-        .terms(args.terms);
+        .terms(args.terms)
+        .address(args.address);
     grants::print_granted(session.call_or_print_json(request).await?)
 }
 

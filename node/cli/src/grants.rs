@@ -85,6 +85,8 @@ pub struct GrantArgs {
     lease: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
+    #[arg(long, value_name = "RECORD")]
+    address: Option<String>,
     #[command(flatten)]
     consent: Consent,
 }
@@ -128,9 +130,11 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
             name: &args.peer,
             identity: &descriptions::describe_identity(&peer),
         };
-        let preview = session
-            .call(PreviewGrant::new(&args.selectors).peer(&args.peer))
-            .await?;
+        let request = PreviewGrant::new(&args.selectors)
+            .peer(&args.peer)
+            .purpose(purpose.as_str())
+            .address(args.address.as_deref());
+        let preview = session.call(request).await?;
         consent.require_obtainable()?;
 
         preview_grant(
@@ -149,7 +153,8 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
     let request = Lend::new(&args.peer, args.selectors, purpose)
         .until(until)
         .mode(mode.map(Word::parse))
-        .terms(args.terms);
+        .terms(args.terms)
+        .address(args.address);
     let answer = session
         .call_or_print_json(request.lease_s(lease.map(|lease| lease.as_secs())))
         .await?;

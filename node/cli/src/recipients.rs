@@ -104,13 +104,17 @@ pub fn join_names(recipients: &[RecipientJson]) -> String {
 
 /// Who else would get what is asked for, and what that means for the terms.
 pub fn describe_for_ask(ask: &AskJson) -> Vec<String> {
-    if ask.recipients.is_empty() {
+    describe_for_new_loan(&ask.peer, &ask.recipients)
+}
+
+/// Describes what these recipients would get under a new loan to `peer`.
+pub fn describe_for_new_loan(peer: &str, recipients: &[RecipientJson]) -> Vec<String> {
+    if recipients.is_empty() {
         return Vec::new();
     }
 
-    let peer = &ask.peer;
     let mut lines = Vec::new();
-    for recipient in &ask.recipients {
+    for recipient in recipients {
         let things = describe_selectors(&recipient.selectors);
         lines.push(translate(msg!(
             "recipients-would-get",
@@ -121,7 +125,7 @@ pub fn describe_for_ask(ask: &AskJson) -> Vec<String> {
         )));
     }
 
-    let facts = facts!(peer, names = join_names(&ask.recipients));
+    let facts = facts!(peer, names = join_names(recipients));
     lines.push(translate(msg!("recipients-exception", ..facts)));
     lines.push(translate(msg!("recipients-only-lent", ..facts)));
     lines

@@ -59,6 +59,7 @@ async fn preview_suspended_grants(
         eprint_line(&render_table(tabulate([grant], grants::summary_row)));
         let request = PreviewGrant::new(&grant.selectors)
             .peer(peer)
+            .address(grant.address_record())
             .skip_missing(true);
         let values = session.call(request).await?.items;
         let until = grant.until.timestamp();

@@ -141,7 +141,6 @@ impl Changes {
                     | Table::Grants
                     | Table::EndedGrants
                     | Table::Suspended
-                    | Table::OtherAddresses
                     | Table::Postings
                     | Table::Asks,
                 ) => true,

@@ -745,12 +745,30 @@ pub fn loans_to_complete<'g>(given: impl IntoIterator<Item = &'g GrantJson>) -> 
             is_incomplete_address(&lines)
         });
 
-    let key = |loan: &'g GrantJson| (&loan.peer, &loan.purpose);
+    let key = |loan: &'g GrantJson| (&loan.peer, &loan.purpose, &loan.address);
     let complete: BTreeSet<_> = whole.into_iter().map(key).collect();
     lacking
         .into_iter()
         .filter(|loan| !complete.contains(&key(loan)))
         .unique_by(|loan| key(loan))
+        .collect()
+}
+
+/// Whether this is the path of a line of the home address.
+#[must_use]
+pub fn is_home_line(selector: &str) -> bool {
+    is_own_detail(selector) && is_of_address(selector)
+}
+
+/// The running loans among `given` that keep a line of the person's address up to date.
+pub fn loans_following_address<'g>(
+    given: impl IntoIterator<Item = &'g GrantJson>,
+) -> Vec<&'g GrantJson> {
+    given
+        .into_iter()
+        .filter(|loan| loan.state == GrantState::Active)
+        .filter(|loan| matches!(loan.mode.known(), Some(Mode::Follow | Mode::Reference)))
+        .filter(|loan| loan.selectors.iter().any(|line| is_home_line(line)))
         .collect()
 }
 

@@ -3,8 +3,8 @@
 pub(crate) mod gift;
 
 use allod_api::{
-    FieldJson, GrantJson, PeerJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url,
-    UseTotalsJson,
+    FieldJson, GrantJson, PeerJson, ReadHistory, RevokeGrant, RevokePeer, ShowGrant, ShowUseTotals,
+    Text, Url, UseTotalsJson,
 };
 use allod_messages::{
     delivery::Progress,
@@ -68,8 +68,16 @@ fn consequence(icon: Icon, text: impl Phrase) -> Row {
 async fn confirm(context: PageContext, query: FormData) -> PageResult {
     let peer = query.value("from");
     let what = query.values("what");
-    let lent = OpenGrants::load_for_peer(&context, peer).await?;
-    let values = values(&context, &lent).await?;
+    let loans = query.values("loan");
+    let mut lent = OpenGrants::load_for_peer(&context, peer).await?;
+    if !loans.is_empty() {
+        lent.grants
+            .retain(|grant| loans.contains(&grant.grant.as_str()));
+    }
+    let mut values_by_address = Vec::new();
+    for part in lent.split_by_address() {
+        values_by_address.push(values(&context, &part).await?);
+    }
     let context = context.with_wording_for(peer).await;
 
     // A line of an address takes the others with it.
@@ -85,20 +93,25 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
                 .iter()
                 .any(|path| selector_covers(selector, path))
     };
-    let (taken, kept) = values
-        .iter()
-        .map(|(selector, value)| (selector.as_str(), value.as_ref()))
-        .partition(|(selector, _)| is_taken(selector));
-    let taken = group_fields(&locale(), taken);
-    let kept = group_fields(&locale(), kept);
+    let mut taken = Vec::new();
+    let mut kept = Vec::new();
+    for values in &values_by_address {
+        let (ending, staying) = values
+            .iter()
+            .map(|(selector, value)| (selector.as_str(), value.as_ref()))
+            .partition(|(selector, _)| is_taken(selector));
+        taken.extend(group_fields(&locale(), ending));
+        kept.extend(group_fields(&locale(), staying));
+    }
     let has_unlisted = what.is_empty()
+        && loans.is_empty()
         && !context.is_company()
         && context.load_peer(peer).await?.may_hold_unlisted;
     if taken.is_empty() && !has_unlisted {
         return Ok(redirect(company_path(peer)));
     }
 
-    let selectors = selectors_of(&taken);
+    let selectors = selectors_of(&taken).into_iter().unique().collect_vec();
     let ending = lent
         .grants
         .iter()
@@ -106,7 +119,8 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
         .map(AsRef::as_ref)
         .collect_vec();
     let totals = context.call(ShowUseTotals::new(peer)).await?;
-    let given = context.load_given_grants(Some(peer)).await?;
+    let mut given = context.load_given_grants(Some(peer)).await?;
+    given.retain(|grant| loans.is_empty() || loans.contains(&grant.grant.as_str()));
     let mut consequences = usual_consequences(peer, &ending);
     if has_unlisted {
         consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
@@ -117,6 +131,13 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     ));
 
     let mut hidden = vec![("from", peer)];
+    if !loans.is_empty() {
+        hidden.extend(
+            lent.grants
+                .iter()
+                .map(|grant| ("loan", grant.grant.as_str())),
+        );
+    }
     if !what.is_empty() {
         hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
     }
@@ -171,15 +192,28 @@ fn usual_consequences(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let peer = sent.value("from");
     let what = sent.values("what");
-    let answer = context
-        .call_or_redirect(RevokePeer::new(peer).selectors(what), company_path(peer))
-        .await?;
+    let back = company_path(peer);
+    let mut answers = Vec::new();
+    for loan in sent.values("loan") {
+        answers.push(
+            context
+                .call_or_redirect(RevokeGrant::new(loan), &back)
+                .await?,
+        );
+    }
+    if answers.is_empty() {
+        let request = RevokePeer::new(peer).selectors(what);
+        answers.push(context.call_or_redirect(request, &back).await?);
+    }
 
-    let until = answer.lease_until.map(|until| until.to_string());
+    // A copy without a time limit outlasts all others.
+    let lease_ends: Option<Vec<_>> = answers.iter().map(|answer| answer.lease_until).collect();
+    let until = lease_ends.and_then(|ends| ends.into_iter().max());
+    let until = until.map(|until| until.to_string());
     let mut url = Url::new("/taken-back")
         .with_param("from", peer)
         .with_optional_param("until", until.as_deref());
-    for revoked in &answer.revoked {
+    for revoked in answers.iter().flat_map(|answer| &answer.revoked) {
         url = url
             .with_param("grant", &revoked.grant)
             .with_param("at", &revoked.at.to_string());
@@ -313,7 +347,8 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
     })
 }
 
-/// The values that a company has, with the selector under which it has them.
+/// The values that a company has, with the selector under which it has them. `lent` is one part of
+/// [`OpenGrants::split_by_address`].
 pub async fn values(
     context: &PageContext,
     lent: &OpenGrants,
@@ -329,8 +364,10 @@ pub async fn values(
         .filter(|selector| !is_column(selector))
         .collect_vec();
     let mut fields = Vec::new();
+    let address = lent.address_records().pop();
     for some in single.chunks(LINES_PER_PAGE) {
-        fields.extend(context.preview_grant(&lent.grants[0].peer, some).await?);
+        let peer = &lent.grants[0].peer;
+        fields.extend(context.preview_with_address(peer, some, address).await?);
     }
 
     // A paused loan follows too, once it is resumed.

@@ -15,10 +15,8 @@ use crate::{
     model::{
         id::{InvitationId, RelationshipId},
         limits::CHECK_INS_WAITING_MAX,
-        path::RecordPath,
         refusal::Refusal,
     },
-    operations::addresses::{ChooseAddress, check_choice},
     peer::{
         arrival,
         pairing::{
@@ -29,11 +27,9 @@ use crate::{
         },
         relationship::Relationship,
     },
-    sharing::other_address,
     step::{
         command::{self, CheckIn, Command, OwnCheckInView, PeerState, Ticket},
         store::StoreResult,
-        task::Task,
         tx::{StepError, StepResult, Tx},
     },
 };
@@ -140,7 +136,7 @@ impl EngineState {
         let known = preview.find_company(tx)?;
         let person = preview.person(tx, known.as_ref())?;
         if let Some(row) = OwnCheckIn::find(tx, person)?
-            && row.is_repeated_by(tx, &preview, &tap.lend)?
+            && row.is_repeated_by(tx, &preview, &tap)?
         {
             return Ok(row.view(tx)?);
         }
@@ -151,11 +147,6 @@ impl EngineState {
             None => check_new_connection(tx, &preview, person)?,
         }
         preview.check_account(known.as_ref(), tap.account.as_deref())?;
-        if let Some(record) = &tap.address
-            && *record != other_address::load(tx, person)?
-        {
-            check_choice(tx, record)?;
-        }
 
         let row = OwnCheckIn::plan(tx, preview, person, tap)?;
         row.save(tx);
@@ -167,25 +158,6 @@ impl EngineState {
 
         let row = OwnCheckIn::find(tx, person)?.ok_or(Refusal::NoSuchPairing {})?;
         Ok(row.view(tx)?)
-    }
-
-    /// Makes `record`, if there is one, the address that this company gets, also under the grants
-    /// that it has. It belongs in the step that lends, so that a refusal undoes it.
-    pub(super) fn choose_address(
-        &mut self,
-        tx: &mut Tx<'_>,
-        person: RelationshipId,
-        record: Option<RecordPath>,
-    ) -> StepResult<()> {
-        let Some(record) = record else {
-            return Ok(());
-        };
-        let peer = person.to_full_string();
-        ChooseAddress { peer, record }.run(tx)?;
-        let marked = std::mem::take(&mut tx.due_grants);
-        self.expedite_marked(tx, &marked)?;
-        self.deliver_marked(tx, marked)?;
-        Ok(())
     }
 
     /// Deletes a check-in, unless it is sent: its receipt then shows that she was too late. If it
@@ -337,11 +309,7 @@ impl EngineState {
         mut row: OwnCheckIn,
         peer: &Relationship,
     ) -> StepResult<()> {
-        let terms = row.advance(tx, peer)?;
-        if terms.is_some() || row.is_sent() {
-            self.choose_address(tx, peer.id, row.address.clone())?;
-        }
-        match terms {
+        match row.advance(tx, peer)? {
             Some(terms) => {
                 let (grant, answers) = self.lend(tx, peer, terms)?;
                 let grants = std::iter::once(grant).chain(answers);

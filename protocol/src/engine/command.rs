@@ -34,8 +34,8 @@ use crate::{
         audit, delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
-        lending::{create_grant, split_off_answers, terms_to_complete},
-        reading,
+        lending::{create_grant, split_off_answers, terms_to_complete, terms_with_address},
+        lent_address, reading,
         staff::Login,
         suspended,
         terms::{AgreementId, choice::agreement_for},
@@ -59,6 +59,7 @@ fn needs_disk_space(command: &AnyCommand) -> bool {
         AnyCommand::Set { .. }
             | AnyCommand::SetAddress { .. }
             | AnyCommand::CompleteAddress { .. }
+            | AnyCommand::ReplaceAddress { .. }
             | AnyCommand::Import {
                 page: ImportPage { dry_run: false, .. }
             }
@@ -336,8 +337,25 @@ impl EngineState {
                 let mut ask = ask::find_open_incoming(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Declined, reason.as_deref());
             }
-            AnyCommand::Grant { lending, lease } => {
-                return self.grant_without_ask(tx, ticket, command::Grant { lending, lease });
+            AnyCommand::Grant {
+                lending,
+                lease,
+                address,
+            } => {
+                let request = command::Grant {
+                    lending,
+                    lease,
+                    address,
+                };
+                return self.grant_without_ask(tx, ticket, request);
+            }
+            AnyCommand::ReplaceAddress { grant, record } => {
+                let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
+                let name = Relationship::load(tx, grant.relationship)?.petname;
+                let relationship = Relationship::resolve_paired(tx, &name)?;
+                let terms = terms_with_address(tx, &grant, record)?;
+                self.end_grant(tx, grant)?;
+                return self.grant_and_reply(tx, ticket, &relationship, terms);
             }
             AnyCommand::CompleteAddress { grant } => {
                 let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
@@ -574,8 +592,12 @@ impl EngineState {
         let default_end = agent::default_end(tx, &relationship, &ask)?;
         let chosen_terms = answer.terms.as_deref();
         let agreement = agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), chosen_terms)?;
+        let peer = Some(relationship.id);
+        let address =
+            lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, answer.address)?;
         let terms = GrantTerms {
             selectors,
+            address,
             purpose: ask.purpose.clone(),
             mode: answer.mode.unwrap_or(ask.mode),
             until: answer.until.or(default_end),
@@ -583,7 +605,6 @@ impl EngineState {
             ask: Some(ask.id),
             agreement: Some(agreement),
         };
-        self.choose_address(tx, relationship.id, answer.address)?;
         self.grant_and_reply(tx, ticket, &relationship, terms)
     }
 
@@ -604,9 +625,12 @@ impl EngineState {
         } = request.lending;
         let relationship = Relationship::resolve_paired(tx, &peer)?;
         let agreement = agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?;
+        let peer = Some(relationship.id);
+        let address = lent_address::resolve(tx, peer, Some(&purpose), &selectors, request.address)?;
 
         let terms = GrantTerms {
             selectors,
+            address,
             purpose,
             mode,
             until,

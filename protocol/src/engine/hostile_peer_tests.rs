@@ -210,6 +210,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
     ours.does(command::Grant {
         lending,
         lease: None,
+        address: None,
     })
     .unwrap();
     let id = peer.ours;

@@ -128,6 +128,22 @@ pub fn is_home_line(path: &FieldPath) -> bool {
         && Line::at(path).is_some()
 }
 
+/// Whether this selector names a line of the home address.
+#[must_use]
+pub fn selects_home_line(selector: &Selector) -> bool {
+    matches!(selector, Selector::Field(path) if is_home_line(path))
+}
+
+/// The field whose value is lent as `path`, if `address` fills the lines of the home address.
+#[must_use]
+pub fn source_of(address: &RecordPath, path: &FieldPath) -> FieldPath {
+    if is_home_line(path) {
+        address.field(path.field.clone())
+    } else {
+        path.clone()
+    }
+}
+
 /// The selectors of all lines of the home address.
 #[must_use]
 pub fn own_selectors() -> Vec<Selector> {

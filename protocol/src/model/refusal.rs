@@ -476,6 +476,8 @@ refusals! {
     EmptyLine { peer: Text, path: Text, record: Text } = "empty-line", NotFound;
     /// The record holds no address of the person's own, or can't hold one.
     NotAnAddress { record: Text } = "not-an-address", Usage;
+    /// The grant has no line of `contact/me`, so it has no address to replace.
+    NoAddressLent { id: Text } = "no-address-lent", Usage;
     /// The field is lent for `purposes`, and the read names another.
     OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text }
         = "other-purpose", NoGrant;

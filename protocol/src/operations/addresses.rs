@@ -1,16 +1,16 @@
-//! Lists a person's addresses, and chooses the one that a peer gets.
+//! Lists a person's addresses.
 
 use crate::{
     model::{
-        path::{FieldName, Kind, RecordPath, Selector},
+        path::{FieldName, Kind, RecordPath},
         postal::{self, ADDRESS_KIND, Line},
-        refusal::Refusal,
+        purpose::Purpose,
     },
-    peer::{relationship::Relationship, subject},
+    peer::relationship::Relationship,
     record,
-    sharing::{delivery::Followers, gift, other_address},
+    sharing::{gift, lent_address},
     step::{
-        command::{Page, RecordSubject},
+        command::Page,
         store::StoreResult,
         task::Task,
         tx::{StepResult, Tx},
@@ -32,21 +32,24 @@ pub struct SavedAddress {
 }
 
 /// Lists the home address and the saved ones, without those that are empty or that a company gave.
-/// Also returns the record whose address `peer` gets.
+/// Also returns the record whose address a new grant lends unless she chooses another.
 #[derive(Debug)]
 pub struct ListAddresses {
     /// The peer's name or id. Without one, the second result is `contact/me`.
     pub peer: Option<String>,
+    /// The purpose of the new grant, if it is known.
+    pub purpose: Option<Purpose>,
 }
 
 impl Task for ListAddresses {
     type Output = (Vec<SavedAddress>, RecordPath);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let chosen = match &self.peer {
-            Some(name) => other_address::load(tx, Relationship::resolve(tx, name)?.id)?,
-            None => postal::home(),
+        let peer = match &self.peer {
+            Some(name) => Some(Relationship::resolve(tx, name)?.id),
+            None => None,
         };
+        let proposed = lent_address::proposed(tx, peer, self.purpose.as_ref())?;
 
         let kind = Kind::parse(ADDRESS_KIND).expect("a plain name");
         let page = Page {
@@ -58,8 +61,8 @@ impl Task for ListAddresses {
             let record = view.id.parse::<RecordPath>().ok();
             records.extend(record.filter(|record| !gift::is_given(record)));
         }
-        if !records.contains(&chosen) {
-            records.push(chosen.clone());
+        if !records.contains(&proposed) {
+            records.push(proposed.clone());
         }
 
         let mut addresses = Vec::new();
@@ -69,7 +72,7 @@ impl Task for ListAddresses {
                 addresses.push(address);
             }
         }
-        Ok((addresses, chosen))
+        Ok((addresses, proposed))
     }
 }
 
@@ -89,63 +92,4 @@ fn load(tx: &Tx<'_>, record: RecordPath) -> StoreResult<SavedAddress> {
         label,
         lines,
     })
-}
-
-/// Chooses the address that a peer gets as `contact/me`. Grants that follow changes deliver it at
-/// once and whole, and `once` grants keep the address that they lent.
-#[derive(Debug)]
-pub struct ChooseAddress {
-    /// The peer's name or id.
-    pub peer: String,
-    /// `contact/me`, or a record of the kind `address`.
-    pub record: RecordPath,
-}
-
-impl Task for ChooseAddress {
-    type Output = ();
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::resolve(tx, &self.peer)?.id;
-        let former = other_address::load(tx, peer)?;
-        if former == self.record {
-            return Ok(());
-        }
-
-        check_choice(tx, &self.record)?;
-        let home = postal::home();
-        other_address::save(tx, peer, self.record.clone())?;
-        let mut followers = Followers::new(tx)?;
-        for line in Line::ALL {
-            let path = line.path_in(&self.record);
-            let old = record::current_value(tx, &line.path_in(&former))?;
-            let removed_version = match (old, record::current_value(tx, &path)?) {
-                (None, None) => continue,
-                (Some(old), Some(new)) if old.value == new.value => continue,
-                (Some(old), None) => Some(old.version),
-                (_, Some(_)) => None,
-            };
-
-            let lent = Selector::Field(line.path_in(&home));
-            let marked = followers.mark_due(
-                tx,
-                &path,
-                removed_version,
-                RecordSubject::Ours,
-                |other, selector| other == peer && *selector == lent,
-            )?;
-            tx.due_grants.extend(marked);
-        }
-        Ok(())
-    }
-}
-
-/// Refuses a record that is not one of a person's own addresses, or that is empty.
-pub(crate) fn check_choice(tx: &Tx<'_>, record: &RecordPath) -> StepResult<()> {
-    let is_address = *record == postal::home() || record.kind.as_str() == ADDRESS_KIND;
-    let is_own = !subject::is_company(tx)? && !gift::is_given(record);
-    if !is_address || !is_own || load(tx, record.clone())?.lines.is_empty() {
-        let record = record.to_string();
-        return Err(Refusal::NotAnAddress { record }.into());
-    }
-    Ok(())
 }

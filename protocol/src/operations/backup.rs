@@ -147,8 +147,6 @@ pub fn export_row<'row>(
         | Table::Calls
         | Table::CallEnds
         | Table::LogStarts
-        | Table::OtherAddresses
-        | Table::DeliveredAddresses
         | Table::AddressChanges
         | Table::UseTotals
         | Table::LostBoxes => true,

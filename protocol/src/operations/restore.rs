@@ -587,6 +587,7 @@ mod tests {
                     lease: None,
                     ask: None,
                     agreement: None,
+                    address: crate::model::postal::home(),
                 };
                 create_grant(tx, &relationship, terms).unwrap();
             }

@@ -110,6 +110,7 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
         | AnyCommand::RemoveAddress { .. }
         | AnyCommand::RemoveGift { .. }
         | AnyCommand::UndoImport { .. }
+        | AnyCommand::ReplaceAddress { .. }
         | AnyCommand::RevokeGrant { .. }
         | AnyCommand::RevokePeer { .. }
         | AnyCommand::Forget { .. } => true,

@@ -27,7 +27,7 @@ use crate::{
     model::{
         id::{Link, LogId, RelationshipId},
         limits::PREVIEW_MAX_VALUES,
-        path::{FieldName, FieldPath, Kind, Selector},
+        path::{FieldName, FieldPath, Kind, RecordPath, Selector},
         postal::{self, Line},
         time::Timestamp,
     },
@@ -49,7 +49,7 @@ use crate::{
         delivery, gift,
         grant::{Ended, Grant, hex},
         lending::is_in_lendable_address,
-        other_address, recalls,
+        recalls,
         status::DeliveryEvidence,
         suspended, sweeps, usage,
     },
@@ -527,10 +527,6 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
         let mut view = grant.view(&facts.petname, self.tx.wall(), lease_head);
         if grant.direction == Direction::Given {
             self.add_status(grant, &mut view)?;
-            view.address = other_address::find_for_grant(self.tx, grant)?;
-            view.addresses_delivered = other_address::delivered_by(self.tx, grant)?
-                .filter(|records| *records != [postal::home()])
-                .map(|records| records.iter().map(ToString::to_string).collect());
         }
 
         // `lease_until` counts every post that may have reached the holder. Only one that a market
@@ -634,29 +630,20 @@ pub fn field_access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>
     field_access_among(tx, path, &Grant::load_all(tx)?)
 }
 
-/// The path under which a grant would lend the field at `path`. A line of the address that was
-/// chosen for the peer is lent as a line of the home, whose own lines are then not lent: `None`.
-/// For a grant that has ended, each address that it delivered counts.
-fn lent_as(tx: &Tx<'_>, grant: &Grant, path: &FieldPath) -> StoreResult<Option<FieldPath>> {
-    if grant.direction == Direction::Held || Line::at(path).is_none() {
-        return Ok(Some(path.clone()));
-    }
+/// The path under which a grant would lend the field at `path`. A line of the grant's address is
+/// lent as a line of the home, whose own lines are then not lent: `None`.
+fn lent_as(grant: &Grant, path: &FieldPath) -> Option<FieldPath> {
     let home_line = postal::home().field(path.field.clone());
-    if !grant.names(&home_line) {
-        return Ok(Some(path.clone()));
+    if Line::at(path).is_none() || !grant.names(&home_line) {
+        return Some(path.clone());
     }
 
-    let is_source = if grant.is_active(tx.wall()) {
-        other_address::source_under(tx, grant, &home_line)? == *path
-    } else {
-        other_address::delivered_by(tx, grant)?.is_some_and(|all| all.contains(&path.record))
-    };
-    if is_source {
-        Ok(Some(home_line))
+    if grant.source_of(&home_line) == *path {
+        Some(home_line)
     } else if home_line == *path {
-        Ok(None)
+        None
     } else {
-        Ok(Some(path.clone()))
+        Some(path.clone())
     }
 }
 
@@ -671,7 +658,7 @@ fn field_access_among(
     let audience = subject::load_audience(tx, &path.record)?;
     let mut covering = Vec::new();
     for grant in grants {
-        let Some(lent) = lent_as(tx, grant, path)? else {
+        let Some(lent) = lent_as(grant, path) else {
             continue;
         };
         let Some(grant) = grant.narrowed_to_field(&lent, tx.wall()) else {
@@ -745,7 +732,8 @@ impl Task for ListAsks {
 }
 
 /// The exact values that a peer would get under these selectors, at most [`PREVIEW_MAX_VALUES`] for
-/// each column. Without a peer, it returns what any peer would get.
+/// each column. Without a peer, it returns what any peer would get. `address` fills the lines of
+/// `contact/me`.
 ///
 /// # Errors
 /// Unless `missing` says to skip them, a field that does not exist or is about another peer is
@@ -753,6 +741,7 @@ impl Task for ListAsks {
 pub fn preview(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
+    address: &RecordPath,
     selectors: &[Selector],
     missing: OnMissingField,
 ) -> StepResult<Vec<FieldView>> {
@@ -761,8 +750,8 @@ pub fn preview(
     for selector in selectors {
         let values = match selector {
             Selector::Field(path) => {
-                let source = other_address::source_for(tx, peer, path)?;
-                if is_in_lendable_address(tx, peer, selector, selectors)?
+                let source = postal::source_of(address, path);
+                if is_in_lendable_address(tx, address, selector, selectors)?
                     && record::current_value(tx, &source)?.is_none()
                 {
                     continue;

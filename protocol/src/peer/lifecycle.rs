@@ -135,8 +135,6 @@ impl Relationship {
         tx.delete(&Key::recalls(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));
-        tx.delete(&Key::other_address(self.id));
-        tx.delete(&Key::delivered_addresses(self.id));
         tx.delete(&Key::thread(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.note_erased(self.id);

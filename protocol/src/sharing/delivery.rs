@@ -32,7 +32,7 @@ use crate::{
         id::{GrantId, Pseudonym, RelationshipId},
         limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
         path::{FieldPath, RecordPath, Selector},
-        postal::{Line, is_home_line},
+        postal::Line,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship, subject},
@@ -43,7 +43,6 @@ use crate::{
         flight::{FlightRow, mark_in_flight},
         gift,
         grant::{FollowerRow, Grant, LentSelector},
-        other_address,
     },
     step::{
         command::{Direction, Mode, RemovedField},
@@ -97,13 +96,15 @@ type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 pub(crate) fn mark_all_due(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
     let selector = grant.selector(index).clone();
     if grant.mode.delivers_updates() {
+        let followed = grant.followed_selector(index);
         let follower = FollowerRow {
             relationship: grant.relationship,
             selector: index,
             not_after: grant.not_after,
+            is_lent_as_home: followed != selector,
         };
         tx.put(
-            &Key::follower(tx.selector_tag(&selector), grant.id),
+            &Key::follower(tx.selector_tag(&followed), grant.id),
             &follower,
         );
     }
@@ -176,14 +177,10 @@ pub(crate) fn withdraw_removed(
     for grant in grants {
         let peer = grant.relationship;
         let mut removed_versions = Vec::with_capacity(grant.selectors.len());
-        // A payload from before her choice of another address has the lines of the former one.
-        let addresses = other_address::delivered_by(tx, grant)?.unwrap_or_default();
         for LentSelector { selector, .. } in &grant.selectors {
             let is_source = |field: &FieldPath| match selector {
-                Selector::Field(path) if is_home_line(path) => {
-                    field.field == path.field && addresses.contains(&field.record)
-                }
-                _ => selector.covers(field),
+                Selector::Field(path) => grant.source_of(path) == *field,
+                Selector::Column { .. } => selector.covers(field),
             };
             let covered = removed
                 .iter()
@@ -681,12 +678,11 @@ impl CellBatch {
         let may_receive = subject::load_audience(tx, record)?.may_go_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
         let source = match selector {
-            Selector::Field(path) => other_address::source_under(tx, grant, path)?.record,
+            Selector::Field(path) => grant.source_of(path).record,
             Selector::Column { .. } => record.clone(),
         };
         match self.value_to_lend(tx, relationship, (index, selector), &source, None)? {
             Some(present) if may_receive => {
-                other_address::note_delivery(tx, grant, index)?;
                 self.add_value(tx, relationship, grant, index, record, present)
             }
             None if removed_version.is_none() => Ok(()),

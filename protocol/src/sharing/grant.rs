@@ -35,7 +35,7 @@ use crate::{
     },
     wire::{
         body::{CellContext, CellRef, Granted},
-        extras::Extras,
+        extras::{AddressNumber, Extras},
         header::Hash,
     },
 };
@@ -116,6 +116,11 @@ pub struct Grant {
     pub recipients: Vec<Recipient>,
     /// The position of its `Granted` entry in our log. The rows of earlier releases have none.
     pub granted_in: Option<(LogId, u64)>,
+    /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another
+    /// one. It never changes.
+    pub address: Option<RecordPath>,
+    /// Grants of one lender with the same number fill those lines from the same record.
+    pub address_number: u32,
 }
 
 /// Whether a system of the holder retains a grant's values, and whether the lender was notified.
@@ -195,14 +200,19 @@ pub struct GrantTerms {
     pub ask: Option<AskId>,
     /// The agreement's hash. `None` selects the person's default terms.
     pub agreement: Option<Hash>,
+    /// The record that fills its lines of `contact/me`.
+    pub address: RecordPath,
 }
 
-/// A grant that follows the changes under one selector, whose index is `selector`.
+/// A grant that follows the changes under one selector, whose index is `selector`. The row is
+/// stored under [`Grant::followed_selector`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FollowerRow {
     pub(crate) relationship: RelationshipId,
     pub(crate) selector: u16,
     pub(crate) not_after: Option<Timestamp>,
+    /// Whether it lends a line of a saved address as that line of `contact/me`.
+    pub(crate) is_lent_as_home: bool,
 }
 
 impl Coded for FollowerRow {}
@@ -248,6 +258,8 @@ impl Grant {
             uses: 0,
             reads: ReadCount::default(),
             granted_in: None,
+            address: None,
+            address_number: 0,
             revoked_in: None,
             lost: Vec::new(),
         }
@@ -304,7 +316,37 @@ impl Grant {
     pub(crate) fn extras(&self) -> Extras {
         let selectors = self.selectors.iter().map(|lent| &lent.selector);
         let recipients = recipients::to_extra(&self.recipients, selectors);
-        Extras::from_option(recipients.as_ref())
+        let number = (self.address_number > 0).then_some(AddressNumber(self.address_number));
+        Extras::from_option(recipients.as_ref()).with_optional(number)
+    }
+
+    /// The record that fills the lines of `contact/me` under a grant of ours.
+    #[must_use]
+    pub fn address_record(&self) -> RecordPath {
+        self.address.clone().unwrap_or_else(postal::home)
+    }
+
+    /// The field whose value a grant of ours delivers as `path`.
+    #[must_use]
+    pub fn source_of(&self, path: &FieldPath) -> FieldPath {
+        match &self.address {
+            Some(record) => postal::source_of(record, path),
+            None => path.clone(),
+        }
+    }
+
+    /// The selector whose values a grant of ours delivers under `lent`.
+    #[must_use]
+    pub fn source_selector(&self, lent: &Selector) -> Selector {
+        match lent {
+            Selector::Field(path) => Selector::Field(self.source_of(path)),
+            Selector::Column { .. } => lent.clone(),
+        }
+    }
+
+    /// What has to change in our records for the selector at `index` to have a new value.
+    pub(crate) fn followed_selector(&self, index: u16) -> Selector {
+        self.source_selector(self.selector(index))
     }
 
     /// The recipient of this name, if the grant names one.
@@ -505,8 +547,8 @@ impl Grant {
         let shows_purge = self.mode != Mode::Give;
 
         GrantView {
-            address: None,
-            addresses_delivered: None,
+            address: self.address.as_ref().map(ToString::to_string),
+            address_number: self.address_number,
             recipients: self.recipients.clone(),
             grant: self.shown_id.to_string(),
             peer: peer.to_owned(),

@@ -42,6 +42,7 @@ use crate::{
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+        extras::AddressNumber,
         recall::SpentSweeps,
     },
 };
@@ -83,6 +84,8 @@ pub fn apply_granted(
     // The total charged to the peer's budget only grows, so it orders the peer's grants.
     grant.order = total_bytes;
     grant.recipients = listed_recipients;
+    let AddressNumber(address_number) = entry.extras().get().unwrap_or_default();
+    grant.address_number = address_number;
 
     if let Some(payload) = entry.payload() {
         store_first_keys(tx, &grant, payload)?;

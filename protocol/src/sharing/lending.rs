@@ -6,8 +6,8 @@ use crate::{
     model::{
         answer::includes_computed_answer,
         id::{GrantId, RelationshipId},
-        limits::READS_PER_HOUR,
-        path::Selector,
+        limits::{READS_PER_HOUR, SELECTORS_MAX},
+        path::{RecordPath, Selector},
         postal,
         refusal::Refusal,
     },
@@ -28,7 +28,7 @@ use crate::{
         field_keys::{FieldKeyRow, encode_keys},
         flight, gift,
         grant::{Grant, GrantTerms, check_terms},
-        other_address, recipients, sweeps,
+        lent_address, recipients, sweeps,
         terms::{choice::agreement_for, receipt},
     },
     step::{
@@ -96,6 +96,7 @@ pub fn create_grant(
         .into());
     }
 
+    let lends_address = terms.selectors.iter().any(postal::selects_home_line);
     let body = Granted {
         grant: GrantId::random(tx.rng),
         ask: terms.ask,
@@ -114,6 +115,10 @@ pub fn create_grant(
     };
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
     grant.recipients = named;
+    if lends_address {
+        grant.address_number = lent_address::number_for(tx, relationship.id, &terms.address)?;
+        grant.address = Some(terms.address).filter(|record| *record != postal::home());
+    }
     grant.gifts_before = gift::load_counter(tx)?;
     let indexes = grant.live_indexes();
 
@@ -171,7 +176,13 @@ fn check_new_grant(
     }
 
     for selector in &terms.selectors {
-        check_lendable(tx, Some(relationship.id), selector, &terms.selectors)?;
+        check_lendable(
+            tx,
+            Some(relationship.id),
+            &terms.address,
+            selector,
+            &terms.selectors,
+        )?;
     }
     Ok(platform)
 }
@@ -231,18 +242,28 @@ pub(crate) fn split_off_answers(
 
 /// Refuses to lend a single field that has no value, or whose record is about another peer than
 /// `peer`. A column always passes, and so does an empty line of an address that `all` lend whole.
+/// `address` fills the lines of `contact/me`, and is not also lent under its own path.
 pub(crate) fn check_lendable(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
+    address: &RecordPath,
     selector: &Selector,
     all: &[Selector],
 ) -> StepResult<()> {
     let Selector::Field(path) = selector else {
         return Ok(());
     };
+    let source = postal::source_of(address, path);
+    if source != *path && all.contains(&Selector::Field(source.clone())) {
+        return Err(Refusal::BadSelection {
+            most: SELECTORS_MAX as u64,
+        }
+        .into());
+    }
+
     if !path.record.kind.is_computed() {
-        if !is_in_lendable_address(tx, peer, selector, all)? {
-            record::read_field(tx, &other_address::source_for(tx, peer, path)?)?;
+        if !is_in_lendable_address(tx, address, selector, all)? {
+            record::read_field(tx, &source)?;
         }
     } else if record::current_value(tx, path)?.is_none() {
         return Err(Refusal::AnswerNotComputed { path: path.text() }.into());
@@ -251,10 +272,10 @@ pub(crate) fn check_lendable(
 }
 
 /// Whether `selector` is a line of an address that `all` cover whole, and that has a line with a
-/// value for `peer`.
+/// value. `address` fills the lines of `contact/me`.
 pub(crate) fn is_in_lendable_address(
     tx: &Tx<'_>,
-    peer: Option<RelationshipId>,
+    address: &RecordPath,
     selector: &Selector,
     all: &[Selector],
 ) -> StoreResult<bool> {
@@ -264,22 +285,68 @@ pub(crate) fn is_in_lendable_address(
     if !postal::is_in_whole_address(selector, all) {
         return Ok(false);
     }
-
-    let source = other_address::source_for(tx, peer, path)?.record;
-    for line in postal::Line::ALL {
-        if record::current_value(tx, &line.path_in(&source))?.is_some() {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+    lent_address::has_any_line(tx, &postal::source_of(address, path).record)
 }
 
 /// The terms of a grant that lends whole the addresses of which `grant` lacks lines. It has the
-/// same purpose, mode, end, agreement and recipients.
+/// same address, purpose, mode, end, agreement and recipients.
 ///
 /// # Errors
 /// `StepError::Refused` if the grant has ended, or lacks no line.
 pub(crate) fn terms_to_complete(tx: &Tx<'_>, grant: &Grant) -> StepResult<GrantTerms> {
+    let terms = terms_of_running(tx, grant)?;
+    let lent = &terms.selectors;
+    let missing = postal::missing_lines(lent);
+    let mut selectors = postal::widen(lent);
+    selectors.retain(|line| {
+        missing
+            .iter()
+            .any(|other| postal::are_of_one_address(line, other))
+    });
+    check_terms(&selectors, None, None, tx.wall())?;
+    Ok(GrantTerms { selectors, ..terms })
+}
+
+/// The terms of a grant that takes the place of `grant`, and lends the address in `record`. It
+/// leaves out the other fields that have no value any more.
+///
+/// # Errors
+/// `StepError::Refused` if the grant has ended or lends no line of `contact/me`, or if the record
+/// is not one of her addresses.
+pub(crate) fn terms_with_address(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    record: RecordPath,
+) -> StepResult<GrantTerms> {
+    let terms = terms_of_running(tx, grant)?;
+    if !terms.selectors.iter().any(postal::selects_home_line) {
+        let id = grant.shown_id.to_string();
+        return Err(Refusal::NoAddressLent { id }.into());
+    }
+    let address = lent_address::resolve(tx, None, None, &terms.selectors, Some(record))?;
+
+    let mut selectors = Vec::new();
+    for selector in &terms.selectors {
+        let is_gone = match selector {
+            Selector::Field(path) if !postal::is_home_line(path) => {
+                record::current_value(tx, path)?.is_none()
+                    && !is_in_lendable_address(tx, &address, selector, &terms.selectors)?
+            }
+            _ => false,
+        };
+        if !is_gone {
+            selectors.push(selector.clone());
+        }
+    }
+    Ok(GrantTerms {
+        selectors,
+        address,
+        ..terms
+    })
+}
+
+/// The terms on which a grant of ours lends now. It refuses one that has ended.
+fn terms_of_running(tx: &Tx<'_>, grant: &Grant) -> StepResult<GrantTerms> {
     if !grant.is_lending(tx.wall()) {
         return Err(Refusal::GrantIsOver {
             id: grant.shown_id.to_string(),
@@ -288,17 +355,9 @@ pub(crate) fn terms_to_complete(tx: &Tx<'_>, grant: &Grant) -> StepResult<GrantT
         .into());
     }
 
-    let lent = grant.selectors_at(&grant.live_indexes());
-    let missing = postal::missing_lines(&lent);
-    let mut selectors = postal::widen(&lent);
-    selectors.retain(|line| {
-        missing
-            .iter()
-            .any(|other| postal::are_of_one_address(line, other))
-    });
-    check_terms(&selectors, None, None, tx.wall())?;
     Ok(GrantTerms {
-        selectors,
+        selectors: grant.selectors_at(&grant.live_indexes()),
+        address: grant.address_record(),
         purpose: grant.purpose.clone(),
         mode: grant.mode,
         until: grant.not_after,

@@ -22,7 +22,7 @@ use crate::{
     sharing::{
         cell, flight, gift,
         grant::{Grant, ReadCount},
-        other_address, reading, usage,
+        reading, usage,
     },
     step::{
         command::{Direction, Mode},
@@ -187,7 +187,6 @@ fn serve(
     )?;
 
     if let ServedOutcome::Value { version } = outcome {
-        other_address::note_delivery(tx, &grant, read.selector)?;
         flight::drop_oldest_answers(tx, relationship, &mut grant)?;
         flight::mark_in_flight(tx, relationship, &mut grant, sequence)?;
         grant.delivered_through = grant.delivered_through.max(version);
@@ -249,8 +248,7 @@ fn current_value(
             if subject::load_subject(tx, &path.record)?.may_go_to(relationship.id, selector) =>
         {
             let Some(answer) = ComputedAnswer::from_path(path) else {
-                let source = other_address::source_under(tx, grant, path)?;
-                return Ok(record::current_value(tx, &source)?);
+                return Ok(record::current_value(tx, &grant.source_of(path))?);
             };
             // An assistant reads the answer that it was lent, even if another month has begun
             // since.

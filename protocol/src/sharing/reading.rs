@@ -338,7 +338,9 @@ pub fn list(
 
     let mut records = BTreeMap::new();
     let current = overlap::current_selectors(&grants.iter().collect::<Vec<_>>());
-    for (grant, indexes) in grants.iter().zip(current) {
+    let address = overlap::latest_address(grants.iter());
+    for (grant, mut indexes) in grants.iter().zip(current) {
+        indexes.retain(|index| !overlap::is_of_other_address(grant, *index, address));
         let at = grant.last_delivery.unwrap_or(grant.not_before);
         for index in indexes {
             let selector = grant.selector(index);

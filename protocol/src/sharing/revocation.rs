@@ -84,7 +84,7 @@ pub(crate) fn stop_lending(
 fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
     for index in indexes {
         tx.delete(&Key::follower(
-            tx.selector_tag(grant.selector(*index)),
+            tx.selector_tag(&grant.followed_selector(*index)),
             grant.id,
         ));
     }

@@ -20,7 +20,6 @@ use crate::{
     sharing::{
         grant::{Ended, Grant, GrantTerms},
         lending::is_in_lendable_address,
-        other_address,
         revocation::revoke,
     },
     step::{
@@ -96,7 +95,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<G
         tx.delete(&key);
         let mut lent = Vec::with_capacity(selectors.len());
         for selector in &selectors {
-            if is_still_lendable(tx, peer, selector, &selectors)? {
+            if is_still_lendable(tx, &grant, selector, &selectors)? {
                 lent.push(selector.clone());
             }
         }
@@ -114,25 +113,27 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<G
                 },
                 ask: None,
                 agreement: Some(grant.agreement),
+                address: grant.address_record(),
             });
         }
     }
     Ok(resumable)
 }
 
-/// Whether a selector is a column, or a field that still has a value and may go to this peer.
+/// Whether a selector is a column, or a field that still has a value and may go to the holder
+/// of this grant.
 fn is_still_lendable(
     tx: &Tx<'_>,
-    peer: RelationshipId,
+    grant: &Grant,
     selector: &Selector,
     all: &[Selector],
 ) -> StoreResult<bool> {
     let Selector::Field(path) = selector else {
         return Ok(true);
     };
-    let source = other_address::source_for(tx, Some(peer), path)?;
-    let has_value = record::current_value(tx, &source)?.is_some()
-        || is_in_lendable_address(tx, Some(peer), selector, all)?;
+    let peer = grant.relationship;
+    let has_value = record::current_value(tx, &grant.source_of(path))?.is_some()
+        || is_in_lendable_address(tx, &grant.address_record(), selector, all)?;
     Ok(has_value && subject::load_subject(tx, &path.record)?.may_go_to(peer, selector))
 }
 

@@ -486,8 +486,8 @@ commands! {
         mode: Option<Mode>,
         /// The terms of the grant.
         terms: CheckInTerms,
-        /// The record whose address the company gets from now on. Defaults to the one that it has,
-        /// or else to `contact/me`.
+        /// The record whose address this grant lends. Defaults to that of an earlier grant to the
+        /// company, or else to `contact/me`.
         address: Option<RecordPath>,
         /// The account to which she agrees to be linked. It must be that of the preview.
         account: Option<String>,
@@ -619,7 +619,7 @@ commands! {
         mode: Option<Mode>,
         /// Defaults to the person's default terms.
         terms: Option<String>,
-        /// The record whose address the peer gets from now on, if the grant is made.
+        /// The record whose address this grant lends, as in [`struct@CheckIn`].
         address: Option<RecordPath>,
     } -> GrantedView;
     /// Declines a peer's ask.
@@ -635,6 +635,15 @@ commands! {
         lending: Lending,
         /// How long the holder may read without hearing from us, in place of the default.
         lease: Option<Duration>,
+        /// The record whose address this grant lends, as in [`struct@CheckIn`].
+        address: Option<RecordPath>,
+    } -> GrantedView;
+    /// Revokes a grant, and makes a new one on the same terms that lends another address.
+    ReplaceAddress {
+        /// The grant's id, or its beginning.
+        grant: String,
+        /// `contact/me`, or a record of the kind `address`.
+        record: RecordPath,
     } -> GrantedView;
     /// Lends whole the addresses of which a grant lacks lines, in a new grant on the same terms.
     CompleteAddress {

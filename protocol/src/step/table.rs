@@ -284,10 +284,6 @@ tables! {
     LostBoxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
     UseTotals = 0xb8, Unpadded;
-    /// The address that a person chose for a peer in place of her home.
-    OtherAddresses = 0xc8, Unpadded;
-    /// The addresses that the grants to such a peer have delivered.
-    DeliveredAddresses = 0xc9, Unpadded;
     /// The deliveries that carry a change of a person's address. The rows are empty.
     AddressChanges = 0xca, Raw;
     /// The customers who have got a number, until the records that carry it are linked to them. The
@@ -577,8 +573,6 @@ keys! {
     /// All relationships whose ids start with these bytes.
     relationships(beginning: &[u8]) = Relationships[beginning];
     device(id: RelationshipId) = Devices[id.as_bytes()];
-    other_address(id: RelationshipId) = OtherAddresses[id.as_bytes()];
-    delivered_addresses(id: RelationshipId) = DeliveredAddresses[id.as_bytes()];
     address_change(grant: Scoped<GrantId>, version: u64) =
         AddressChanges[grant.as_bytes(), &version.to_be_bytes()];
     hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];

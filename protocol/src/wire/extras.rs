@@ -100,6 +100,7 @@ extras! {
     37 => SpentSweeps, on [7, 21];
     39 => UndeliveredGrants, on [34];
     41 => CompanyProof, on [1, 2];
+    43 => AddressNumber, on [7];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -207,6 +208,17 @@ fn is_even(number: u16) -> bool {
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
     let extra: T = codec::decode_prefix(&mut bytes).ok()?;
     (bytes.is_empty() && extra.is_within_limits()).then_some(extra)
+}
+
+/// Which of its lender's addresses a grant lends as `contact/me` (`docs/protocol/lending.md`
+/// §10.9). A grant without it has the number 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AddressNumber(pub u32);
+
+impl WithinLimits for AddressNumber {
+    fn is_within_limits(&self) -> bool {
+        self.0 > 0
+    }
 }
 
 /// The kinds that a node reads (`docs/protocol/core.md` §9.8). It is an extra on a log's first

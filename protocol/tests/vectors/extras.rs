@@ -16,7 +16,8 @@ use allod_protocol::{
     },
     wire::{
         extras::{
-            CompanyProof, CounterList, LiveKey, LiveProof, UndeliveredGrant, UndeliveredGrants,
+            AddressNumber, CompanyProof, CounterList, LiveKey, LiveProof, UndeliveredGrant,
+            UndeliveredGrants,
         },
         recall::{SpentSweeps, Sweep},
         session::LogOffer,
@@ -205,6 +206,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("RightAnswered", &outcome_of(16_385), "malformed"),
         on("RightAnswered", &covered("Tax law"), "read"),
         on("RightAnswered", &covered(&"x".repeat(257)), "malformed"),
+        on("Granted, follow", &AddressNumber(1), "read"),
+        on("Granted, follow", &AddressNumber(0), "malformed"),
         on("Paired", &speaks(), "read"),
         on("Resumed", &speaks(), "read"),
         on(

@@ -614,7 +614,11 @@ impl Actors<'_> {
             mode,
             terms: None,
         };
-        let command = command::Grant { lending, lease };
+        let command = command::Grant {
+            lending,
+            lease,
+            address: None,
+        };
         let done = if columns {
             self.long_job("lending of a column cut off", owner, command)
         } else {

@@ -82,7 +82,8 @@ fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .filter(|grant| grant.ended.is_none())
     {
         for place in grant.live_indexes() {
-            let tag = tx.selector_tag(&grant.selectors[usize::from(place)].selector);
+            let lent = &grant.selectors[usize::from(place)].selector;
+            let tag = tx.selector_tag(&grant.source_selector(lent));
             wanted.insert(Key::follower(tag, grant.id));
         }
     }

@@ -6,7 +6,6 @@ use allod_protocol::{
     model::{
         id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
         path::{FieldPath, RecordPath, Selector},
-        postal,
         time::Timestamp,
     },
     operations::view,
@@ -250,24 +249,6 @@ impl World {
         self.inspect(id, |tx| {
             intact(record::current_value(tx, path)).map(|now| (text_of(&now.value), now.version))
         })
-    }
-
-    /// The field whose value a grant lends as `path` now. For a line of the home address, that may
-    /// be the line of another address.
-    #[must_use]
-    pub fn source_under(&self, owner: NodeId, grant: GrantId, path: &FieldPath) -> FieldPath {
-        if !postal::is_home_line(path) {
-            return path.clone();
-        }
-
-        let chosen = self.inspect(owner, |tx| {
-            let grant = Grant::find_by_prefix(tx, &grant.to_full_string()).ok()?;
-            intact(view::grant_view(tx, &grant))?.address
-        });
-        match chosen.and_then(|record| record.parse::<RecordPath>().ok()) {
-            Some(record) => record.field(path.field.clone()),
-            None => path.clone(),
-        }
     }
 
     /// The text in a cell that a node holds, if it has the key too.

@@ -230,7 +230,14 @@ fn check_cell(
         return;
     }
 
-    let path = model.source_of_text(facts.owner, &path, &text);
+    let source = facts.source_of(&path);
+    let written_at = model.source_of_text(facts.owner, &path, &text);
+    assert!(
+        written_at == source || model.ever_had(facts.owner, &source, &text),
+        "I3: {name} holds {written_at} under {grant}, which lends {source}"
+    );
+
+    let path = source;
     let history = model.history(facts.owner, &path);
     let lost = model.lost(facts.owner, &path);
     // A cell carries its grant's counter, so the owner's version is recognised by its text.

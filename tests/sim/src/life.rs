@@ -874,7 +874,7 @@ impl Life {
 
         match selector {
             Selector::Field(path) => {
-                let source = self.world.source_under(owner, facts.id, path);
+                let source = facts.source_of(path);
                 let own = value(&source).map(|(text, _)| text);
                 assert_eq!(
                     cells,
@@ -882,8 +882,22 @@ impl Life {
                     "{reader} does not have {path} of {name} as it is"
                 );
 
+                let place = (0..).zip(&facts.selectors).find(|(_, it)| *it == selector);
+                let held =
+                    place.and_then(|(place, _)| self.world.held_text(peer, facts.id, place, None));
+                assert_eq!(
+                    held, own,
+                    "{reader} does not hold {source} of {name} as it is"
+                );
+
+                // A read of the path alone gives the latest of the addresses that are lent.
+                let has_other_address = self.model.grants.values().any(|other| {
+                    (other.owner, other.tag) == (owner, facts.tag)
+                        && other.source_of(path) != source
+                        && other.taken.contains(&None)
+                });
                 // A value that was lent once stays readable after its owner removes it.
-                if own.is_some() {
+                if own.is_some() && !has_other_address {
                     let read = self.world.peek_named(peer, petname, &path.to_string());
                     assert_eq!(
                         read, own,

@@ -140,7 +140,7 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
                     .find(theirs),
             };
             let Some(path) = path else { continue };
-            let path = &world.source_under(node, grant.id, path);
+            let path = &grant.source_of(path);
 
             let told = world.inspect(node, |tx| {
                 view::field_access(tx, path).expect("a home that nobody touched reads")

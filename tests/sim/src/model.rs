@@ -86,6 +86,8 @@ pub struct GrantFacts {
     /// The tag of the relationship in which it was given.
     pub tag: Hash,
     pub selectors: Vec<Selector>,
+    /// The record that filled its lines of the home address when it was made.
+    pub address: RecordPath,
     pub mode: Mode,
     pub not_after: Option<Timestamp>,
     pub lease_us: Option<u64>,
@@ -93,6 +95,14 @@ pub struct GrantFacts {
     pub taken: Vec<Option<Span>>,
     /// Its owner lost it in a restore.
     pub lost: bool,
+}
+
+impl GrantFacts {
+    /// The only field whose values the grant may deliver as `path`.
+    #[must_use]
+    pub fn source_of(&self, path: &FieldPath) -> FieldPath {
+        postal::source_of(&self.address, path)
+    }
 }
 
 /// A node's home at some time, and what was to be expected of it then.
@@ -547,6 +557,7 @@ impl Model {
                     .iter()
                     .map(|lent| lent.selector.clone())
                     .collect(),
+                address: row.address_record(),
                 mode: row.mode,
                 not_after: row.not_after,
                 lease_us: row.lease_ms.map(|lease| lease * 1_000),

@@ -333,6 +333,7 @@ impl World {
         command::Grant {
             lending,
             lease: terms.lease,
+            address: None,
         }
     }
 

@@ -230,6 +230,7 @@ impl Theft {
             command::Grant {
                 lending,
                 lease: None,
+                address: None,
             },
         );
         self.running.extend(self.given(device).difference(&before));

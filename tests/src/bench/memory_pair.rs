@@ -114,6 +114,7 @@ pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> command::Grant
     command::Grant {
         lending,
         lease: None,
+        address: None,
     }
 }
 

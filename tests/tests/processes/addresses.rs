@@ -1,4 +1,4 @@
-//! An address on the page and in the terminal: typed, completed, moved, and replaced for one shop.
+//! An address on the page and in the terminal: typed, completed, moved, and replaced in one loan.
 
 use allod_harness::{Engine, Node, World, eventually, http::Http, pair, until};
 
@@ -17,6 +17,13 @@ fn post(page: &mut Http, path: &str, form: &str) -> String {
     let (token, _) = rest.split_once('"').unwrap();
     let path = format!("{path}&token={token}");
     page.send("POST", &path, form).unwrap().body
+}
+
+/// The first link on the shop's screen that lends another address.
+fn other_address_link(page: &mut Http) -> String {
+    let screen = page.get("/companies/shop").body;
+    let start = screen.find("/address/for?").unwrap();
+    screen[start..].split('"').next().unwrap().to_owned()
 }
 
 #[test]
@@ -63,14 +70,29 @@ fn she_completes_an_old_loan_moves_to_doha_and_gives_the_shop_her_office() {
     }
 
     let office = "other_address=yes&country=FR&street=7+rue+de+Siam&postcode=29200&city=Brest";
-    post(&mut page, "/address/for?peer=shop", office);
+    let link = other_address_link(&mut page);
+    post(&mut page, &link, office);
     shop.wait_for_value(STREET, "ana", "7 rue de Siam");
     assert_eq!(ana.get(STREET), "Street 850");
     has(
         &page.get("/companies/shop").body,
         &["7 rue de Siam, 29200 Brest, France"],
     );
+
+    // The loan that was completed still has her home, which she takes back by itself.
+    let home = page.get("/data/contact/me").body;
+    let start = home.find("/take-back?from=shop&amp;loan=").unwrap();
+    let link = home[start..]
+        .split('"')
+        .next()
+        .unwrap()
+        .replace("&amp;", "&");
+    let question = page.get(&link).body;
+    has(&question, &["Street 850"]);
+    assert!(!question.contains("rue de Siam"), "{question}");
+    page.submit(&link, "/take-back", link.split_once('?').unwrap().1);
     assert!(!page.get("/data/contact/me").body.contains("take-back"));
+    has(&page.get("/companies/shop").body, &["7 rue de Siam"]);
 
     ana.run("take-back shop contact/me/postcode --yes");
     until("the whole address is gone", 60, || {
@@ -102,11 +124,24 @@ fn her_screens_show_the_address_that_the_shop_gets() {
     has(&lent_once, &["Quai Perrache"]);
     assert!(!lent_once.contains("Attic"), "{lent_once}");
 
-    let office = "other_address=yes&country=FR&street=7+rue+de+Siam&postcode=29200&city=Brest";
-    post(&mut page, "/address/for?peer=shop", office);
+    ana.run("set 'address/office/street=7 rue de Siam' address/office/city=Brest");
+    ana.run("lend shop contact/me/address --address address/office --purpose care --yes");
+    has(
+        &page.get("/companies/shop").body,
+        &["Quai Perrache", "7 rue de Siam"],
+    );
     let correction = page.get("/requests/correct?who=shop").body;
     has(&correction, &["7 rue de Siam"]);
     assert!(!correction.contains("Quai Perrache"), "{correction}");
+
+    ana.run("set 'address/cabin/street=Le Pré' address/cabin/city=Die");
+    ana.run("addresses shop --use address/cabin --yes");
+    let street_for = |purpose: &str| {
+        let read = shop.items(&format!("get {STREET} --from ana --purpose {purpose}"));
+        read[0]["value"].clone()
+    };
+    assert_eq!(street_for("care"), "Le Pré");
+    assert_eq!(street_for("delivery"), "Quai Perrache");
 }
 
 #[test]

@@ -12,12 +12,12 @@ use allod_protocol::{
 };
 
 use crate::{
-    namesakes,
+    addresses, namesakes,
     pairing::routes::parse_planned_ask,
     peers::domain_json,
     server::{
         Api, PassphraseVerified, Reply, Routes, bad_parameter,
-        input::{parse_record_path, parse_selectors, require_mode},
+        input::{parse_selectors, require_mode},
         parse_optional_timestamp, parse_page,
     },
     similar_values, terms,
@@ -206,10 +206,7 @@ async fn answer(
         return Err(bad_parameter("only", "names nothing"));
     }
 
-    let address = match &request.address {
-        Some(record) => Some(parse_record_path(record)?),
-        None => None,
-    };
+    let address = addresses::parse_choice(request.address.as_deref())?;
     let make_command = || command::AnswerAsk {
         ask: id.clone(),
         only: only.clone(),

@@ -232,6 +232,8 @@ async fn load_values(
             peer: preview.known.clone(),
             selectors: stored,
             missing: OnMissingField::Skip,
+            purpose: preview.ask.as_ref().map(|ask| ask.purpose.clone()),
+            address: None,
         };
         values = api.output(read).await?;
     }

@@ -163,6 +163,7 @@ pub async fn read_lent_values(
                     r#type: value.value_type().into(),
                     value: json::to_json(&value),
                     as_of: loan.as_of.and_then(Time::unless_never),
+                    grant: Some(loan.grant.clone()),
                 });
             }
         }

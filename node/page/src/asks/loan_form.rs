@@ -72,7 +72,7 @@ impl<'f> LoanForm<'f> {
             detail,
             groups: requested_groups(&detail.ask, &detail.values),
             own_details: load_own_details(context).await?,
-            address: AddressChoice::load(context, peer).await?,
+            address: AddressChoice::load(context, peer, &detail.ask.purpose).await?,
         })
     }
 

@@ -3,10 +3,10 @@
 //! The form holds the fields and labels of every country. The style sheet shows those of the chosen
 //! one, so it needs no script.
 
-use allod_api::{AddressesJson, ListAddresses, SavedAddressJson, SetAddress};
+use allod_api::{AddressesJson, GrantJson, ListAddresses, SavedAddressJson, SetAddress};
 use allod_formats::address::{Address, Country, Line};
 use allod_messages::{
-    fields::{ME, own_address_selectors},
+    fields::ME,
     locale::{bdi, marked},
 };
 use allod_protocol::model::postal::{ADDRESS_KIND, LINE_MAX_BYTES};
@@ -235,19 +235,31 @@ pub fn new_address_record() -> String {
     format!("{ADDRESS_KIND}/{:016x}", allod_platform::rng().next_u64())
 }
 
-/// The part of a form in which a person sees the address that a company gets, and can choose or
+/// The part of a form in which a person sees the address that a loan lends, and can choose or
 /// type another one for it.
 pub struct AddressChoice(AddressesJson);
 
 impl AddressChoice {
-    /// Loads her addresses. `peer` is `None` for a company that is not connected yet.
-    pub async fn load(context: &PageContext, peer: Option<&str>) -> Result<Self, PageError> {
-        Ok(Self(context.call(ListAddresses::new().peer(peer)).await?))
+    /// Loads her addresses for a new loan. `peer` is `None` for a company that is not connected yet.
+    pub async fn load(
+        context: &PageContext,
+        peer: Option<&str>,
+        purpose: &str,
+    ) -> Result<Self, PageError> {
+        let request = ListAddresses::new().peer(peer).purpose(purpose);
+        Ok(Self(context.call(request).await?))
     }
 
-    /// The record whose address the company gets unless she chooses another.
+    /// Loads her addresses for a loan that she has made.
+    pub async fn load_for(context: &PageContext, loan: &GrantJson) -> Result<Self, PageError> {
+        let mut addresses = context.call(ListAddresses::new()).await?;
+        loan.address_record().clone_into(&mut addresses.proposed);
+        Ok(Self(addresses))
+    }
+
+    /// The record whose address is lent unless she chooses another.
     pub fn record(&self) -> &str {
-        &self.0.chosen
+        &self.0.proposed
     }
 
     /// The address in that record.
@@ -256,7 +268,7 @@ impl AddressChoice {
             .0
             .items
             .iter()
-            .find(|saved| saved.record == self.0.chosen);
+            .find(|saved| saved.record == self.0.proposed);
         chosen.map_or_else(Address::default, |saved| Address::from_fields(&saved.lines))
     }
 
@@ -274,16 +286,13 @@ impl AddressChoice {
 
     fn others(&self) -> impl Iterator<Item = &SavedAddressJson> {
         self.0.items.iter().filter(|saved| {
-            saved.record != self.0.chosen && Address::from_fields(&saved.lines).missing().is_empty()
+            saved.record != self.0.proposed
+                && Address::from_fields(&saved.lines).missing().is_empty()
         })
     }
 
-    /// Renders the choice. `sent` is its form, if that is shown again.
-    pub fn render(&self, sent: Option<&FormData>) -> Markup {
-        self.render_lines(&own_address_selectors(), sent)
-    }
-
-    /// Like [`Self::render`], but shows of each saved address only the `lent` lines of `contact/me`.
+    /// Renders the choice, with only the `lent` lines of each saved address. `sent` is its form, if
+    /// that is shown again.
     pub fn render_lines(&self, lent: &[String], sent: Option<&FormData>) -> Markup {
         let address = self.address();
         if self.is_empty() {
@@ -333,8 +342,8 @@ impl AddressChoice {
         }
     }
 
-    /// Stores the address that she typed, if she did, and returns the record that the company is to
-    /// get. A first address becomes her home, and any other leaves her home as it is.
+    /// Stores the address that she typed, if she did, and returns the record that the loan is to
+    /// lend. A first address becomes her home, and any other leaves her home as it is.
     ///
     /// # Errors
     /// The inner error is the sentence that says what to correct.
@@ -362,7 +371,9 @@ impl AddressChoice {
             return Ok(Ok(same.record.clone()));
         }
 
-        let record = if self.is_empty() {
+        // A saved address that she has removed may still be that of another loan.
+        let is_removed = self.address().is_empty() && self.record() != ME;
+        let record = if self.is_empty() && !is_removed {
             self.record().to_owned()
         } else {
             new_address_record()

@@ -154,8 +154,19 @@ impl PageContext {
         peer: &str,
         selectors: &[&str],
     ) -> Result<Vec<FieldJson>, PageError> {
+        self.preview_with_address(peer, selectors, None).await
+    }
+
+    /// Like [`Self::preview_grant`], with the address in this record instead of the proposed one.
+    pub async fn preview_with_address(
+        &self,
+        peer: &str,
+        selectors: &[&str],
+        address: Option<&str>,
+    ) -> Result<Vec<FieldJson>, PageError> {
         let request = PreviewGrant::new(selectors)
             .peer(peer)
+            .address(address)
             .skip_missing(true)
             .as_lent(true);
         self.list_first_page(request).await

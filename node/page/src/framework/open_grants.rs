@@ -2,9 +2,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::GrantJson;
+use allod_api::{GrantJson, Url};
 use allod_messages::{
-    fields::{is_of_address, is_only_for, is_own_detail, split_path},
+    fields::{is_home_line, is_only_for, split_path},
     locale::timestamp_of,
 };
 use allod_protocol::{
@@ -18,6 +18,7 @@ use super::{
     context::PageContext,
     frame::PageError,
     lapse,
+    navigation::revoke_path,
     overview::Overview,
     parts::{locale, say},
 };
@@ -96,6 +97,56 @@ impl OpenGrants {
         }
     }
 
+    /// Splits one company's grants so that each part lends one address at most. The first part also
+    /// has all that is no line of the person's address.
+    #[must_use]
+    pub fn split_by_address(&self) -> Vec<Self> {
+        let records = self.address_records();
+        if records.len() < 2 {
+            return vec![self.narrowed(|_, _| true)];
+        }
+
+        let part = |(place, record): (usize, &str)| {
+            self.narrowed(|grant, selector| {
+                if is_home_line(selector) {
+                    grant.address_record() == record
+                } else {
+                    place == 0
+                }
+            })
+        };
+        records.into_iter().enumerate().map(part).collect()
+    }
+
+    /// The records whose lines these grants lend as those of `contact/me`.
+    #[must_use]
+    pub fn address_records(&self) -> Vec<&str> {
+        self.grants
+            .iter()
+            .filter(|grant| grant.selectors.iter().any(|line| is_home_line(line)))
+            .map(|grant| grant.address_record())
+            .unique()
+            .collect()
+    }
+
+    /// The grants with only the selectors that `is_kept` accepts, and without those that have none.
+    fn narrowed(&self, is_kept: impl Fn(&GrantJson, &str) -> bool) -> Self {
+        let mut grants = Vec::new();
+        for grant in &self.grants {
+            let mut narrowed = GrantJson::clone(grant);
+            narrowed
+                .selectors
+                .retain(|selector| is_kept(grant, selector));
+            if !narrowed.selectors.is_empty() {
+                grants.push(Arc::new(narrowed));
+            }
+        }
+        Self {
+            grants,
+            overview: self.overview.clone(),
+        }
+    }
+
     /// The company for which the record at this path was filled in, if it is one for a single
     /// company.
     #[must_use]
@@ -144,10 +195,10 @@ impl OpenGrants {
 
         let mut names = Vec::new();
         for grant in overview.companies.values().flat_map(|it| &it.grants) {
-            let addresses = grant.addresses_delivered.as_deref();
             for recipient in &grant.recipients {
                 let selectors = recipient.selectors.iter();
-                let mut sources = selectors.flat_map(|selector| sources_of(selector, addresses));
+                let mut sources =
+                    selectors.map(|selector| source_of(selector, grant.address_record()));
                 if sources.any(|source| is_match(&source)) && !names.contains(&&recipient.name) {
                     names.push(&recipient.name);
                 }
@@ -186,21 +237,31 @@ impl OpenGrants {
             .collect()
     }
 
-    /// The selectors under which a peer holds lines of the address in this record.
+    /// The screen that takes the address in this record back from a peer. If the peer has another
+    /// address too, that screen ends only the loans of this one.
     #[must_use]
-    pub fn address_selectors(&self, peer: &str, record: &str) -> Vec<String> {
+    pub fn address_revoke_path(&self, peer: &str, record: &str) -> String {
         let lines = LINE_NAMES.map(|line| format!("{record}/{line}"));
-        self.grants
-            .iter()
-            .filter(|grant| grant.peer == peer)
-            .flat_map(|grant| {
-                lines
-                    .iter()
-                    .filter_map(|line| selector_delivering(grant, line))
-            })
-            .unique()
-            .cloned()
-            .collect()
+        let to_peer = self.narrowed(|grant, _| grant.peer == peer);
+        let mut loans = Vec::new();
+        let mut selectors = Vec::new();
+        for grant in &to_peer.grants {
+            for line in &lines {
+                if let Some(selector) = selector_delivering(grant, line) {
+                    loans.push(&grant.grant);
+                    selectors.push(selector.clone());
+                }
+            }
+        }
+
+        if to_peer.address_records().len() < 2 {
+            return revoke_path(peer, &selectors.into_iter().unique().collect_vec());
+        }
+        let mut url = Url::new("/take-back").with_param("from", peer);
+        for loan in loans.into_iter().dedup() {
+            url = url.with_param("loan", loan);
+        }
+        url.as_str().to_owned()
     }
 
     /// The peers that hold this field, each with the latest end of its grants.
@@ -272,22 +333,21 @@ fn selector_delivering<'g>(grant: &'g GrantJson, path: &str) -> Option<&'g Strin
         .selectors
         .iter()
         .find(|selector| match &grant.address {
-            Some(record) if is_own_detail(selector) && is_of_address(selector) => {
+            Some(record) if is_home_line(selector) => {
                 split_path(record) == (kind, id, "") && split_path(selector).2 == field
             }
             _ => selector_covers(selector, path),
         })
 }
 
-/// Where the values come from that a grant has delivered under a selector. `addresses` are its
-/// `addresses_delivered`.
-fn sources_of(selector: &str, addresses: Option<&[String]>) -> Vec<String> {
-    match addresses {
-        Some(records) if is_own_detail(selector) && is_of_address(selector) => {
-            let (_, _, line) = split_path(selector);
-            records.iter().map(|it| format!("{it}/{line}")).collect()
-        }
-        _ => vec![selector.to_owned()],
+/// Where the values come from that a grant delivers under a selector, if it lends the address in
+/// `record`.
+fn source_of(selector: &str, record: &str) -> String {
+    if is_home_line(selector) {
+        let (_, _, line) = split_path(selector);
+        format!("{record}/{line}")
+    } else {
+        selector.to_owned()
     }
 }
 
@@ -325,23 +385,15 @@ pub fn selector_covers(selector: &str, path: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::sources_of;
+    use super::source_of;
 
     #[test]
-    fn a_lent_line_comes_from_each_address_that_was_delivered() {
-        let both = ["address/office", "contact/me"].map(String::from);
+    fn a_lent_line_comes_from_the_address_of_its_loan() {
         let street = "contact/me/street";
-        assert_eq!(sources_of(street, None), [street]);
-        assert_eq!(
-            sources_of(street, Some(&both[..1])),
-            ["address/office/street"]
-        );
-        assert_eq!(
-            sources_of(street, Some(&both[..])),
-            ["address/office/street", street]
-        );
+        assert_eq!(source_of(street, "contact/me"), street);
+        assert_eq!(source_of(street, "address/office"), "address/office/street");
 
         let phone = "contact/me/phone";
-        assert_eq!(sources_of(phone, Some(&both[..1])), [phone]);
+        assert_eq!(source_of(phone, "address/office"), phone);
     }
 }

@@ -105,31 +105,50 @@ pub struct Loans {
     name: Option<String>,
 }
 
+/// Those to whom a company may pass what these loans lend now.
+fn recipients_of(lent: &OpenGrants) -> Vec<RecipientJson> {
+    let mut named = Vec::new();
+    for grant in lent
+        .grants
+        .iter()
+        .filter(|it| it.state == GrantState::Active)
+    {
+        let is_lent = |selector: &str| grant.selectors.iter().any(|lent| lent == selector);
+        let recipients = grant.recipients.iter().cloned();
+        named.extend(recipients.filter_map(|recipient| recipient.restricted_to(is_lent)));
+    }
+    RecipientJson::merge_all(&named)
+}
+
 /// Loads what a company has now.
 pub async fn load_loans(context: &PageContext, company: &PeerJson) -> Result<Loans, PageError> {
     let lent = OpenGrants::load_for_peer(context, &company.peer).await?;
-    let values = grants::values(context, &lent).await?;
-    let values = values
-        .iter()
-        .map(|(selector, value)| (selector.as_str(), value.as_ref()));
-    let mut groups = group_fields(&locale(), values.collect());
-    groups.retain(|group| !group.value.is_empty());
-
     // The overview is not read again when only a status changes.
     let mut grants = context.load_given_grants(Some(&company.id)).await?;
     grants.retain(|grant| grant.state == GrantState::Active && !grant.is_gift());
-    let passed_to = RecipientJson::merge_all(grants.iter().flat_map(|grant| &grant.recipients));
-    let holding = lent.by_company().pop();
 
-    let facts = facts(html! {
-        @for group in groups.iter().take(DETAILS_SHOWN) { (fact(bdi(&group.label), marked(bdi(&group.value)))) }
-        @if let Some(holding) = holding {
-            (fact("page-receipt-lent", html! { span.sentence { (holding.render_end()) } }))
-        }
-        (recipients::passed_to_fact(&passed_to))
-    });
     let name_path = [format!("{ME}/name")];
-    let name = groups.into_iter().find(|it| it.selectors == name_path);
+    let mut name = None;
+    let mut parts = Vec::new();
+    for part in lent.split_by_address() {
+        let values = grants::values(context, &part).await?;
+        let values = values
+            .iter()
+            .map(|(selector, value)| (selector.as_str(), value.as_ref()));
+        let mut groups = group_fields(&locale(), values.collect());
+        groups.retain(|group| !group.value.is_empty());
+
+        parts.push(html! {
+            @for group in groups.iter().take(DETAILS_SHOWN) { (fact(bdi(&group.label), marked(bdi(&group.value)))) }
+            @if let Some(holding) = part.by_company().pop() {
+                (fact("page-receipt-lent", html! { span.sentence { (holding.render_end()) } }))
+            }
+            (recipients::passed_to_fact(&recipients_of(&part)))
+        });
+        name = name.or(groups.into_iter().find(|it| it.selectors == name_path));
+    }
+
+    let facts = facts(html! { @for part in parts { (part) } });
     Ok(Loans {
         grants,
         facts,

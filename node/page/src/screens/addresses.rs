@@ -1,7 +1,7 @@
-//! Screens that change an address in one step, give a company another one, and lend it the lines
-//! that its loan lacks.
+//! Screens that change an address in one step, lend another one in place of a loan's, and lend the
+//! lines that a loan lacks.
 
-use allod_api::{ChooseAddress, CompleteAddress, GrantJson, SetAddress, ShowGrant, Url};
+use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Url};
 use allod_formats::address::{Address, Line};
 use allod_messages::fields::{self, ME, address_in, field_label, loans_to_complete, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
@@ -41,9 +41,9 @@ pub fn path(record: &str) -> Url {
     Url::new(PATH).with_param("record", record)
 }
 
-/// The screen that chooses the address which this company gets.
-pub fn choice_path(peer: &str) -> Url {
-    Url::new(CHOICE_PATH).with_param("peer", peer)
+/// The screen that lends another address in place of this loan's.
+pub fn choice_path(loan: &GrantJson) -> Url {
+    Url::new(CHOICE_PATH).with_param("loan", &loan.grant)
 }
 
 /// The screen that lends the lines which this loan lacks.
@@ -165,42 +165,62 @@ async fn save_address(mut context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_message(record_path(&record), render_saved(&written, &[])))
 }
 
-async fn show_choice(context: PageContext, query: FormData) -> PageResult {
-    let peer = query.value("peer");
-    let choice = AddressChoice::load(&context, Some(peer)).await?;
-    render_choice(&context, peer, &choice, None)
+/// A loan whose address can be replaced, with her addresses.
+struct Replacement {
+    loan: GrantJson,
+    choice: AddressChoice,
 }
 
-fn render_choice(
-    context: &PageContext,
-    peer: &str,
-    choice: &AddressChoice,
-    sent: Option<&FormData>,
-) -> PageResult {
-    let title = msg!("address-for", peer);
-    let leave = secondary_button_to(company_path(peer), "page-not-now");
-    context.sheet(&title).show(html! {
-        (headline(title))
-        (context.form(choice_path(peer), html! {
-            div.card.asked { (choice.render(sent)) }
-            (decision("address-only-there", leave, main_button("page-save")))
-        }))
-    })
+impl Replacement {
+    /// Loads the loan that the query names. If it has ended, it leads to its company.
+    async fn load(context: &PageContext) -> Result<Self, PageError> {
+        let request = ShowGrant::new(context.query.value("loan")).brief(true);
+        let loan = context.call(request).await?.grant;
+        if fields::loans_following_address([&loan]).is_empty() {
+            return Err(redirect(company_path(&loan.peer)).into());
+        }
+
+        let choice = AddressChoice::load_for(context, &loan).await?;
+        Ok(Self { loan, choice })
+    }
+
+    fn show(&self, context: &PageContext, sent: Option<&FormData>) -> PageResult {
+        let loan = &self.loan;
+        let title = msg!("address-for", peer = &loan.peer);
+        let leave = secondary_button_to(company_path(&loan.peer), "page-not-now");
+        context.sheet(&title).show(html! {
+            (headline(title))
+            (context.form(choice_path(loan), html! {
+                (no_default_button())
+                div.card.asked { (self.choice.render_lines(&loan.selectors, sent)) }
+                (card(facts(render_conditions(loan))))
+                (decision("address-only-there", leave, main_button("page-ask-lend")))
+            }))
+        })
+    }
+}
+
+async fn show_choice(context: PageContext) -> PageResult {
+    Replacement::load(&context).await?.show(&context, None)
 }
 
 async fn choose(mut context: PageContext, sent: FormData) -> PageResult {
-    let peer = context.query.value("peer").to_owned();
-    let choice = AddressChoice::load(&context, Some(&peer)).await?;
-    match choice.save(&context, &sent).await? {
-        Ok(record) => {
-            context.call(ChooseAddress::new(&peer, record)).await?;
-            Ok(context.redirect_with_success(company_path(&peer), "page-saved"))
-        }
+    let replacement = Replacement::load(&context).await?;
+    let loan = &replacement.loan;
+    let record = match replacement.choice.save(&context, &sent).await? {
+        Ok(record) => record,
         Err(mistake) => {
             context.flash = Some(mistake);
-            render_choice(&context, &peer, &choice, Some(&sent))
+            return replacement.show(&context, Some(&sent));
         }
+    };
+
+    if record != loan.address_record() {
+        context
+            .call(ReplaceAddress::new(&loan.grant, record))
+            .await?;
     }
+    Ok(context.redirect_with_success(company_path(&loan.peer), "page-saved"))
 }
 
 /// A loan that lacks lines, with the address that it lends.
@@ -222,7 +242,7 @@ impl Completion {
             return Err(redirect(company_path(&loan.peer)).into());
         }
 
-        let choice = AddressChoice::load(context, Some(&loan.peer)).await?;
+        let choice = AddressChoice::load_for(context, &loan).await?;
         Ok(Self { loan, choice })
     }
 
@@ -236,9 +256,7 @@ impl Completion {
         let title = msg!("address-complete-title", peer = &loan.peer);
         let conditions = facts(html! {
             @if !self.needs_form() { (fact("page-thing-address", marked(address_block(&self.choice.address())))) }
-            (purpose_fact(&loan.purpose))
-            (recipients::passed_to_fact(&loan.recipients))
-            (fact("page-ask-ends", render_end(loan)))
+            (render_conditions(loan))
         });
         let no = secondary_button_to("/", "page-not-now");
         let yes = html! { button #lend { (say("page-ask-lend")) } };
@@ -251,6 +269,15 @@ impl Completion {
                 (decision("page-lend-line", no, yes))
             }))
         })
+    }
+}
+
+/// The facts that say what a loan is for, who else gets it, and when it ends.
+fn render_conditions(loan: &GrantJson) -> Markup {
+    html! {
+        (purpose_fact(&loan.purpose))
+        (recipients::passed_to_fact(&loan.recipients))
+        (fact("page-ask-ends", render_end(loan)))
     }
 }
 

@@ -429,8 +429,8 @@ fn render_address(
     let holders = html! {
         (render_holders_link(&street, peers.len(), unconnected))
         @for peer in peers.iter().take(HOLDERS_SHOWN) {
-            @let lines = grants.address_selectors(peer, record);
-            " · " (link_to(revoke_path(peer, &lines), say_about("page-take-back-from", peer)))
+            @let path = grants.address_revoke_path(peer, record);
+            " · " (link_to(path, say_about("page-take-back-from", peer)))
         }
     };
     row.line(holders).line(html! {

@@ -22,9 +22,9 @@ use crate::{
     },
     domain::checked,
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, ask_form::PURPOSES,
-        bdi, company_path, list_held_details, list_own_details, load_own_details, marked, parts::*,
-        record_path, warning_span,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section,
+        address::AddressChoice, ask_form::PURPOSES, bdi, company_path, list_held_details,
+        list_own_details, load_own_details, marked, parts::*, record_path, warning_span,
     },
     terms,
 };
@@ -74,18 +74,21 @@ async fn load_lendable_and_lent(
     context: &PageContext,
     peer: &PeerJson,
     purpose: &str,
+    address: &str,
 ) -> Result<(Vec<FieldGroup>, Vec<FieldGroup>), PageError> {
     let mut loans = context.load_given_grants(Some(&peer.id)).await?;
     loans.retain(|loan| {
         loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
     });
 
-    // The company may get another address than the person's home.
     let details = load_own_details(context).await?;
     let mut paths = own_address_selectors();
     let others = details.iter().filter(|field| !is_of_address(&field.path));
     paths.extend(others.map(|field| field.path.clone()));
-    let details = in_schema_order(&context.preview_grant(&peer.id, &as_strs(&paths)).await?);
+    let details = context
+        .preview_with_address(&peer.id, &as_strs(&paths), Some(address))
+        .await?;
+    let details = in_schema_order(&details);
 
     let is_lent = |path: &String| loans.iter().any(|loan| loan.selectors.contains(path));
     let mut groups = groups_of_fields(&locale(), &details);
@@ -108,7 +111,8 @@ async fn show_form(
 ) -> PageResult {
     let name = &peer.peer;
     let purpose = sent.value("purpose");
-    let (lendable, lent) = load_lendable_and_lent(context, peer, purpose).await?;
+    let choice = AddressChoice::load(context, Some(&peer.id), purpose).await?;
+    let (lendable, lent) = load_lendable_and_lent(context, peer, purpose, choice.record()).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, purpose)).await?;
     let no = secondary_button_to(company_path(name), "page-not-now");
     let yes = html! { button #lend { (say("page-ask-lend")) } };
@@ -123,6 +127,7 @@ async fn show_form(
             (context.form(path(&peer.id), html! {
                 (no_default_button())
                 (hidden_field("purpose", purpose))
+                (hidden_field("shown_address", choice.record()))
                 (render_details(&lendable, ticked))
                 (render_conditions(sent, &lent))
                 (terms::going_with(&under, name, &[]))
@@ -189,6 +194,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
             Mode::Once
         };
         let loan = Lend::new(&peer.id, selectors, sent.value("purpose"))
+            .address(sent.non_empty("shown_address"))
             .until(until)
             .mode(mode);
         match context.try_call(loan.terms(sent.non_empty("terms"))).await {

@@ -22,6 +22,7 @@ use allod_protocol::{
         id::join_first_ids,
         market::{ComputedAnswer, MarketUrl, OfferId, WishId},
         path::{FieldPath, Selector},
+        purpose::Purpose,
         refusal::Refusal,
     },
     operations::view,
@@ -251,8 +252,13 @@ async fn find_seller(api: &Api, origin: &Origin) -> Reply<Option<String>> {
 }
 
 /// Loads the values that would be lent, including computed answers. Missing fields are skipped. The
-/// address is the one that this seller gets.
-async fn preview_values(api: &Api, origin: &Origin, paths: &[FieldPath]) -> Reply<Vec<FieldJson>> {
+/// address is the one that is proposed for this seller and purpose.
+async fn preview_values(
+    api: &Api,
+    origin: &Origin,
+    purpose: &Purpose,
+    paths: &[FieldPath],
+) -> Reply<Vec<FieldJson>> {
     if paths.is_empty() {
         return Ok(Vec::new());
     }
@@ -262,6 +268,8 @@ async fn preview_values(api: &Api, origin: &Origin, paths: &[FieldPath]) -> Repl
         peer: find_seller(api, origin).await?,
         selectors: selectors.clone(),
         missing: OnMissingField::Skip,
+        purpose: Some(purpose.clone()),
+        address: None,
     };
 
     let mut fields = api.output(preview).await?;
@@ -371,7 +379,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     // The user is warned of avoided markets that the route has to use anyway.
     avoided_markets.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
 
-    let values = preview_values(api, origin, &lent_paths).await?;
+    let values = preview_values(api, origin, &found.view.offer.purpose, &lent_paths).await?;
     let mut missing = Vec::from_iter(lent_paths.iter().map(FieldPath::text));
     let lent_texts = missing.clone();
     let has_value = |path: &str| values.iter().any(|field| field.path == path);

@@ -20,6 +20,7 @@ use crate::{
         id::{GrantId, RelationshipId},
         limits::SELECTORS_MAX,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+        postal,
         purpose::Purpose,
         refusal::Refusal,
     },
@@ -181,6 +182,7 @@ impl EngineState {
             lease: None,
             ask: None,
             agreement: None,
+            address: postal::home(),
         };
         let gift = Grant {
             is_record_by_record: scope == GiftScope::Column,

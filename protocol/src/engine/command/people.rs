@@ -169,6 +169,9 @@ impl EngineState {
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = whole_grants::narrow_to_recipient(tx, readable, to)?;
         }
+        if usage.has_one_address() {
+            whole_grants::narrow_to_latest_address(&mut readable);
+        }
 
         let mut unreported = UnreportedUses::default();
         for (mut grant, mut loan, mut current) in readable {

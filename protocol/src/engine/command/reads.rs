@@ -214,6 +214,7 @@ impl EngineState {
         let mut views: Vec<Option<FieldView>> = Vec::with_capacity(fields.len());
         let mut live_fields = Vec::new();
         let mut counted = Vec::new();
+        let mut all_sources = Vec::new();
         let mut sources = Vec::new();
         let mut empty_line = None;
         for path in &fields {
@@ -225,6 +226,7 @@ impl EngineState {
                 }
                 outcome => outcome?,
             };
+            all_sources.push((path, outcome.grant()));
             // The fields of a whole record make one address, but a part that is named beside them
             // may not fit it.
             let names_part = |named: &Path| match named {
@@ -262,6 +264,7 @@ impl EngineState {
                 }
             }
         }
+        overlap::require_one_address(tx, &relationship, &all_sources)?;
         overlap::require_consistent_address(tx, &relationship, &sources)?;
         // Empty lines of an address are left out, unless nothing else was asked for.
         if views.is_empty()

@@ -103,6 +103,26 @@ impl EngineState {
         self.finish_revocation(tx, ticket, &relationship, vec![(grant, revoked)])
     }
 
+    /// Revokes a running grant of ours, in the step of a command that replies for itself.
+    pub(super) fn end_grant(&mut self, tx: &mut Tx<'_>, mut grant: Grant) -> StepResult<()> {
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        let indices = grant.live_indexes();
+        revoke(tx, &relationship, &mut grant, &indices)?;
+
+        let indices = indices.into_iter().map(usize::from).collect();
+        grant_history::emit_for_selectors(
+            tx,
+            &relationship,
+            "revoked",
+            &grant,
+            &indices,
+            tx.wall(),
+        );
+        self.schedule_head_renewal(tx, &relationship)?;
+        self.expedite_delivery(tx, &relationship)?;
+        Ok(())
+    }
+
     /// Revokes these selectors in all grants to a peer, or everything if there are none. A line of
     /// an address takes the other lines with it.
     pub(super) fn revoke_peer(

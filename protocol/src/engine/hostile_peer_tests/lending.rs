@@ -452,6 +452,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
     ours.does(command::Grant {
         lending,
         lease: Some(Duration::from_secs(20)),
+        address: None,
     })
     .unwrap();
     let broken = ours.takes(Event::LinkDown { link: peer.link });
@@ -625,6 +626,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
     ours.does(command::Grant {
         lending,
         lease: None,
+        address: None,
     })
     .unwrap();
     let mut fetched = |late| {
@@ -665,6 +667,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
     ours.does(command::Grant {
         lending,
         lease: None,
+        address: None,
     })
     .unwrap();
     let id = peer.ours;

@@ -18,14 +18,13 @@ use crate::{
         time::Timestamp,
     },
     peer::{arrival, case::Case, company_key, log, relationship::Relationship},
-    record,
     sharing::{
         agreement,
         ask::{self, Ask},
         clauses::sets,
         grant::{Grant, GrantTerms, check_terms},
         lending::check_lendable,
-        other_address,
+        lent_address,
         status::DeliveryEvidence,
         terms::{
             NegotiationState, Reply, Response,
@@ -101,8 +100,8 @@ pub(crate) struct OwnCheckIn {
     until: Option<Timestamp>,
     mode: Option<Mode>,
     terms: CheckInTerms,
-    /// The record whose address the company gets once the check-in is sent.
-    pub(crate) address: Option<RecordPath>,
+    /// The record whose address she lends. It is fixed at her tap.
+    address: RecordPath,
     stage: Stage,
     /// Where our log has its entry.
     entry: Option<(LogId, u64)>,
@@ -132,12 +131,15 @@ impl OwnCheckIn {
         }
 
         let mut until = tap.until;
+        let mut address = postal::home();
         if let Some(ask) = &ask {
-            let lent = previews::lent_already(tx, ask)?;
+            let peer = Some(person);
+            address = lent_address::resolve(tx, peer, Some(&ask.purpose), &lend, tap.address)?;
+            let lent = previews::lent_already(tx, ask, chosen_address(&lend, &address))?;
             lend.retain(|selector| !lent.contains(selector));
             until = until.or(ask.until);
             if !lend.is_empty() {
-                check_loan(tx, ask, &lend, until, tap.address.as_ref())?;
+                check_loan(tx, ask, &lend, until, &address)?;
             }
         }
         if let CheckInTerms::Named(name) = &tap.terms {
@@ -152,7 +154,7 @@ impl OwnCheckIn {
             until,
             mode: tap.mode,
             terms: tap.terms,
-            address: tap.address,
+            address,
             stage: Stage::Connecting,
             entry: None,
             grants: Vec::new(),
@@ -202,22 +204,27 @@ impl OwnCheckIn {
         Ok(Vec::new())
     }
 
-    /// Whether a tap on `preview` that lends these selectors only repeats this check-in.
+    /// Whether a tap on `preview` only repeats this check-in.
     pub(crate) fn is_repeated_by(
         &self,
         tx: &Tx<'_>,
         preview: &SeenPreview,
-        selectors: &[Selector],
+        tap: &CheckIn,
     ) -> StoreResult<bool> {
         if self.preview.signed != preview.signed || self.has_failed() {
             return Ok(false);
         }
         let lent = match self.whole_ask() {
-            Some(ask) => previews::lent_already(tx, &ask)?,
+            Some(ask) => previews::lent_already(tx, &ask, tap.address.as_ref())?,
             None => Vec::new(),
         };
-        let is_covered = |one: &Selector| self.lend.contains(one) || lent.contains(one);
-        Ok(selectors.iter().all(is_covered))
+
+        let is_other_address = tap.address.as_ref().is_some_and(|it| *it != self.address);
+        let is_covered = |one: &Selector| {
+            let is_other_line = is_other_address && postal::selects_home_line(one);
+            lent.contains(one) || (self.lend.contains(one) && !is_other_line)
+        };
+        Ok(tap.lend.iter().all(is_covered))
     }
 
     /// The present key of the company that showed the preview.
@@ -303,6 +310,7 @@ impl OwnCheckIn {
             lease: None,
             ask: Some(ask.id),
             agreement: Some(agreement),
+            address: self.address.clone(),
         }))
     }
 
@@ -326,7 +334,8 @@ impl OwnCheckIn {
                 return Err(Refusal::CheckInFailed { peer }.into());
             }
 
-            let lent = previews::lent_already(tx, &whole)?;
+            let chosen = chosen_address(&self.lend, &self.address);
+            let lent = previews::lent_already(tx, &whole, chosen)?;
             self.lend.retain(|selector| !lent.contains(selector));
             for (index, selector) in (0..).zip(whole.selectors()) {
                 if !self.lend.is_empty() && !lent.contains(selector) {
@@ -463,30 +472,25 @@ impl OwnCheckIn {
     }
 }
 
-/// Refuses a loan that could not be made now, even if the company were connected. `address` is the
-/// one that she chooses with it, which the caller has found not to be empty.
+/// The address that a tap has chosen, unless it lends no line of one.
+fn chosen_address<'a>(lend: &[Selector], address: &'a RecordPath) -> Option<&'a RecordPath> {
+    lend.iter()
+        .any(postal::selects_home_line)
+        .then_some(address)
+}
+
+/// Refuses a loan that could not be made now, even if the company were connected.
 fn check_loan(
     tx: &Tx<'_>,
     ask: &Ask,
     selectors: &[Selector],
     until: Option<Timestamp>,
-    address: Option<&RecordPath>,
+    address: &RecordPath,
 ) -> StepResult<()> {
     ask::require_known_purpose(ask)?;
     check_terms(selectors, until, None, tx.wall())?;
-    let present = other_address::load(tx, ask.relationship)?;
     for selector in selectors {
-        if let Some(chosen) = address
-            && *chosen != present
-            && let Selector::Field(path) = selector
-            && postal::is_home_line(path)
-        {
-            if !postal::is_in_whole_address(selector, selectors) {
-                record::read_field(tx, &chosen.field(path.field.clone()))?;
-            }
-        } else {
-            check_lendable(tx, Some(ask.relationship), selector, selectors)?;
-        }
+        check_lendable(tx, Some(ask.relationship), address, selector, selectors)?;
     }
     Ok(())
 }

@@ -6,7 +6,11 @@ use serde::{Deserialize, Serialize};
 use super::own::OwnCheckIn;
 use crate::{
     model::{
-        codec::Coded, id::RelationshipId, limits::PREVIEW_MAX_BYTES, path::Selector, postal,
+        codec::Coded,
+        id::RelationshipId,
+        limits::PREVIEW_MAX_BYTES,
+        path::{RecordPath, Selector},
+        postal,
         refusal::Refusal,
     },
     peer::{
@@ -17,7 +21,7 @@ use crate::{
         ask::{self, Ask},
         clauses::sets,
         grant::{Grant, hex},
-        recipients,
+        lent_address, recipients,
     },
     step::{
         command::{AskDirection, AskState, Mode, PreviewView},
@@ -129,7 +133,16 @@ pub(super) fn narrow(mut ask: Ask, indexes: &[u16]) -> Option<Ask> {
 
 /// The selectors of an ask that its company can read already, for the same purpose and with the
 /// same recipients. What was lent once may be out of date, and an address counts only as a whole.
-pub(super) fn lent_already(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
+/// It must be the `chosen` address, or else the one that would be proposed.
+pub(super) fn lent_already(
+    tx: &Tx<'_>,
+    ask: &Ask,
+    chosen: Option<&RecordPath>,
+) -> StoreResult<Vec<Selector>> {
+    let address = match chosen {
+        Some(record) => record.clone(),
+        None => lent_address::proposed(tx, Some(ask.relationship), Some(&ask.purpose))?,
+    };
     let mut grants = Grant::load_open_with(tx, ask.relationship)?;
     grants.retain(|grant| {
         grant.is_lending(tx.wall()) && grant.purpose == ask.purpose && grant.mode != Mode::Once
@@ -139,7 +152,11 @@ pub(super) fn lent_already(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>>
             .selectors
             .iter()
             .any(|lent| lent.revoked_at.is_none() && lent.selector == *selector);
-        is_live && recipients::are_all_listed(&ask.recipients, &grant.recipients, selector)
+        let is_other_address =
+            postal::selects_home_line(selector) && grant.address_record() != address;
+        is_live
+            && !is_other_address
+            && recipients::are_all_listed(&ask.recipients, &grant.recipients, selector)
     };
 
     let (mut lent, missing): (Vec<_>, Vec<_>) = ask
@@ -266,7 +283,7 @@ impl SeenPreview {
 
         let ask = shown_ask(body, person, AskDirection::In);
         let lent = match &ask {
-            Some(ask) if known.is_some() => lent_already(tx, ask)?,
+            Some(ask) if known.is_some() => lent_already(tx, ask, None)?,
             _ => Vec::new(),
         };
         let domain = match &self.signed.domain {

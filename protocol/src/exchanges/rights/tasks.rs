@@ -23,7 +23,7 @@ use crate::{
     sharing::{
         gift,
         grant::{self, Grant},
-        other_address,
+        lent_address,
         systems::System,
     },
     step::{
@@ -232,15 +232,15 @@ fn their_path(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String
     })
 }
 
-/// Reads a record as this peer knows it: with the address that was chosen for it, if that is not
-/// the home address.
+/// Reads a record as this peer knows it: with the address that it is lent, if that is not the home
+/// address.
 fn read_fields_for(
     tx: &Tx<'_>,
     peer: &Relationship,
     record: &RecordPath,
 ) -> StepResult<Vec<FieldView>> {
     let mut fields = record::read_fields(tx, record)?;
-    let chosen = other_address::load(tx, peer.id)?;
+    let chosen = lent_address::proposed(tx, Some(peer.id), None)?;
     if *record != postal::home() || chosen == *record {
         return Ok(fields);
     }
@@ -273,7 +273,8 @@ fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Ste
         {
             Path::Record(record) => (record.clone(), read_fields_for(tx, peer, &record)?),
             Path::Field(path) => {
-                let source = other_address::source_for(tx, Some(peer.id), &path)?;
+                let address = lent_address::proposed(tx, Some(peer.id), None)?;
+                let source = postal::source_of(&address, &path);
                 (path.record, vec![record::read_field(tx, &source)?])
             }
         };

@@ -8,7 +8,7 @@ use crate::{
         breach,
         rights::{Request, Right},
     },
-    model::{market::ComputedAnswer, path::Selector, time::Timestamp},
+    model::{market::ComputedAnswer, path::Selector, postal, time::Timestamp},
     peer::{
         case::Case,
         domain::{self, State},
@@ -21,7 +21,7 @@ use crate::{
         ask::Ask,
         grant::{Grant, GrantTerms, LentSelector, overlap},
         lending::is_in_lendable_address,
-        other_address, recipients,
+        lent_address, recipients,
         terms::choice::agreement_for,
     },
     step::{
@@ -149,19 +149,16 @@ fn may_lend_again(
     let is_revoked_since = revoked
         .iter()
         .any(|lent| lent.revoked_at >= Some(grant.not_before) && overlap(&lent.selector, selector));
-    let peer = Some(grant.relationship);
-    let source = other_address::source_for(tx, peer, path)?;
     let lent = grant.selectors_at(&grant.live_indexes());
-    let has_value = record::current_value(tx, &source)?.is_some()
-        || is_in_lendable_address(tx, peer, selector, &lent)?;
-    // A rule lends no address that was chosen after the grant.
-    let is_same_source = source == other_address::source_under(tx, grant, path)?;
-    Ok(!is_revoked_since && has_value && is_same_source)
+    let has_value = record::current_value(tx, &grant.source_of(path))?.is_some()
+        || is_in_lendable_address(tx, &grant.address_record(), selector, &lent)?;
+    Ok(!is_revoked_since && has_value)
 }
 
 /// Works out the grant with which a lending rule answers this ask. Each field needs a precedent: a
 /// grant that the user made by hand to this peer, with the same purpose and mode, that allowed the
-/// same recipients. Optional fields without one are left out.
+/// same recipients. For a line of an address, it must have lent the address that is proposed now.
+/// Optional fields without one are left out.
 ///
 /// Returns `None` if the user has to decide: for example if a required field has no precedent, the
 /// ask wants new fields or brings its own terms, or the daily limit is reached.
@@ -184,6 +181,7 @@ pub(super) fn terms_to_lend(
     }
 
     let precedents = load_precedents(tx, peer)?;
+    let address = lent_address::proposed(tx, Some(peer.id), Some(&ask.purpose))?;
     let mut selectors = Vec::new();
     let mut used = Vec::new();
     for selector in ask.selectors() {
@@ -200,7 +198,10 @@ pub(super) fn terms_to_lend(
             ask.mode
         };
         let is_accepted = |grant: &Grant| {
-            recipients::are_all_listed(&ask.recipients, &grant.recipients, selector)
+            let is_other_address =
+                postal::selects_home_line(selector) && grant.address_record() != address;
+            !is_other_address
+                && recipients::are_all_listed(&ask.recipients, &grant.recipients, selector)
         };
 
         match newest.filter(|grant| {
@@ -242,5 +243,6 @@ pub(super) fn terms_to_lend(
         lease: used.iter().filter_map(|grant| grant.lease()).min(),
         ask: Some(ask.id),
         agreement,
+        address,
     }))
 }

@@ -43,6 +43,7 @@ use crate::{
         clauses::are_same,
         grant::{GrantTerms, check_terms},
         lending::check_lendable,
+        lent_address,
         terms::{
             NegotiationState, Proposal, Propose,
             choice::{ChooseTerms, PlannedGrant, TermsStatus},
@@ -121,6 +122,8 @@ pub(crate) fn choose(
 
     let connected_seller = offer.find_seller(tx)?.map(|peer| peer.id);
     let selectors: Vec<Selector> = plan.lends.iter().cloned().map(Selector::Field).collect();
+    let purpose = Some(&offer.offer.purpose);
+    let address = lent_address::resolve(tx, connected_seller, purpose, &selectors, None)?;
     for (path, selector) in plan.lends.iter().zip(&selectors) {
         // A sensitive field is lent only if the user named it.
         if !has_named_fields && selector.is_sensitive() {
@@ -131,13 +134,14 @@ pub(crate) fn choose(
             .into());
         }
         check_terms(std::slice::from_ref(selector), None, None, tx.wall())?;
-        check_lendable(tx, connected_seller, selector, &selectors)?;
+        check_lendable(tx, connected_seller, &address, selector, &selectors)?;
     }
 
     let deal = Deal {
         offer,
         at: tx.wall(),
         lends: plan.lends,
+        address,
         terms: plan.terms.name,
         clauses: plan.terms.clauses,
         route: plan.route,
@@ -423,6 +427,7 @@ impl Deal {
                     lease: None,
                     ask: None,
                     agreement,
+                    address: self.address.clone(),
                 };
                 grants.push(context.lend_to(tx, peer, terms)?);
             }

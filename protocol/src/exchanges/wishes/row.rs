@@ -12,7 +12,7 @@ use crate::{
         id::{GrantId, InvitationId, RelationshipId},
         limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
         market::{Area, Category, ComputedAnswer, MarketUrl, OfferId, WishId},
-        path::FieldPath,
+        path::{FieldPath, RecordPath},
         refusal::Refusal,
         time::Timestamp,
         value::{Decimal, Scalar},
@@ -144,6 +144,8 @@ pub(super) struct Deal {
     pub(super) offer: HeldOffer,
     pub(super) at: Timestamp,
     pub(super) lends: Vec<FieldPath>,
+    /// The record whose address the user saw among them.
+    pub(super) address: RecordPath,
     /// The name of the terms that the user saw, and their text then.
     pub(super) terms: String,
     pub(super) clauses: Vec<Clause>,

@@ -163,6 +163,7 @@ fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
     ours.does(command::Grant {
         lending,
         lease: None,
+        address: None,
     })
     .unwrap();
 }

@@ -5,7 +5,9 @@ use crate::{
     exchanges::{threads, wishes},
     model::{
         id::RelationshipId,
-        path::{FieldPath, Kind, Selector},
+        path::{FieldPath, Kind, RecordPath, Selector},
+        postal,
+        purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -15,7 +17,7 @@ use crate::{
         ask::Ask,
         gift,
         grant::{Grant, check_terms},
-        usage,
+        lent_address, usage,
     },
     step::{
         command::{
@@ -87,7 +89,9 @@ impl Task for AskDetail {
 
         let values = if ask.direction == AskDirection::In && ask.state == AskState::Open {
             let selectors: Vec<_> = ask.selectors().cloned().collect();
-            super::preview(tx, Some(relationship.id), &selectors, OnMissingField::Skip)?
+            let peer = Some(relationship.id);
+            let address = lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, None)?;
+            super::preview(tx, peer, &address, &selectors, OnMissingField::Skip)?
         } else {
             Vec::new()
         };
@@ -105,6 +109,10 @@ pub struct Preview {
     pub selectors: Vec<Selector>,
     /// Whether a field that can't be lent is skipped or refused.
     pub missing: OnMissingField,
+    /// Its purpose, by which an address is proposed.
+    pub purpose: Option<Purpose>,
+    /// The record whose address it lends, in place of the proposed one.
+    pub address: Option<RecordPath>,
 }
 
 impl Task for Preview {
@@ -113,7 +121,13 @@ impl Task for Preview {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         check_terms(&self.selectors, None, None, tx.wall())?;
         let peer = resolve_peer(tx, self.peer.as_deref())?;
-        super::preview(tx, peer, &self.selectors, self.missing)
+        let purpose = self.purpose.as_ref();
+        let address = match self.address {
+            // An address that was removed is still that of its grants.
+            Some(record) if record.kind.as_str() == postal::ADDRESS_KIND => record,
+            chosen => lent_address::resolve(tx, peer, purpose, &self.selectors, chosen)?,
+        };
+        super::preview(tx, peer, &address, &self.selectors, self.missing)
     }
 }
 

@@ -6,14 +6,13 @@ use super::DueRow;
 use crate::{
     model::{
         id::{GrantId, RelationshipId},
-        path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+        path::{FieldName, FieldPath, Kind, Selector},
         postal,
     },
     peer::{case::Case, subject},
     sharing::{
         gift,
         grant::{FollowerRow, Grant},
-        other_address,
     },
     step::{
         command::RecordSubject,
@@ -72,19 +71,16 @@ impl Followers {
             return Ok(marked);
         }
 
-        let mut followers: Vec<(GrantId, FollowerRow, RecordPath)> = Vec::new();
-        for (grant, row) in self.find(tx, path, whose, &concerned)? {
-            followers.push((grant, row, path.record.clone()));
-        }
-        for (grant, row) in find_as_home_line(tx, path, &concerned)? {
-            followers.push((grant, row, postal::home()));
-        }
-
-        for (grant, row, record) in followers {
+        for (grant, row) in self.find(tx, path, whose, concerned)? {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
             }
 
+            let record = if row.is_lent_as_home {
+                postal::home()
+            } else {
+                path.record.clone()
+            };
             let is_home_line = postal::Line::at(path).is_some() && record == postal::home();
             if is_home_line && removed_version.is_none() {
                 note_address_change(tx, grant, row)?;
@@ -123,8 +119,7 @@ impl Followers {
             return Ok(BTreeSet::new());
         }
         let wall = tx.wall();
-        let mut found = self.find(tx, path, whose, &concerned)?;
-        found.extend(find_as_home_line(tx, path, &concerned)?);
+        let found = self.find(tx, path, whose, concerned)?;
         let live = found
             .iter()
             .filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
@@ -148,10 +143,7 @@ impl Followers {
         };
         let mut found = Vec::new();
         for (grant, row) in load_followers(tx, &by_name, self.among.as_deref())? {
-            let peer = row.relationship;
-            if concerned(peer, &by_name)
-                && other_address::source_for(tx, Some(peer), path)? == *path
-            {
+            if concerned(row.relationship, &by_name) {
                 found.push((grant, row));
             }
         }
@@ -222,22 +214,6 @@ fn note_address_change(tx: &mut Tx<'_>, id: GrantId, follower: FollowerRow) -> S
         }
     }
     Ok(())
-}
-
-/// Finds the grants that follow a line of a saved address as that line of the home address.
-fn find_as_home_line(
-    tx: &Tx<'_>,
-    path: &FieldPath,
-    concerned: impl Fn(RelationshipId, &Selector) -> bool,
-) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
-    let mut found = Vec::new();
-    for peer in other_address::peers_getting(tx, path)? {
-        let home_line = Selector::Field(postal::home().field(path.field.clone()));
-        if concerned(peer, &home_line) {
-            found.extend(load_followers_of_peer(tx, &home_line, peer)?);
-        }
-    }
-    Ok(found)
 }
 
 /// Loads the grants that follow the changes under a selector. If `among` is set, it looks only at

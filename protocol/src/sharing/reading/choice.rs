@@ -6,11 +6,12 @@
 
 use std::collections::BTreeSet;
 
+use super::overlap;
 use crate::{
     model::{
         id::{GrantId, Pseudonym, Scoped},
         path::FieldPath,
-        postal::Line,
+        postal::{self, Line},
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -57,6 +58,7 @@ impl ReadRequest<'_> {
     /// Chooses the grant under which the field is read. It prefers the most recently received cell
     /// of a grant that follows changes, then the cell of the latest `once` grant, and then a live
     /// read. A line of an address comes only from the grant that lends it whole, if there is one.
+    /// Where grants lend different addresses, it comes from the latest address.
     ///
     /// It refuses if readable grants have different purposes, if the value has not arrived, or if
     /// no grant may be read.
@@ -68,7 +70,12 @@ impl ReadRequest<'_> {
         let mut purpose = None;
         let mut best = None;
         let mut live = None;
-        let whole_address = self.find_whole_address(candidates.clone());
+        let number = self.find_latest_address(candidates.clone());
+        let is_of_latest_address = |candidate: &Candidate<'_>| {
+            !overlap::is_of_other_address(candidate.grant, candidate.index, number)
+        };
+        let whole_address =
+            self.find_whole_address(candidates.clone().filter(is_of_latest_address));
         for (position, candidate) in candidates.clone().enumerate() {
             if !self.matches_purpose(&candidate) || self.denial(&candidate).is_some() {
                 continue;
@@ -93,7 +100,9 @@ impl ReadRequest<'_> {
                 .into());
             }
 
-            if whole_address.is_some_and(|whole| whole.grant.id != grant.id) {
+            if !is_of_latest_address(&candidate)
+                || whole_address.is_some_and(|whole| whole.grant.id != grant.id)
+            {
                 continue;
             }
             if grant.mode == Mode::Reference {
@@ -139,6 +148,17 @@ impl ReadRequest<'_> {
             .into()),
             None => Err(self.best_refusal(candidates).into()),
         }
+    }
+
+    /// The number of the latest address among the candidates that may be read.
+    fn find_latest_address<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> u32 {
+        if !postal::is_home_line(self.path) {
+            return 0;
+        }
+        let readable = candidates.filter(|candidate| {
+            self.matches_purpose(candidate) && self.denial(candidate).is_none()
+        });
+        overlap::latest_address(readable.map(|candidate| candidate.grant))
     }
 
     /// If the path is a line of an address, finds the grant that supplies all lines. That is the

@@ -3,14 +3,17 @@
 //! The street of an old grant and the city of a new one are nobody's address. So an address comes
 //! from a grant that follows all its lines, or else from the grants that follow some, which are all
 //! current, and otherwise whole from the latest in the lender's log.
+//!
+//! That holds among grants that lend the same address. Lines of different addresses never add up:
+//! a reader gets each address under its own grant, or only that of the latest grant.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     model::{
         id::GrantId,
         path::{FieldPath, RecordId, Selector},
-        postal::Line,
+        postal::{self, Line},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -22,8 +25,9 @@ use crate::{
     },
 };
 
-/// What has to come from one grant: a kind, a record or all, and a field or the whole address.
-type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
+/// What has to come from one grant: a kind, a record or all, a field or the whole address, and the
+/// number of that address.
+type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>, u32);
 
 /// A grant's position in its lender's log, and its start for those that an older release stored
 /// without one.
@@ -31,6 +35,62 @@ type Rank = (u64, Timestamp);
 
 pub(crate) fn is_address_part(path: &FieldPath) -> bool {
     Line::at(path).is_some()
+}
+
+/// The number of the address that a reader gets who has room for one. It is that of the latest
+/// grant with a line of `contact/me`. Grants that name a postal address come before those with
+/// single lines, and grants that have delivered before those that have not.
+pub(crate) fn latest_address<'g>(grants: impl Iterator<Item = &'g Grant>) -> u32 {
+    let grants: Vec<&Grant> = grants.collect();
+    if grants.iter().all(|grant| grant.address_number == 0) {
+        return 0;
+    }
+
+    let street = Selector::Field(Line::Street.path_in(&postal::home()));
+    let rank = |grant: &&Grant| {
+        (
+            postal::is_in_named_address(&street, grant.live_selectors()),
+            grant.delivered_through > 0 || grant.mode == Mode::Reference,
+            grant.order,
+        )
+    };
+    grants
+        .into_iter()
+        .filter(|grant| grant.live_selectors().any(postal::selects_home_line))
+        .max_by_key(rank)
+        .map_or(0, |grant| grant.address_number)
+}
+
+/// Whether the selector at `index` is a line of another address than the one with this number.
+pub(crate) fn is_of_other_address(grant: &Grant, index: u16, number: u32) -> bool {
+    grant.address_number != number && postal::selects_home_line(grant.selector(index))
+}
+
+/// Checks that fields which are read together have lines of one address only. `read` has each field
+/// with the grant that it was read under.
+///
+/// # Errors
+/// [`Refusal::MixedAddress`] if two lines come from grants that lend different addresses.
+pub(crate) fn require_one_address(
+    tx: &Tx<'_>,
+    lender: &Relationship,
+    read: &[(&FieldPath, GrantId)],
+) -> StepResult<()> {
+    let mut numbers = BTreeSet::new();
+    for (path, id) in mixed_address_parts(read) {
+        if postal::is_home_line(path) {
+            numbers.extend(Grant::find(tx, lender.id, id)?.map(|grant| grant.address_number));
+        }
+    }
+
+    if numbers.len() > 1 {
+        return Err(Refusal::MixedAddress {
+            peer: lender.petname.clone(),
+            record: postal::home().to_string(),
+        }
+        .into());
+    }
+    Ok(())
 }
 
 /// Finds the parts of an address that would be mixed from different grants. `read` has each field
@@ -74,7 +134,8 @@ pub(crate) fn require_consistent_address(
 
 /// Returns the group of fields that a selector belongs to. All address fields of a record form one
 /// group, and any other field is a group by itself.
-fn group_of(selector: &Selector) -> FieldGroup<'_> {
+fn group_of(grant: &Grant, index: u16) -> FieldGroup<'_> {
+    let selector = grant.selector(index);
     let kind = selector.kind().as_str();
     let field = selector.field().as_str();
     let is_address = Line::of(selector).is_some();
@@ -83,7 +144,12 @@ fn group_of(selector: &Selector) -> FieldGroup<'_> {
     } else {
         None
     };
-    (kind, record, (!is_address).then_some(field))
+    let number = if postal::selects_home_line(selector) {
+        grant.address_number
+    } else {
+        0
+    };
+    (kind, record, (!is_address).then_some(field), number)
 }
 
 /// Decides which grant supplies each value where readable grants for one purpose overlap. Returns,
@@ -148,7 +214,7 @@ fn group_selectors(grant: &Grant) -> BTreeMap<FieldGroup<'_>, Vec<u16>> {
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for index in grant.live_indexes() {
         groups
-            .entry(group_of(grant.selector(index)))
+            .entry(group_of(grant, index))
             .or_default()
             .push(index);
     }

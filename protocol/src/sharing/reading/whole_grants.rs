@@ -7,6 +7,7 @@ use crate::{
     model::{
         id::{Pseudonym, RelationshipId},
         path::{RecordId, RecordPath, Selector},
+        postal,
         purpose::Purpose,
         time::Timestamp,
     },
@@ -98,9 +99,10 @@ fn first_grant_ids(tx: &Tx<'_>, people: &[RelationshipId]) -> StoreResult<Vec<[u
     Ok(grants)
 }
 
-/// Loads the grants from a peer that may be read now, for `purposes` if those are set. Each comes
-/// with a view that has no values yet, and with the indexes of the selectors to read from it, since
-/// an overlapping grant may supply the others. Those whose lease has run out are added to `lapsed`.
+/// Loads the grants from a peer that may be read now, oldest first, for `purposes` if those are
+/// set. Each comes with a view that has no values yet, and with the indexes of the selectors to
+/// read from it, since an overlapping grant may supply the others. Those whose lease has run out
+/// are added to `lapsed`.
 pub(crate) fn readable_grants(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -142,6 +144,7 @@ pub(crate) fn readable_grants(
         }
     }
 
+    views.sort_by_key(|(grant, _)| grant.order);
     let grants: Vec<_> = views.iter().map(|(grant, _)| grant).collect();
     let current = overlap::current_selectors(&grants);
     Ok(views
@@ -218,6 +221,19 @@ pub(crate) fn narrow_to_recipient(
         narrowed.push((grant, view, indexes));
     }
     Ok(narrowed)
+}
+
+/// Leaves the lines of only the latest address among the selectors that are to be read.
+pub(crate) fn narrow_to_latest_address(readable: &mut [(Grant, HeldGrantView, Vec<u16>)]) {
+    let with_lines = readable.iter().filter(|(grant, _, indexes)| {
+        let mut selectors = indexes.iter().map(|index| grant.selector(*index));
+        selectors.any(postal::selects_home_line)
+    });
+    let number = overlap::latest_address(with_lines.map(|(grant, ..)| grant));
+
+    for (grant, _, indexes) in readable {
+        indexes.retain(|index| !overlap::is_of_other_address(grant, *index, number));
+    }
 }
 
 /// Decrypts the stored values of a grant's selectors at the indexes `current`, and puts them into a

@@ -268,9 +268,8 @@ impl UnconfirmedPurge {
 pub struct GrantView {
     /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another.
     pub address: Option<String>,
-    /// For a grant of ours: the records whose lines it may have delivered as those of `contact/me`,
-    /// oldest first. `None` if that is `contact/me` alone.
-    pub addresses_delivered: Option<Vec<String>>,
+    /// Grants of one lender with the same number fill those lines from the same record.
+    pub address_number: u32,
     /// Who else may get some of the fields.
     pub recipients: Vec<Recipient>,
     /// Its id.

@@ -54,6 +54,19 @@ pub enum Usage {
     Indexed,
 }
 
+impl Usage {
+    /// Whether the values go on one label, screen or row of a file, which has room for one address.
+    pub(crate) fn has_one_address(&self) -> bool {
+        match self {
+            Self::Shown { .. }
+            | Self::Downloaded(_)
+            | Self::Passed { .. }
+            | Self::PassedAgain { .. } => true,
+            Self::NoValues | Self::Counted { .. } | Self::Retained | Self::Indexed => false,
+        }
+    }
+}
+
 /// One customer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PersonView {
@@ -102,5 +115,6 @@ pub struct HeldGrantView {
     pub selectors: Vec<Selector>,
     /// The copies, in order of path. A grant in mode reference has none. Where grants for one
     /// purpose overlap, only one has the value, and no address mixes current parts with older ones.
+    /// Grants that lend different addresses each have their own.
     pub records: Vec<(RecordPath, Vec<(FieldName, Value)>)>,
 }

@@ -32,7 +32,7 @@ impl Actors<'_> {
                     if taken.is_none()
                         && let Selector::Field(field) = selector
                         && field.field == path.field
-                        && self.world.source_under(owner, facts.id, field) == *path
+                        && facts.source_of(field) == *path
                     {
                         let held = self.world.held_text(peer, facts.id, place, None);
                         assert_eq!(

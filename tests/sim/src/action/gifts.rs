@@ -91,6 +91,7 @@ impl Actors<'_> {
             command::Grant {
                 lending,
                 lease: None,
+                address: None,
             },
         );
         self.gave(vendor, &done);

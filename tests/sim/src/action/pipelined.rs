@@ -168,6 +168,7 @@ impl Actors<'_> {
         let lend = command::Grant {
             lending,
             lease: None,
+            address: None,
         };
         let remove = command::Remove {
             path: Path::Field(path.clone()),

@@ -1,15 +1,17 @@
-//! A person changes or removes an address in one step, or chooses another one for a peer.
+//! A person changes or removes an address in one step, lends one beside her other loans, or
+//! replaces the address of a loan.
 
 use allod_protocol::{
     model::{
-        path::{FieldPath, RecordPath},
+        path::{FieldPath, RecordPath, Selector},
         postal::{self, Line},
     },
-    operations::addresses::ChooseAddress,
-    step::command::{NodeKind, RemoveAddress, SetAddress},
+    step::command::{
+        Grant, GrantedView, Lending, Mode, NodeKind, RemoveAddress, ReplaceAddress, SetAddress,
+    },
 };
 
-use super::Actors;
+use super::{Actors, Done, purpose};
 use crate::{model::office, network::NodeId};
 
 /// The lines that other actions lend. Writing the same ones each time empties none, which the model
@@ -31,7 +33,8 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     };
     match actors.rng.below(6) {
         0 => remove(actors, person, &record),
-        1 | 2 => choose(actors, person, record),
+        1 => lend(actors, person, &record),
+        2 => replace(actors, person, &record),
         _ => write(actors, person, &record),
     }
 }
@@ -86,11 +89,78 @@ fn remove(actors: &mut Actors<'_>, person: NodeId, record: &RecordPath) {
     }
 }
 
-/// The model needs no record of this, since its checks ask each grant which address it lends.
-fn choose(actors: &mut Actors<'_>, person: NodeId, record: RecordPath) {
+fn lend(actors: &mut Actors<'_>, person: NodeId, record: &RecordPath) {
     let Some((_, peer)) = actors.peer(person) else {
         return;
     };
-    actors.say(|world| format!("{} gives {peer} the address {record}", world.name(person)));
-    actors.command(person, ChooseAddress { peer, record });
+    let mode = if actors.rng.below(3) == 0 {
+        Mode::Once
+    } else {
+        Mode::Follow
+    };
+
+    actors.say(|world| format!("{} lends {peer} the address {record}", world.name(person)));
+    let lines = LINES.map(|line| Selector::Field(line.path_in(&postal::home())));
+    let lending = Lending {
+        peer,
+        selectors: lines.to_vec(),
+        purpose: purpose(),
+        until: None,
+        mode,
+        terms: None,
+    };
+    let command = Grant {
+        lending,
+        lease: None,
+        address: Some(record.clone()),
+    };
+    let done = actors.command(person, command);
+    check_address(actors, person, &done, record);
+}
+
+fn replace(actors: &mut Actors<'_>, person: NodeId, record: &RecordPath) {
+    let Some((_, peer)) = actors.peer(person) else {
+        return;
+    };
+    let mut loans = actors.given_to(person, &peer);
+    loans.retain(|loan| loan.selectors.iter().any(postal::selects_home_line));
+    let Some(grant) = actors.rng.pick(&loans).map(|loan| loan.id.to_full_string()) else {
+        return;
+    };
+
+    actors.say(|world| {
+        format!(
+            "{} replaces {grant} by a loan of {record}",
+            world.name(person)
+        )
+    });
+    let command = ReplaceAddress {
+        grant,
+        record: record.clone(),
+    };
+    let done = actors.command(person, command);
+    check_address(actors, person, &done, record);
+}
+
+/// Checks that a new grant lends the address that she chose. The invariants then hold each of its
+/// cells against that address.
+fn check_address(
+    actors: &mut Actors<'_>,
+    person: NodeId,
+    done: &Done<GrantedView>,
+    record: &RecordPath,
+) {
+    actors.gave(person, done);
+    let Some(Ok((view, _))) = &done.answer else {
+        return;
+    };
+    for facts in actors.model.grants.values() {
+        if facts.id.to_string() == view.grant {
+            assert_eq!(
+                facts.address, *record,
+                "I3: {} lends another address",
+                view.grant
+            );
+        }
+    }
 }

@@ -262,6 +262,7 @@ impl Actors<'_> {
             command::Grant {
                 lending,
                 lease: None,
+                address: None,
             },
         );
         self.gave(owner, &done);

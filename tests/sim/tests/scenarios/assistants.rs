@@ -217,6 +217,7 @@ fn an_assistant_gets_no_copy_no_column_no_more_than_a_day_and_nothing_unasked() 
         home.does(command::Grant {
             lending: home.for_a_day("Max", CITY),
             lease: None,
+            address: None,
         }),
     ];
     assert_eq!(tries.map(Result::unwrap_err), ["agent-terms"; 4]);

@@ -40,6 +40,8 @@ use allod_sim::{World, malicious_peer::MaliciousPeer, network::NodeId, rng::Test
 
 use super::{invitations::asking, restore::backup};
 
+use super::postal_addresses as addresses;
+
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -1037,7 +1039,7 @@ fn another_address_is_lent_to_a_shop_that_is_not_connected_yet() {
 }
 
 #[test]
-fn a_check_in_that_lends_nothing_leaves_the_address_of_her_running_loan() {
+fn a_check_in_that_lends_no_address_leaves_that_of_her_running_loan() {
     let Shop {
         mut world,
         shop,
@@ -1068,7 +1070,70 @@ fn a_check_in_that_lends_nothing_leaves_the_address_of_her_running_loan() {
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
 
     tap_with(&mut world, CheckInTerms::Asked);
-    assert_eq!(world.text(shop, alice, CITY), "Brest");
+    assert!(world.peek(shop, alice, PHONE).is_some());
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+}
+
+#[test]
+fn her_home_for_one_identity_check_does_not_reach_the_mailing_house_of_an_older_loan() {
+    let Shop {
+        mut world,
+        shop,
+        alice,
+        ..
+    } = shop(94_160, Platform::Computer);
+    world.run_ok(alice, addresses::set_address("contact/me", addresses::LYON));
+    world.run_ok(
+        alice,
+        addresses::set_address("address/office", addresses::BRISTOL),
+    );
+    addresses::name_recipient(&mut world, shop, "DirectMarketing");
+    let lend = |world: &mut World, purpose: &str, mode: command::Mode, address: &str| {
+        let mut ask = asking(CITY);
+        ask.required = postal::own_selectors();
+        ask.purpose = allod_protocol::model::purpose::Purpose::parse(purpose).unwrap();
+        ask.mode = mode;
+        let code = add_code(world, shop, ask);
+        let seen = preview(world, alice, &code.text);
+        let with_address = command::CheckIn {
+            address: Some(address.parse().unwrap()),
+            ..tap(&seen)
+        };
+        world.run_ok(alice, with_address);
+        world.run_for(MINUTE);
+    };
+
+    lend(
+        &mut world,
+        "DirectMarketing",
+        command::Mode::Follow,
+        "address/office",
+    );
+    lend(
+        &mut world,
+        "IdentityVerification",
+        command::Mode::Once,
+        "contact/me",
+    );
+    assert_eq!(addresses::passed(&mut world, shop), [addresses::BRISTOL]);
+    assert_eq!(
+        addresses::by_loan(&mut world, shop),
+        [addresses::BRISTOL, addresses::LYON]
+    );
+
+    // For the same purpose, another address is a new loan too. The same address is none.
+    for address in ["contact/me", "address/office"] {
+        lend(
+            &mut world,
+            "DirectMarketing",
+            command::Mode::Follow,
+            address,
+        );
+        assert_eq!(
+            addresses::by_loan(&mut world, shop),
+            [addresses::BRISTOL, addresses::LYON, addresses::LYON]
+        );
+    }
 }
 
 #[test]

@@ -69,6 +69,8 @@ fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec
         peer: Some(customer.to_owned()),
         selectors,
         missing: OnMissingField::Refuse,
+        purpose: None,
+        address: None,
     };
     world.run_ok(shop, preview)
 }
@@ -215,6 +217,8 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
             peer,
             selectors: selectors.clone(),
             missing: OnMissingField::Refuse,
+            purpose: None,
+            address: None,
         };
         assert!(matches!(
             refusal(&mut world, shop, preview),

@@ -156,6 +156,7 @@ fn a_star_takes_no_gift_that_waits_and_no_later_yes_widens_it() {
         view::preview(
             tx,
             None,
+            &allod_protocol::model::postal::home(),
             &selectors.map(|one| one.parse().unwrap()),
             OnMissingField::Skip,
         )

@@ -365,6 +365,7 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
             command::Grant {
                 lending,
                 lease: None,
+                address: None,
             },
         )
         .unwrap_err();

@@ -752,6 +752,8 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
                 peer: None,
                 selectors: lending.selectors,
                 missing: OnMissingField::Refuse,
+                purpose: None,
+                address: None,
             },
         );
         assert!(
@@ -869,6 +871,8 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
                 peer: None,
                 selectors,
                 missing: OnMissingField::Refuse,
+                purpose: None,
+                address: None,
             },
         );
         values.len()
@@ -948,6 +952,8 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
             peer: None,
             selectors,
             missing: OnMissingField::Refuse,
+            purpose: None,
+            address: None,
         },
     );
 

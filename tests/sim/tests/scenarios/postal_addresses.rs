@@ -1,4 +1,4 @@
-//! An address is lent, changed and taken back whole, and one shop can get another one.
+//! An address is lent, changed and taken back whole, and each loan has its own.
 
 use std::time::Duration;
 
@@ -7,20 +7,19 @@ use allod_protocol::{
     model::{
         path::Path,
         postal::{self, Line},
+        purpose::Purpose,
         refusal::{Code, Refusal},
     },
-    operations::{
-        addresses::ChooseAddress,
-        view::{AccessField, ListLatestEntries},
-    },
+    operations::view::{AccessField, ListLatestEntries},
     peer::relationship::Relationship,
     sharing::{
         feed::{ActivityKind, RecentActivity},
         reading::{self, ReadOutcome},
+        recipients::RecipientsTask,
     },
     step::command::{
-        AnswerAsk, CompleteAddress, Get, Mode, NodeKind, Remove, RemoveAddress, RevokePeer,
-        SetAddress,
+        self, AnswerAsk, CompleteAddress, Get, Mode, NodeKind, ReadPeople, Recipient, Remove,
+        RemoveAddress, ReplaceAddress, RevokePeer, SetAddress, Usage,
     },
 };
 use allod_sim::{
@@ -47,13 +46,13 @@ const THREE_LINES: [&str; 3] = [
 ];
 
 // Each has its lines in the order of `Line::ALL`.
-const LYON: &str = "8 rue Haute|||69003|Lyon||FR";
-const BRISTOL: &str = "18 Weaver Street|Flat 3B||BS1 4ZZ|Bristol||GB";
+pub const LYON: &str = "8 rue Haute|||69003|Lyon||FR";
+pub const BRISTOL: &str = "18 Weaver Street|Flat 3B||BS1 4ZZ|Bristol||GB";
 const DOHA: &str = "Street 850||||Doha||QA";
 const RENO: &str = "5 Elm St|||89501|Reno|NV|US";
 const NOTHING: &str = "||||||";
 
-fn set_address(record: &str, address: &str) -> SetAddress {
+pub fn set_address(record: &str, address: &str) -> SetAddress {
     let lines = Line::ALL.into_iter().zip(address.split('|'));
     SetAddress {
         records: vec![record.parse().unwrap()],
@@ -65,15 +64,21 @@ fn set_address(record: &str, address: &str) -> SetAddress {
     }
 }
 
-fn choose(record: &str) -> ChooseAddress {
-    ChooseAddress {
-        peer: "shop".to_owned(),
+fn replace(grant: &str, record: &str) -> ReplaceAddress {
+    ReplaceAddress {
+        grant: grant.to_owned(),
         record: record.parse().unwrap(),
     }
 }
 
-/// Lends the whole address, and the other selectors with it.
-fn lend(world: &mut World, alice: NodeId, shop: NodeId, mode: Mode, others: &[&str]) -> String {
+/// The command that lends the whole address, and the other selectors with it.
+fn lending(
+    world: &World,
+    alice: NodeId,
+    shop: NodeId,
+    mode: Mode,
+    others: &[&str],
+) -> command::Grant {
     let lines = Line::ALL.map(|line| format!("{HOME}/{}", line.name()));
     let mut selectors = Vec::from_iter(lines.iter().map(String::as_str));
     selectors.extend(others);
@@ -82,9 +87,110 @@ fn lend(world: &mut World, alice: NodeId, shop: NodeId, mode: Mode, others: &[&s
         until: None,
         lease: None,
     };
-    world
-        .grant_with_view(alice, shop, &selectors, options)
-        .grant
+    world.grant_command(alice, shop, &selectors, &options)
+}
+
+/// Lends the whole address that is proposed, and the other selectors with it.
+fn lend(world: &mut World, alice: NodeId, shop: NodeId, mode: Mode, others: &[&str]) -> String {
+    let command = lending(world, alice, shop, mode, others);
+    world.run_ok(alice, command).grant
+}
+
+/// Lends the whole address in this record.
+fn lend_whole(world: &mut World, alice: NodeId, shop: NodeId, mode: Mode, record: &str) -> String {
+    let mut command = lending(world, alice, shop, mode, &[]);
+    command.address = Some(record.parse().unwrap());
+    world.run_ok(alice, command).grant
+}
+
+/// Lends these selectors, with the lines among them from this record.
+pub fn lend_address(
+    world: &mut World,
+    alice: NodeId,
+    shop: NodeId,
+    selectors: &[&str],
+    mode: Mode,
+    record: &str,
+) -> String {
+    let mut command = lending(world, alice, shop, mode, &[]);
+    command.lending.selectors = selectors.iter().map(|it| it.parse().unwrap()).collect();
+    command.address = Some(record.parse().unwrap());
+    world.run_ok(alice, command).grant
+}
+
+/// Has the shop name a mailing house for the addresses that it asks for with this purpose.
+pub fn name_recipient(world: &mut World, shop: NodeId, purpose: &str) {
+    let house = Recipient::new(
+        "Mailer".to_owned(),
+        "mailer.example".into(),
+        postal::own_selectors(),
+    );
+    world.run_ok(
+        shop,
+        RecipientsTask::Add(Purpose::parse(purpose).unwrap(), house),
+    );
+}
+
+/// Answers a new ask for the address.
+fn answer_with(world: &mut World, alice: NodeId, shop: NodeId, record: Option<&str>) -> String {
+    let ask = world.ask(shop, alice, &THREE_LINES, &[]);
+    world.settle();
+    let answer = AnswerAsk {
+        ask,
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+        address: record.map(|record| record.parse().unwrap()),
+    };
+    world.run_ok(alice, answer).grant
+}
+
+/// The lines that the shop's only customer has under each loan that yields any, oldest loan first.
+fn read_as(world: &mut World, shop: NodeId, usage: Usage) -> Vec<String> {
+    world.settle();
+    let customers = world.inspect(shop, |tx| Relationship::load_all(tx).unwrap());
+    let read = ReadPeople {
+        people: vec![customers[0].id],
+        purposes: None,
+        usage,
+    };
+
+    let mut addresses = Vec::new();
+    for loan in world.run_ok(shop, read).remove(0).grants {
+        let text = |line: Line| {
+            let mut fields = loan.records.iter().flat_map(|(_, fields)| fields);
+            let field = fields.find(|(name, _)| name.as_str() == line.name());
+            field.map_or_else(String::new, |(_, value)| text_of(value))
+        };
+        addresses.push(Line::ALL.map(text).join("|"));
+    }
+    addresses.retain(|address| address != NOTHING);
+    addresses
+}
+
+/// What the gateway and the mirror read.
+pub fn by_loan(world: &mut World, shop: NodeId) -> Vec<String> {
+    read_as(world, shop, Usage::Retained)
+}
+
+/// What the mailing house gets.
+pub fn passed(world: &mut World, shop: NodeId) -> Vec<String> {
+    let usage = Usage::Passed {
+        to: "Mailer".to_owned(),
+        reason: String::new(),
+    };
+    read_as(world, shop, usage)
+}
+
+/// What a label shows.
+fn shown(world: &mut World, shop: NodeId) -> Vec<String> {
+    let usage = Usage::Shown {
+        day: world.wall_clock(shop),
+        reason: String::new(),
+        only: None,
+    };
+    read_as(world, shop, usage)
 }
 
 /// What the shop would read of each line at this very moment.
@@ -198,12 +304,13 @@ fn a_line_taken_back_after_a_restore_keeps_the_whole_address_from_resuming() {
 }
 
 #[test]
-fn a_correction_gives_a_shop_the_address_that_was_chosen_for_it() {
+fn a_correction_gives_a_shop_the_address_that_it_was_lent() {
     for path in [HOME, "contact/me/city"] {
         let (mut world, alice, shop) = in_lyon(78_102);
         world.set_about(shop, "contact/17/city", "Paris", "alice");
         world.run_ok(alice, set_address(OFFICE, BRISTOL));
-        world.run_ok(alice, choose(OFFICE));
+        lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+        lend_whole(&mut world, alice, shop, Mode::Once, HOME);
 
         let id = ask(&mut world, alice, "shop", Right::Rectify, &[path]);
         done(&mut world, shop, id);
@@ -249,8 +356,7 @@ fn one_shop_gets_her_office_and_never_her_home() {
     let bank = world.company("bank");
     world.pair(bank, alice);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
-    world.run_ok(alice, choose(OFFICE));
-    lend(&mut world, alice, shop, Mode::Follow, &[]);
+    let loan = lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
     lend(&mut world, alice, bank, Mode::Follow, &[]);
     assert_eq!(settled(&mut world, shop), BRISTOL);
     assert_eq!(held(&mut world, bank), LYON);
@@ -274,41 +380,170 @@ fn one_shop_gets_her_office_and_never_her_home() {
 
     world.remove(alice, OFFICE);
     assert_eq!(settled(&mut world, shop), NOTHING);
-    world.run_ok(alice, choose(HOME));
+    let again = lending(&world, alice, shop, Mode::Follow, &[]);
+    assert!(
+        world.try_run(alice, again).is_err(),
+        "her home is no default"
+    );
+    world.run_ok(alice, replace(&loan, HOME));
     assert_eq!(settled(&mut world, shop), RENO);
 }
 
 #[test]
-fn a_loan_names_each_address_that_it_delivered_also_after_she_chooses_another() {
-    let (mut world, alice, shop) = in_lyon(78_200);
-    let delivered = |world: &mut World, grant: &str| {
-        world.settle();
-        let records = world.grant_of(alice, grant).addresses_delivered;
-        records.map_or(HOME.to_owned(), |records| records.join(" "))
-    };
+fn two_loans_for_one_purpose_each_follow_their_own_address() {
+    let (mut world, alice, shop) = in_lyon(94_001);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
-    let ended = lend(&mut world, alice, shop, Mode::Follow, &[]);
-    world.settle();
-    world.revoke(alice, &ended);
+    name_recipient(&mut world, shop, "DeliveryOfGoods");
+    answer_with(&mut world, alice, shop, Some(OFFICE));
+    let newer = lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+    assert_eq!(by_loan(&mut world, shop), [BRISTOL, LYON]);
+    assert_eq!(passed(&mut world, shop), [BRISTOL]);
+    assert_eq!(shown(&mut world, shop), [LYON]);
+    assert_eq!(held(&mut world, shop), LYON, "it has no flat in Lyon");
 
-    world.run_ok(alice, choose(OFFICE));
-    let running = lend(&mut world, alice, shop, Mode::Follow, &[]);
-    assert_eq!(delivered(&mut world, &ended), HOME);
-    assert_eq!(delivered(&mut world, &running), OFFICE);
-    let path = "contact/me/street".parse().unwrap();
+    world.run_ok(alice, set_address(HOME, DOHA));
+    assert_eq!(by_loan(&mut world, shop), [BRISTOL, DOHA]);
+    world.run_ok(alice, set_address(OFFICE, RENO));
+    assert_eq!(by_loan(&mut world, shop), [RENO, DOHA]);
+    assert_eq!(passed(&mut world, shop), [RENO]);
+    assert_eq!(held(&mut world, shop), DOHA);
+
+    world.revoke(alice, &newer);
+    assert_eq!(shown(&mut world, shop), [RENO]);
+}
+
+#[test]
+fn an_address_that_is_lent_once_is_not_hidden_by_an_older_loan_that_follows_another() {
+    let (mut world, alice, shop) = in_lyon(94_002);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    lend(&mut world, alice, shop, Mode::Follow, &[]);
+    lend_whole(&mut world, alice, shop, Mode::Once, OFFICE);
+    assert_eq!(by_loan(&mut world, shop), [LYON, BRISTOL]);
+    assert_eq!(shown(&mut world, shop), [BRISTOL]);
+    assert_eq!(held(&mut world, shop), BRISTOL);
+}
+
+#[test]
+fn single_lines_of_two_addresses_never_add_up() {
+    let [street, _, city] = THREE_LINES;
+    let (mut world, alice, shop) = in_lyon(94_003);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    lend_address(&mut world, alice, shop, &[street], Mode::Follow, HOME);
+    lend_address(&mut world, alice, shop, &[city], Mode::Follow, OFFICE);
+    assert_eq!(shown(&mut world, shop), ["||||Bristol||"]);
+
+    let get = |world: &mut World, paths: &[&str]| {
+        let paths = paths.iter().map(|path| path.parse().unwrap()).collect();
+        match world.try_run(shop, Get::new(paths, Some("alice".to_owned()))) {
+            Ok(fields) => Ok(Vec::from_iter(fields.iter().map(|it| text_of(&it.value))).join("|")),
+            Err(refusal) => Err(refusal.id()),
+        }
+    };
+    assert_eq!(get(&mut world, &[street, city]), Err("mixed-address"));
+    assert_eq!(get(&mut world, &[HOME]).unwrap(), "Bristol");
+
+    // A single line that is lent later does not displace a whole address.
+    lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+    lend_address(&mut world, alice, shop, &[city], Mode::Follow, OFFICE);
+    assert_eq!(shown(&mut world, shop), [LYON]);
+    assert_eq!(held(&mut world, shop), LYON);
+}
+
+#[test]
+fn a_recipient_that_two_loans_name_gets_one_address() {
+    let (mut world, alice, shop) = in_lyon(94_004);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    name_recipient(&mut world, shop, "DeliveryOfGoods");
+    answer_with(&mut world, alice, shop, Some(OFFICE));
+    answer_with(&mut world, alice, shop, Some(HOME));
+    assert_eq!(passed(&mut world, shop), [LYON]);
+}
+
+#[test]
+fn a_renewal_lends_the_address_of_its_purpose_and_not_the_one_lent_last() {
+    let (mut world, alice, shop) = in_lyon(94_005);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let expiring = answer_with(&mut world, alice, shop, Some(OFFICE));
+    world.revoke(alice, &expiring);
+    let mut other = lending(&world, alice, shop, Mode::Follow, &[]);
+    other.lending.purpose = Purpose::parse("IdentityVerification").unwrap();
+    other.address = Some(postal::home());
+    world.run_ok(alice, other);
+
+    answer_with(&mut world, alice, shop, None);
+    assert_eq!(by_loan(&mut world, shop), [LYON, BRISTOL]);
+}
+
+#[test]
+fn replacing_the_address_of_a_loan_changes_no_other_and_keeps_its_recipient() {
+    let (mut world, alice, shop) = in_lyon(94_006);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    world.run_ok(alice, set_address("address/cabin", RENO));
+    name_recipient(&mut world, shop, "DeliveryOfGoods");
+    let first = answer_with(&mut world, alice, shop, Some(OFFICE));
+    lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+
+    world.run_ok(alice, replace(&first, "address/cabin"));
+    assert_eq!(by_loan(&mut world, shop), [LYON, RENO]);
+    assert_eq!(passed(&mut world, shop), [RENO]);
+    assert!(matches!(
+        world.try_run(alice, replace(&first, HOME)),
+        Err(Refusal::GrantIsOver { .. })
+    ));
+
+    // The office is still named as an address that the shop has had.
+    let path = "address/office/street".parse().unwrap();
     let [former] = world
         .run_ok(alice, AccessField { path })
         .try_into()
         .unwrap();
-    assert_eq!(former.grant, ended);
+    assert_eq!(former.grant, first);
 
-    world.run_ok(alice, choose(HOME));
-    assert_eq!(delivered(&mut world, &running), format!("{OFFICE} {HOME}"));
-    assert_eq!(delivered(&mut world, &ended), HOME);
+    world.remove(alice, "address/cabin");
+    assert_eq!(by_loan(&mut world, shop), [LYON]);
 }
 
 #[test]
-fn a_removed_home_is_not_sent_after_she_chose_another_address() {
+fn each_loan_has_its_address_after_a_restore_of_either_side() {
+    let (mut world, alice, shop) = in_lyon(94_007);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let early = backup(&world, shop);
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+    lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+    world.settle();
+    let sorted = |world: &mut World| {
+        let mut addresses = by_loan(world, shop);
+        addresses.sort();
+        addresses
+    };
+
+    world.stop_and_restore(shop, early);
+    world.run_for(Duration::from_secs(800));
+    world.confirm_restore(alice, shop);
+    assert_eq!(sorted(&mut world), [BRISTOL, LYON]);
+
+    let (mut world, alice, shop) = in_lyon(94_008);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let replaced = lend(&mut world, alice, shop, Mode::Follow, &[]);
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+    world.settle();
+    let disk = backup(&world, alice);
+    world.run_ok(alice, replace(&replaced, OFFICE));
+    world.settle();
+
+    world.stop_and_restore(alice, disk);
+    world.settle();
+    world.resume(alice, shop);
+    world.confirm_restore(shop, alice);
+    assert_eq!(
+        by_loan(&mut world, shop),
+        [BRISTOL],
+        "her home does not come back"
+    );
+}
+
+#[test]
+fn a_removed_home_is_not_sent_while_another_loan_has_her_office() {
     let (mut world, alice, shop) = in_lyon(78_201);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
     lend(&mut world, alice, shop, Mode::Follow, &[]);
@@ -317,18 +552,18 @@ fn a_removed_home_is_not_sent_after_she_chose_another_address() {
     // The move is sealed, and never arrives.
     world.cut(alice, shop);
     world.run_ok(alice, set_address(HOME, DOHA));
-    world.run_ok(alice, choose(OFFICE));
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
     let record = postal::home();
     world.run_ok(alice, RemoveAddress { record });
     world.run_for(Duration::from_secs(120));
 
     world.heal();
-    watch(&mut world, shop, &[LYON, BRISTOL], 900);
+    watch(&mut world, shop, &[LYON, NOTHING, BRISTOL], 900);
     assert_eq!(held(&mut world, shop), BRISTOL);
 }
 
 #[test]
-fn an_answer_that_is_refused_chooses_no_address() {
+fn an_answer_that_lends_no_line_changes_no_address() {
     let (mut world, alice, shop) = in_lyon(78_202);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
     lend(&mut world, alice, shop, Mode::Follow, &[]);
@@ -348,7 +583,7 @@ fn an_answer_that_is_refused_chooses_no_address() {
 
     world.set(alice, PHONE, "06");
     world.run_ok(alice, answer());
-    assert_eq!(settled(&mut world, shop), BRISTOL);
+    assert_eq!(settled(&mut world, shop), LYON);
 }
 
 #[test]
@@ -382,36 +617,44 @@ fn her_history_has_a_change_of_address_and_no_other_delivery() {
 
 #[test]
 fn only_an_address_of_her_own_can_be_chosen() {
-    let (mut world, alice, _) = in_lyon(78_007);
+    let (mut world, alice, shop) = in_lyon(78_007);
+    let loan = lend(&mut world, alice, shop, Mode::Follow, &[]);
     world.run_ok(alice, set_address("contact/zoe", RENO));
     for record in ["contact/zoe", OFFICE] {
-        let refusal = world.try_run(alice, choose(record)).unwrap_err();
+        let refusal = world.try_run(alice, replace(&loan, record)).unwrap_err();
         assert_eq!(refusal.code(), Code::Usage, "{record}");
     }
+
+    // One loan does not lend a line under two paths.
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let mut twice = lending(&world, alice, shop, Mode::Follow, &["address/office/city"]);
+    twice.address = Some(OFFICE.parse().unwrap());
+    assert!(world.try_run(alice, twice).is_err());
+    assert_eq!(settled(&mut world, shop), LYON);
 }
 
 #[test]
-fn what_was_lent_once_is_resent_as_it_was_after_she_chose_another_address() {
+fn what_was_lent_once_is_resent_as_it_was_after_she_lent_another_address() {
     let (mut world, alice, shop) = in_lyon(78_008);
     world.set(alice, PHONE, "06");
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
     world.stop(shop);
     lend(&mut world, alice, shop, Mode::Once, &[PHONE]);
-    world.run_ok(alice, choose(OFFICE));
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
     // This withdraws the entry, so the address is cut again.
     world.revoke_fields(alice, shop, &[PHONE]);
 
     world.start(shop);
     world.run_for(Duration::from_secs(600));
-    assert_eq!(held(&mut world, shop), LYON);
+    assert_eq!(by_loan(&mut world, shop), [LYON, BRISTOL]);
 }
 
 #[test]
 fn a_live_read_gets_the_chosen_address_without_its_empty_lines() {
     let (mut world, alice, shop) = in_lyon(78_009);
     world.run_ok(alice, set_address(OFFICE, DOHA));
-    world.run_ok(alice, choose(OFFICE));
-    lend(&mut world, alice, shop, Mode::Reference, &[]);
+    lend(&mut world, alice, shop, Mode::Follow, &[]);
+    lend_whole(&mut world, alice, shop, Mode::Reference, OFFICE);
     world.settle();
 
     let get = Get::new(vec![Path::Record(postal::home())], Some("alice".to_owned()));
@@ -471,8 +714,7 @@ fn a_removed_address_takes_the_flat_that_she_left_earlier_with_it() {
         world.nodes[alice.0].disk.record_all_writes();
         world.set(alice, PHONE, "06");
         world.run_ok(alice, set_address(record, BRISTOL));
-        world.run_ok(alice, choose(record));
-        lend(&mut world, alice, shop, Mode::Follow, &[]);
+        lend_whole(&mut world, alice, shop, Mode::Follow, record);
         world.settle();
         world.run_ok(alice, set_address(record, LYON));
         assert_eq!(settled(&mut world, shop), LYON);
@@ -522,13 +764,16 @@ fn no_shop_ever_has_half_a_move_in_sessions_or_through_a_market() {
         lend(&mut world, alice, shop, Mode::Follow, &[]);
         world.run_for(Duration::from_secs(60));
 
+        let lend_anew = |world: &mut World, record: &str| {
+            let mut command = lending(world, alice, shop, Mode::Follow, &[]);
+            command.address = Some(record.parse().unwrap());
+            world.submit(alice, command);
+        };
         let mut rng = TestRng::stream(seed, "moves");
         for _ in 0..20 {
             let record = [HOME, OFFICE][rng.below(2) as usize];
             match rng.below(6) {
-                0 => {
-                    world.submit(alice, choose(record));
-                }
+                0 => lend_anew(&mut world, record),
                 1 if world.is_running(shop) => world.stop(shop),
                 1 => world.start(shop),
                 // Removing the phone withdraws the entries that have it.
@@ -548,7 +793,7 @@ fn no_shop_ever_has_half_a_move_in_sessions_or_through_a_market() {
         if !world.is_running(shop) {
             world.start(shop);
         }
-        world.submit(alice, choose(HOME));
+        lend_anew(&mut world, HOME);
         world.submit(alice, set_address(HOME, DOHA));
         watch(&mut world, shop, &ADDRESSES, 1_800);
         assert_eq!(held(&mut world, shop), DOHA, "seed {seed}");

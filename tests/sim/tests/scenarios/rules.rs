@@ -172,6 +172,36 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
 }
 
 #[test]
+fn a_rule_lends_the_address_of_its_precedent_and_never_falls_back_to_her_home() {
+    let mut night = Night::falls(94);
+    let alice = night.alice;
+    let shop = night.shop;
+    let world = &mut night.world;
+    world.set(alice, "address/office/city", "Brest");
+    super::postal_addresses::lend_address(
+        world,
+        alice,
+        shop,
+        &[CITY],
+        Mode::Follow,
+        "address/office",
+    );
+    let mut other = world.grant_command(alice, shop, &[CITY], &GrantOptions::default());
+    other.lending.purpose = Purpose::parse("IdentityVerification").unwrap();
+    other.address = Some("contact/me".parse().unwrap());
+    world.run_ok(alice, other);
+    world.run_for(HOUR);
+
+    assert!(night.lends_again());
+    let given = night.world.stored_grants(alice, Direction::Given);
+    let by_rule = given.iter().max_by_key(|grant| grant.not_before).unwrap();
+    assert_eq!(by_rule.address_record().to_string(), "address/office");
+
+    night.world.remove(alice, "address/office");
+    assert!(!night.lends_again());
+}
+
+#[test]
 fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     let mut night = Night::falls(1);
     let alice = night.alice;

@@ -15,7 +15,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Scalar,
     },
-    operations::{addresses::ChooseAddress, view},
+    operations::view,
     peer::domain::ManageDomain,
     sharing::terms::{self, Response, clauses::PredefinedClause, sets::SetsTask},
     step::{
@@ -250,16 +250,20 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
 }
 
 #[test]
-fn a_seller_gets_the_address_chosen_for_it_although_her_home_is_empty() {
+fn a_seller_gets_the_address_that_it_was_lent_before_although_her_home_is_empty() {
     const CITY: &str = "contact/me/city";
 
     let (mut world, ana, volt, wish) = customer(78_012, None);
     world.set(ana, "address/office/city", "Bristol");
-    let office = ChooseAddress {
-        peer: "volt".to_owned(),
-        record: "address/office".parse().unwrap(),
-    };
-    world.run_ok(ana, office);
+    let earlier = super::postal_addresses::lend_address(
+        &mut world,
+        ana,
+        volt,
+        &[CITY],
+        Mode::Once,
+        "address/office",
+    );
+    world.revoke(ana, &earlier);
     world.run_ok(ana, sending(wish, "volt"));
     let offer = offer_fixtures::offer("A", &[CITY], world.wall_clock(volt).after(DAY));
     quote(&mut world, volt, offer).unwrap();

@@ -1,6 +1,6 @@
 //! An address as a shop's program reads it, before and after its loan has lapsed.
 
-use allod_harness::{Engine, World, until};
+use allod_harness::{Engine, World, control, until};
 use serde_json::json;
 
 use super::Shop;
@@ -29,6 +29,51 @@ fn a_label_has_the_name_that_she_lent_earlier_until_she_takes_it_back() {
     until("her label has her name", 60, || has_label_from("Ana"));
     ana.run("revoke Cave contact/me/name --yes");
     until("her label has no name", 60, || has_label_from("Haute"));
+}
+
+#[test]
+fn two_loans_for_one_purpose_each_have_their_own_label_and_the_counter_shows_the_later() {
+    let world = World::new(Engine::Sled);
+    let shop = Shop::of(world.home("Cave", "vendor"));
+    let ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let key = shop.key("labels --scope read:delivery");
+    ana.run("set contact/me/street=Haute contact/me/address_extra=Attic contact/me/city=Lyon");
+    ana.run("set address/office/street=Siam address/office/city=Brest");
+    let loans = ["contact/me", "address/office"].map(|record| {
+        let line =
+            format!("lend Cave contact/me/address --address {record} --purpose delivery --yes");
+        ana.run(&line)["grant"].clone()
+    });
+
+    let expected = json!([
+        [loans[0], ["Attic", "Haute", "LYON"]],
+        [loans[1], ["Siam", "BREST"]]
+    ]);
+    let labels = || {
+        let read = shop.get(&key, &format!("/v1/people/{person}"));
+        let records = read["lent"].as_array().unwrap().iter();
+        json!(Vec::from_iter(
+            records.map(|it| json!([it["grant"], it["address"]["label"]]))
+        ))
+    };
+    shop.node.wait_for_value("contact/me/street", "Ana", "Siam");
+    assert_eq!(
+        labels().to_string().to_lowercase(),
+        expected.to_string().to_lowercase()
+    );
+
+    let label = control::request(
+        &shop.node,
+        "POST",
+        &format!("/v1/peers/{person}/label"),
+        "{}",
+    )
+    .body;
+    assert!(
+        label.contains("Siam") && !label.contains("Attic"),
+        "{label}"
+    );
 }
 
 #[test]

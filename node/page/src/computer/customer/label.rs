@@ -58,6 +58,8 @@ pub struct Label {
     /// The purpose for which `values` are lent, if there are any.
     purpose: Option<String>,
     values: LabelValues,
+    /// The number of the address among `values`. She may lend others under other loans.
+    address_number: Option<u32>,
     /// Why the node did not read the values, such as a disk too full to count the use.
     refusal: Option<String>,
     /// Whether the address is incomplete, and a request for all of it waits for her answer.
@@ -76,6 +78,7 @@ impl Label {
             loans,
             purpose: None,
             values: LabelValues::default(),
+            address_number: None,
             refusal: None,
             is_address_asked: false,
         };
@@ -83,6 +86,7 @@ impl Label {
         match client.call(ShowLabel::new(&peer.id)).await {
             Ok(AddressLabelJson { purpose, lent }) => {
                 label.purpose = purpose;
+                label.address_number = find_address_number(&label.loans, &lent);
                 label.values = LabelValues::new(lent);
             }
             Err(ClientError::Rejected(error)) if is_refusal(&error) => {
@@ -106,6 +110,20 @@ impl Label {
             && self.purpose.as_ref() == Some(&ask.purpose)
             && selectors.iter().any(|it| split_path(it).2 == "street")
             && !fields::is_incomplete_address(&selectors)
+    }
+
+    /// Whether the address that it shows is the one that this loan would lend.
+    fn has_address_of(&self, loan: &GrantJson) -> bool {
+        loan.address_number == self.address_number
+    }
+
+    /// Whether a loan lets this carrier have another address than the one shown.
+    fn has_other_address_for(&self, carrier: &RecipientJson) -> bool {
+        let others = self.loans.iter().filter(|loan| !self.has_address_of(loan));
+        let mut named = others.flat_map(|loan| &loan.recipients);
+        named.any(|it| {
+            it.name == carrier.name && it.selectors.iter().any(|line| fields::is_home_line(line))
+        })
     }
 
     /// Whether it shows any lent value.
@@ -160,7 +178,8 @@ impl Label {
                 .selectors
                 .iter()
                 .any(|lent| selector_covers(lent, path));
-            if is_lent && self.purpose.as_ref() == Some(&loan.purpose) {
+            let is_other_address = fields::is_home_line(path) && !self.has_address_of(loan);
+            if is_lent && !is_other_address && self.purpose.as_ref() == Some(&loan.purpose) {
                 let end = timestamp_of(&loan.until)?;
                 latest = latest.max(Some(end));
             }
@@ -188,7 +207,9 @@ impl Label {
 
     /// Whether the loans for the label's purpose together name an address and lack one of its lines.
     fn is_incomplete(&self) -> bool {
-        let is_shown = |loan: &&GrantJson| self.purpose.as_ref() == Some(&loan.purpose);
+        let is_shown = |loan: &&GrantJson| {
+            self.purpose.as_ref() == Some(&loan.purpose) && self.has_address_of(loan)
+        };
         let loans = self.loans.iter().filter(is_shown);
         let selectors = loans.flat_map(|loan| &loan.selectors).collect_vec();
         fields::is_incomplete_address(&selectors)
@@ -294,6 +315,9 @@ impl Label {
                 (self.render_address_ask(context, peer))
             }
             @if is_for_own_use { (footnote("counter-no-carrier")) }
+            @for carrier in carriers.iter().filter(|carrier| self.has_other_address_for(carrier)) {
+                (footnote(msg!("address-other-for-carrier", name = &carrier.name)))
+            }
             @for carrier in carriers.iter().filter(|carrier| !carrier.passed.is_empty()) {
                 (footnote(msg!("recipients-was-given", name = &carrier.name, day = carrier.passed_at)))
             }
@@ -376,6 +400,19 @@ impl LabelValues {
 fn is_on_label(path: &str) -> bool {
     let (_, _, name) = split_path(path);
     (ADDRESSEE_FIELDS.contains(&name) || Line::parse(name).is_some()) && fields::is_own_detail(path)
+}
+
+/// The number of the address that a read has returned.
+fn find_address_number(loans: &[GrantJson], read: &ReadLentJson) -> Option<u32> {
+    let line = read
+        .values
+        .iter()
+        .find(|it| fields::is_home_line(&it.path))?;
+    let id = line.grant.as_ref()?;
+    loans
+        .iter()
+        .find(|loan| id.starts_with(&loan.grant))?
+        .address_number
 }
 
 async fn load_running_loans(

@@ -15,7 +15,7 @@ use crate::{
     framework::{
         Holding, OpenGrants, PageContext, PageError, address::incomplete_tag, bdi, company_path,
         lapse, list_own_details, open_grants::is_grant_open, parts::*, revoke_path,
-        selector_covers,
+        selector_covers, timestamp_of,
     },
     grants::values,
     screens::addresses,
@@ -34,21 +34,38 @@ pub(super) async fn load_card(
     let name = &peer.peer;
     let lent = OpenGrants::load_for_peer(context, name).await?;
     let holding = lent.by_company().pop();
-    let groups = group_by_loan(&lent, &values(context, &lent).await?);
-    let shared_conditions = holding
-        .as_ref()
-        .and_then(|holding| describe_shared_conditions(&lent, holding));
+    let parts = lent.split_by_address();
+    let shared_conditions = match &holding {
+        Some(holding) if parts.len() == 1 => describe_shared_conditions(&lent, holding),
+        _ => None,
+    };
 
-    let value_rows = groups.iter().take(VALUES_SHOWN).map(|group| {
-        let mut row = value_row(name, group, totals);
-        if !context.is_company() && fields::is_own_address(&group.selectors) {
-            row = with_address_link(row, name, &lent, group);
+    let mut value_rows = Vec::new();
+    for part in &parts {
+        let groups = group_by_loan(part, &values(context, part).await?);
+        for group in groups.iter().take(VALUES_SHOWN) {
+            let has_line = group
+                .selectors
+                .iter()
+                .any(|line| fields::is_home_line(line));
+            let take_back = match part.address_records().pop() {
+                Some(record) if has_line && parts.len() > 1 => {
+                    lent.address_revoke_path(name, record)
+                }
+                _ => revoke_path(name, &group.selectors),
+            };
+
+            let mut row = value_row(take_back, group, totals);
+            if !context.is_company() && fields::is_own_address(&group.selectors) {
+                row = with_address_links(row, part);
+            }
+            if let (None, Some(selector)) = (&shared_conditions, group.selectors.first()) {
+                row = row.below(describe_conditions(part, selector));
+            }
+            value_rows.push(row);
         }
-        match (&shared_conditions, group.selectors.first()) {
-            (None, Some(selector)) => row.below(describe_conditions(&lent, selector)),
-            _ => row,
-        }
-    });
+    }
+
     let lapse_line = lapse::line_for_lender(context, lapse::first(given));
     let pending = html! {
         @if !lapse_line.0.is_empty() { p { (lapse::state_tag(lapse::first(given))) " " (lapse_line) } }
@@ -131,22 +148,33 @@ fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> V
     groups
 }
 
-/// Adds to the row of an address the link that completes it, or else the one that chooses another.
-fn with_address_link(row: Row, peer: &str, lent: &OpenGrants, group: &FieldGroup) -> Row {
+/// Adds to the row of an address the link that completes it, or else for each of its loans the one
+/// that lends another.
+fn with_address_links(mut row: Row, lent: &OpenGrants) -> Row {
     let loans = fields::loans_to_complete(lent.grants.iter().map(AsRef::as_ref));
     if let Some(loan) = loans.first() {
         let link = link_to(addresses::completion_path(loan), "address-complete");
         return row.line(html! { (incomplete_tag()) " " (link) });
     }
 
-    let following = lent.following_changes();
-    if following.purposes(&group.selectors[0]).is_empty() {
-        return row;
+    let mut following = fields::loans_following_address(lent.grants.iter().map(AsRef::as_ref));
+    following.retain(|loan| {
+        fields::is_own_address(&loan.selectors) && !fields::is_incomplete_address(&loan.selectors)
+    });
+    for loan in &following {
+        let path = addresses::choice_path(loan);
+        row = if following.len() == 1 {
+            row.line(link_to(path, "address-other"))
+        } else {
+            let purpose = fields::purpose(&locale(), &loan.purpose);
+            let until = locale().until(timestamp_of(&loan.until));
+            row.line(link_to(path, msg!("address-other-for", purpose, until)))
+        };
     }
-    row.line(link_to(addresses::choice_path(peer), "address-other"))
+    row
 }
 
-fn value_row(peer: &str, group: &FieldGroup, totals: &UseTotalsJson) -> Row {
+fn value_row(take_back: String, group: &FieldGroup, totals: &UseTotalsJson) -> Row {
     let mut row = Row::labelled(bdi(&group.label), marked_value(&group.value));
 
     let is_covered = |path: &String| {
@@ -162,11 +190,7 @@ fn value_row(peer: &str, group: &FieldGroup, totals: &UseTotalsJson) -> Row {
     if count > 0 {
         row = row.end(html! { span.hint { (msg!("page-used-month", count)) } });
     }
-    row.action(row_link(
-        revoke_path(peer, &group.selectors),
-        "page-take-back",
-        bdi(&group.label),
-    ))
+    row.action(row_link(take_back, "page-take-back", bdi(&group.label)))
 }
 
 /// The lines of an address are used together, and count once.

@@ -317,6 +317,7 @@ fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
         ours.does(command::Grant {
             lending,
             lease: None,
+            address: None,
         })
         .unwrap();
         let due = |ours: &mut Ours| {
