@@ -440,6 +440,7 @@ mod contract {
             "get /v1/grants/{id}/receipt",
             "get /v1/grants",
             "post /v1/preview",
+            "post /v1/older-loans",
             "get /v1/grants/{id}",
             "post /v1/grants/{id}/revoke",
             "post /v1/grants/{id}/give-back",

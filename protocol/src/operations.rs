@@ -8,6 +8,7 @@ pub mod customer_list;
 pub(crate) mod feed_updates;
 pub mod fulfil;
 pub mod import;
+pub mod older_grants;
 pub mod peer_overview;
 pub mod pruning;
 pub mod push;

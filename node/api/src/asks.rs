@@ -93,6 +93,8 @@ operations! {
         /// The record whose address this loan lends, such as `address/office`; the one that
         /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
+        /// The ids of older loans that end in the same step, such as those of `POST /v1/older-loans`.
+        end: Vec<String>,
     } -> GrantedJson;
 
     /// Does not lend.

@@ -513,6 +513,8 @@ json_structs! {
         /// The `digest` of the preview. If anything else would leave now, the request is refused
         /// with `conflict`.
         digest: Option<String>,
+        /// The ids of older loans that end in the same step, such as those of the preview.
+        end?: Vec<String>,
     }
 
     /// All that would leave with a choice. An offer that is over, not eligible or against the
@@ -546,6 +548,8 @@ json_structs! {
         /// The markets that the choice can't avoid, although another company that knows the user
         /// runs them.
         watched: Vec<MarketUseJson>,
+        /// The running loans to the seller that share a field with this one and outlast it.
+        older_loans?: Vec<crate::GrantJson>,
         digest: String,
     }
 

@@ -38,6 +38,8 @@ operations! {
         /// The record whose address this loan lends, such as `address/office`; the one that
         /// `GET /v1/addresses` proposes unless given.
         address: Option<String>,
+        /// The ids of older loans that end in the same step, such as those of `POST /v1/older-loans`.
+        end: Vec<String>,
     } -> GrantedJson;
 
     /// The exact values that would leave for a peer under these selectors.
@@ -55,6 +57,19 @@ operations! {
         /// The record whose address the loan lends, in place of the proposed one.
         address: Option<String>,
     } -> Items<FieldJson>;
+
+    /// The running loans to a peer that share a field with a new loan and outlast it: they end
+    /// later, stay up to date while it does not, or lend another address for its purpose.
+    POST "/v1/older-loans" ListOlderLoans(peer: String, selectors: Vec<String>, purpose: String) {
+        /// When the new loan ends, in RFC 3339; never unless given.
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
+        /// `follow` unless given, `once` or `reference`.
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
+        /// The record whose address it lends, in place of the proposed one.
+        address: Option<String>,
+    } -> Items<GrantJson>;
 
     /// Every grant and its state. A company with more than 1,000 customers lists them one after the
     /// other.

@@ -5,15 +5,15 @@ use std::time::Duration;
 
 use allod_api::{
     FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend,
-    ListGrants, ListUses, PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, ShowUseTotals,
-    UsedJson, convert_all, deliveries_json,
+    ListGrants, ListOlderLoans, ListUses, PreviewGrant, RevokeGrant, ShowAccess, ShowGrant,
+    ShowUseTotals, UsedJson, convert_all, deliveries_json,
 };
 use allod_protocol::{
     model::{
         path::FieldPath,
         postal::{self, Line},
     },
-    operations::view,
+    operations::{older_grants::ListOlderGrants, view},
     sharing::{terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
     step::command::{self, GrantState, GrantView, Lending, Mode, OnMissingField, Page},
 };
@@ -35,6 +35,7 @@ pub fn routes() -> Routes {
             grant,
             grants,
             preview,
+            older_loans,
             grant_detail,
             revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
             give_back,
@@ -64,16 +65,35 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     };
     let lease = request.lease_s.map(Duration::from_secs);
     let address = addresses::parse_choice(request.address.as_deref())?;
-    let make_command = || command::Grant {
-        lending: lending.clone(),
-        lease,
-        address: address.clone(),
+    let make_command = || {
+        let grant = command::Grant {
+            lending: lending.clone(),
+            lease,
+            address: address.clone(),
+        };
+        command::Ending(request.end.clone(), grant)
     };
 
     let terms = lending.terms.clone();
     let granted =
         crate::terms::lend_under_terms(&api, loan, terms, &lending.selectors, make_command).await?;
     Ok(granted.into())
+}
+
+/// Handles `POST /v1/older-loans`.
+async fn older_loans(api: Api, request: ListOlderLoans) -> Reply<Items<GrantJson>> {
+    let selectors = parse_selectors(&request.selectors)?;
+    let mode = request.mode.and_then(|mode| mode.known());
+    let list = ListOlderGrants {
+        peer: request.peer,
+        selectors,
+        purpose: addresses::parse_loan_purpose(Some(&request.purpose)),
+        until: parse_optional_timestamp(&request.until)?,
+        mode: mode.unwrap_or(command::Mode::Follow),
+        address: addresses::parse_choice(request.address.as_deref())?,
+    };
+    let older = api.output(list).await?;
+    Ok(older.into_iter().map(GrantJson::from).collect())
 }
 
 /// Handles `GET /v1/grants`.

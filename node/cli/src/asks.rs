@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use allod_api::{
     AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk,
-    DoneJson, FieldJson, GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields,
-    SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
+    DoneJson, FieldJson, GrantedJson, ListAsks, ListOlderLoans, MaybeTime, ReadFields, SendAsk,
+    SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word,
+    value_text,
 };
 use allod_formats::time_text;
 use allod_messages::{
@@ -539,13 +540,24 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         grants::preview_grant(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
 
+    let mode = args
+        .mode
+        .as_deref()
+        .map_or_else(|| ask.mode.clone(), Word::parse);
+    let older = ListOlderLoans::new(&ask.peer, &chosen, &ask.purpose)
+        .until(until.or(ask.until.timestamp()))
+        .mode(mode)
+        .address(args.address.as_deref());
+    let ending = grants::older::offer_to_end(session, older, consent).await?;
+
     consent.confirm(msg!("grant-ask", peer)).await?;
     let request = AnswerAsk::new(args.ask)
         .only(chosen)
         .until(until)
         .mode(args.mode.as_deref().map(Word::parse))
         .terms(args.terms)
-        .address(args.address);
+        .address(args.address)
+        .end(ending);
     grants::print_granted(session.call_or_print_json(request).await?)
 }
 

@@ -2,6 +2,7 @@
 
 mod access;
 mod give_back;
+pub mod older;
 mod other_devices;
 pub(crate) mod revoke;
 
@@ -9,8 +10,8 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
-    Lend, ListGrants, ListRecords, ListUses, OptionalWord, PreviewGrant, RevokedJson, ShowGrant,
-    ShowPeer, ToldJson, UsedJson, Word, placeholder_id,
+    Lend, ListGrants, ListOlderLoans, ListRecords, ListUses, OptionalWord, PreviewGrant,
+    RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word, placeholder_id,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -147,6 +148,15 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         )?;
     }
 
+    let mut ending = Vec::new();
+    if !is_gift {
+        let request = ListOlderLoans::new(&args.peer, &args.selectors, purpose.as_str())
+            .until(until)
+            .mode(mode.map(Word::parse))
+            .address(args.address.as_deref());
+        ending = older::offer_to_end(session, request, consent).await?;
+    }
+
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
     consent.confirm(msg!(question, peer = &args.peer)).await?;
 
@@ -154,7 +164,8 @@ async fn grant(session: &Session, mut args: GrantArgs) -> CliResult {
         .until(until)
         .mode(mode.map(Word::parse))
         .terms(args.terms)
-        .address(args.address);
+        .address(args.address)
+        .end(ending);
     let answer = session
         .call_or_print_json(request.lease_s(lease.map(|lease| lease.as_secs())))
         .await?;

@@ -2,6 +2,7 @@
 //! decline.
 
 pub mod loan_form;
+pub mod older_loans;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
 use allod_messages::{delivery::Progress, fields::purpose};
@@ -141,6 +142,7 @@ async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let answer = AnswerAsk::new(&id)
         .only(loan.selectors)
         .address(loan.address)
+        .end(loan.ending)
         .until(loan.until)
         .mode(loan.mode)
         .terms(sent.non_empty("terms"));

@@ -55,6 +55,10 @@ fn acme() -> Answer {
     )
 }
 
+fn no_older_loans() -> Answer {
+    answer(("POST", "/v1/older-loans"), r#"{"items": []}"#)
+}
+
 /// The answer to the preview of a person's invitation, which has no request to show.
 fn no_preview() -> Answer {
     let body = r#"{"error": {"code": "not_found", "message": "", "try": "", "id": "no-preview", "facts": {}}}"#;
@@ -221,6 +225,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                     ("POST", "/v1/preview"),
                     &format!(r#"{{"items": {values}}}"#),
                 ),
+                no_older_loans(),
             ],
             order: ("POST", "/v1/grants"),
             done: granted,
@@ -228,7 +233,11 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
         },
         Case {
             line: "answer a-9k",
-            before: vec![answer(("GET", "/v1/asks/a-9k"), &asked), acme.clone()],
+            before: vec![
+                answer(("GET", "/v1/asks/a-9k"), &asked),
+                acme.clone(),
+                no_older_loans(),
+            ],
             order: ("POST", "/v1/asks/a-9k/answer"),
             done: granted,
             shown: "Paris",
@@ -340,6 +349,27 @@ fn a_breach_is_reported_only_after_a_yes() {
 }
 
 #[test]
+fn an_older_loan_ends_only_for_whoever_says_so() {
+    let order = ("POST", "/v1/grants");
+    let answers = [
+        acme(),
+        answer(("POST", "/v1/preview"), r#"{"items": []}"#),
+        answer(
+            ("POST", "/v1/older-loans"),
+            r#"{"items": [{"grant": "g-2aaaaaaa", "peer": "acme", "selectors": ["contact/me/city"]}]}"#,
+        ),
+        answer(order, r#"{"grant": "g-7f1k2m3n", "peer": "acme"}"#),
+    ];
+
+    for (reply, ends) in [("", false), ("y", true)] {
+        let line = "lend acme contact/me/city --purpose delivery --mode once";
+        let talk = talk(&answers, line, &[(YES_NO, reply), (YES_NO, "y")]);
+        let sent = talk.asked(order).expect("she has agreed to lend");
+        assert_eq!(sent.contains(r#""end":["g-2aaaaaaa"]"#), ends, "{sent}");
+    }
+}
+
+#[test]
 fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
     let asked = answer(
         ("GET", "/v1/asks/a-9k"),
@@ -358,7 +388,12 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
     ] {
         let typed = [(YES_NO, optional), (YES_NO, "y")];
         let talk = talk(
-            &[asked.clone(), acme(), answer(order, granted)],
+            &[
+                asked.clone(),
+                acme(),
+                no_older_loans(),
+                answer(order, granted),
+            ],
             "answer a-9k",
             &typed,
         );

@@ -134,6 +134,9 @@ impl EngineState {
                 record::answers::fix_for_month(tx, answers)?;
                 return self.run_command(tx, ticket, *command);
             }
+            AnyCommand::Ending(grants, command) => {
+                return self.run_and_end_grants(tx, ticket, *command, &grants);
+            }
             AnyCommand::RecordingChanges(changed, command) => {
                 tx.changed_names = Some(changed);
                 return self.run_command(tx, ticket, *command);

@@ -106,7 +106,8 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
         | AnyCommand::WithRider(_, inner)
         | AnyCommand::WithAnswers(_, inner)
         | AnyCommand::RecordingChanges(_, inner) => is_removal(inner),
-        AnyCommand::Remove { .. }
+        AnyCommand::Ending(..)
+        | AnyCommand::Remove { .. }
         | AnyCommand::RemoveAddress { .. }
         | AnyCommand::RemoveGift { .. }
         | AnyCommand::UndoImport { .. }

@@ -274,6 +274,22 @@ impl<C: Command> Command for WithAnswers<C> {
     }
 }
 
+/// Wraps a command that lends, and revokes these grants of ours in the same step. Each is named by
+/// its id, or its beginning. One that has ended is skipped. If the command is refused, none ends.
+#[derive(Debug)]
+pub struct Ending<C>(pub Vec<String>, pub C);
+
+impl<C: Command> Command for Ending<C> {
+    type Output = C::Output;
+
+    fn into_any(self) -> AnyCommand {
+        if self.0.is_empty() {
+            return self.1.into_any();
+        }
+        AnyCommand::Ending(self.0, Box::new(self.1.into_any()))
+    }
+}
+
 impl AnyCommand {
     /// Wraps the command for a company's shard. Its step then writes to `changed` the names of the
     /// items that it changed, among those that all shards share.
@@ -331,6 +347,9 @@ macro_rules! commands {
             /// A command that lends these computed answers.
             #[non_exhaustive]
             WithAnswers(MonthlyAnswers, Box<AnyCommand>),
+            /// A command whose step also revokes these grants.
+            #[non_exhaustive]
+            Ending(Vec<String>, Box<AnyCommand>),
             /// A shard's command, which records the shared items that it changes.
             #[non_exhaustive]
             RecordingChanges(ChangedNames, Box<AnyCommand>),

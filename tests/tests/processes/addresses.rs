@@ -193,3 +193,74 @@ fn a_shop_asks_in_one_click_for_an_address_that_it_has_in_pieces() {
     shop.run("set invoice/a/number=F-77 invoice/a/total=42.5 invoice/a/currency=EUR --about ana");
     has(&page.get(&screen).body, &["F-77", "€42.50"]);
 }
+
+#[test]
+fn her_home_for_one_check_stays_out_of_an_older_loan_which_ends_only_if_she_says_so() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/street=Quai contact/me/postcode=69002 contact/me/city=Lyon");
+    ana.run(
+        "set address/office/street=Siam address/office/postcode=29200 address/office/city=Brest",
+    );
+    let asked = |options: &str| {
+        shop.run(&format!("ask ana contact/me/address {options}"));
+        let open = || {
+            ana.items("asks")
+                .into_iter()
+                .find(|it| it["state"] == "open")
+        };
+        let ask = eventually("the request", 60, open);
+        ask["ask"].as_str().unwrap().to_owned()
+    };
+    let street = |options: &str| {
+        let read = shop.items(&format!("get {STREET} --from ana {options}"));
+        read[0]["value"].clone()
+    };
+
+    let mailed = || {
+        let text = shop.run_text("get --from ana --for Mailer").stdout_text();
+        assert!(!text.contains("Lyon"), "{text}");
+        text
+    };
+
+    shop.run(
+        "recipients add Mailer --site mailer.example --purpose marketing --gets contact/me/address",
+    );
+    let ask = asked("--purpose marketing");
+    let older = ana.run(&format!("answer {ask} --address address/office --yes"));
+    let older = older["grant"].as_str().unwrap();
+
+    let ask = asked("--purpose IdentityVerification --mode once");
+    let told = ana.run_text(&format!("answer {ask} --address contact/me --yes"));
+    has(
+        &told.stderr,
+        &["An older loan to shop", "Address", "Mailer", &older[..10]],
+    );
+    assert_eq!(street("--purpose IdentityVerification"), "Quai");
+    assert_eq!(street("--purpose marketing"), "Siam");
+    has(&mailed(), &["Siam"]);
+
+    // As asked, this loan outlasts the older one. Once she lends it only once, the sheet comes back.
+    let mut page = page_of(&ana);
+    let sheet = format!("/asks/{}", asked("--purpose delivery"));
+    assert!(!page.get(&sheet).body.contains("End your older loan"));
+    let lines = "street address_extra post_office_box postcode city region country".split(' ');
+    let lines = Vec::from_iter(lines.map(|line| format!("contact/me/{line}")));
+    let form = format!("lend={}", lines.join("+"));
+    has(
+        &page.submit(&sheet, &sheet, &form).body,
+        &["Nothing is lent yet", "End your older loan", "Mailer"],
+    );
+    has(&mailed(), &["Siam"]);
+
+    page.submit(&sheet, &sheet, &format!("{form}&older={older}&end={older}"));
+    until("the older loan has ended", 60, || {
+        let loans = shop.items("loans");
+        loans
+            .iter()
+            .any(|loan| loan["grant"] == older && loan["state"] == "revoked")
+    });
+    assert_eq!(street("--purpose delivery"), "Siam");
+}

@@ -18,6 +18,7 @@ mod gifts;
 mod health;
 mod letters;
 mod moved_company;
+mod older_loans;
 mod other_screens;
 mod register;
 mod rights_answers;

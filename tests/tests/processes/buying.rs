@@ -375,6 +375,40 @@ fn a_choice_lends_only_what_was_shown() {
 }
 
 #[test]
+fn a_choice_names_the_older_loan_that_outlasts_it_and_can_end_it() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/name=Ana");
+    let older = ana.run("lend shop contact/me/name --purpose marketing --yes")["grant"].clone();
+
+    let wish = wish(&ana, "--terms SD-BASE-DP");
+    let offer = json!({
+        "name": "Van",
+        "category": "moving",
+        "areas": ["FR"],
+        "terms": ["SD-BASE-DP"],
+        "price": { "currency": "EUR", "once": "3" },
+        "asks": [NAME],
+    });
+    let file = world.directory().join("offer.json");
+    std::fs::write(&file, offer.to_string()).unwrap();
+    shop.run("terms accept SD-BASE-DP");
+    shop.run(&format!("offer publish {}", file.display()));
+    ana.run("offer follow shop --category moving");
+    let van = text(&offers(&ana, &wish, 1)[0]["offer"]);
+
+    let seen = request(&ana, "POST", &format!("/v1/compared/{van}/preview"), "{}").json();
+    assert_eq!(seen["older_loans"][0]["grant"], older);
+    let choice = json!({ "digest": seen["digest"], "end": [older] }).to_string();
+    let chosen = request(&ana, "POST", &format!("/v1/compared/{van}/accept"), &choice);
+    assert_eq!(chosen.status, 200, "{chosen:?}");
+    let states = Vec::from_iter(ana.items("loans").iter().map(|loan| text(&loan["state"])));
+    assert_eq!(states, ["revoked", "active"]);
+}
+
+#[test]
 fn a_wish_goes_to_connected_companies_with_her_terms_and_quotes_come_back() {
     holds_in("buying.py", "customers_voice");
 }

@@ -207,13 +207,16 @@ async fn answer(
     }
 
     let address = addresses::parse_choice(request.address.as_deref())?;
-    let make_command = || command::AnswerAsk {
-        ask: id.clone(),
-        only: only.clone(),
-        until,
-        mode,
-        terms: request.terms.clone(),
-        address: address.clone(),
+    let make_command = || {
+        let answer = command::AnswerAsk {
+            ask: id.clone(),
+            only: only.clone(),
+            until,
+            mode,
+            terms: request.terms.clone(),
+            address: address.clone(),
+        };
+        command::Ending(request.end.clone(), answer)
     };
     let loan = PlannedGrant::Asked(id.clone());
     let granted =

@@ -288,6 +288,7 @@ async fn check_in(api: Api, request: CheckIn) -> Reply<OwnCheckInJson> {
         terms,
         account: request.account,
     };
+    let check_in = command::Ending(request.end, check_in);
     let view = match answers {
         Some(answers) => api.output(WithAnswers(answers, check_in)).await?,
         None => api.output(check_in).await?,

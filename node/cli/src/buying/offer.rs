@@ -15,7 +15,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use super::{
-    lines::{choice_status, clause_lines, confirm_preview, market_problems, preview_line},
+    lines::{choice_status, clause_lines, market_problems, preview_line},
     normalise_amount,
     offer_row::{company_name, criterion_facts, offer_details, offer_row, price_notes},
 };
@@ -274,6 +274,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
         only: (!args.only.is_empty()).then(|| args.only.clone()),
         terms: args.terms.clone(),
         digest: None,
+        end: Vec::new(),
     };
     let preview = session
         .call(PreviewChoice::new(&args.offer, request.clone()))
@@ -285,7 +286,12 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
         preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some());
     if is_ready {
         let question = msg!("wishes-ask-choose", from = company_name(&preview.offer));
-        confirm_preview(args.consent, &choice_preview(&preview), question).await?;
+        let consent = args.consent.require_obtainable()?;
+        consent.preview(&choice_preview(&preview))?;
+        if consent.has_human_reader() {
+            request.end = crate::grants::older::choose_among(&preview.older_loans, consent).await?;
+        }
+        consent.confirm(question).await?;
     }
 
     request.wish = Some(preview.wish);

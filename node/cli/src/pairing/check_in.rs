@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    AskDetailJson, CheckIn, CheckInState, ListOwnCheckIns, MaybeTime, NO_PREVIEW, OwnCheckInJson,
-    PAIRING_DEADLINE, PreviewCode, PreviewJson, TermsState, Text,
+    AskDetailJson, CheckIn, CheckInState, ListOlderLoans, ListOwnCheckIns, MaybeTime, NO_PREVIEW,
+    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, TermsState, Text,
 };
 use allod_messages::{
     fields::{groups_of_selectors, is_own_address},
@@ -81,6 +81,14 @@ pub async fn check_in(
         require_lendable(detail, &lacking, args)?;
         if consent.has_human_reader() {
             show_loan(detail, &lacking, &identity, consent)?;
+        }
+        if preview.known {
+            let ask = &detail.ask;
+            let older = ListOlderLoans::new(&preview.person, &lacking, &ask.purpose)
+                .until(ask.until.timestamp())
+                .mode(ask.mode.clone());
+            request =
+                request.end(crate::grants::older::offer_to_end(session, older, consent).await?);
         }
         consent.confirm(msg!("grant-ask", peer)).await?;
         request = request.lend(&lacking).accept_terms(args.their_terms);

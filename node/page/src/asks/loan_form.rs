@@ -3,7 +3,9 @@
 //!
 //! An open ask and the preview of a code share it. Each puts its own buttons below.
 
-use allod_api::{AskDetailJson, AskJson, FieldJson, NamesakeJson, TermsState, Text};
+use allod_api::{
+    AskDetailJson, AskJson, FieldJson, ListOlderLoans, NamesakeJson, TermsState, Text,
+};
 use allod_messages::{
     fields::{
         FieldGroup, address_around, filled_in_at, group_fields, is_column, is_incomplete_address,
@@ -17,6 +19,7 @@ use allod_protocol::{
 };
 use maud::{Markup, html};
 
+use super::older_loans::OlderLoans;
 use crate::{
     framework::{
         Choice, Field, FormData, PageContext, PageError, Section, Topic,
@@ -48,6 +51,8 @@ pub struct LoanForm<'f> {
     groups: Vec<(FieldGroup, bool)>,
     own_details: Vec<FieldJson>,
     address: AddressChoice,
+    /// The company, if it is connected.
+    peer: Option<String>,
 }
 
 /// What the person has chosen to lend.
@@ -58,6 +63,8 @@ pub struct Loan {
     /// `None` stands for what was asked, here and in `mode`.
     pub until: Option<Timestamp>,
     pub mode: Option<Mode>,
+    /// The ids of the older loans that she ends with it.
+    pub ending: Vec<String>,
 }
 
 impl<'f> LoanForm<'f> {
@@ -70,6 +77,7 @@ impl<'f> LoanForm<'f> {
         Ok(Self {
             context,
             detail,
+            peer: peer.map(str::to_owned),
             groups: requested_groups(&detail.ask, &detail.values),
             own_details: load_own_details(context).await?,
             address: AddressChoice::load(context, peer, &detail.ask.purpose).await?,
@@ -79,10 +87,16 @@ impl<'f> LoanForm<'f> {
     /// Renders all that comes before the buttons. A form that comes back with a mistake is filled in
     /// as it was `sent`.
     pub async fn render(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
+        let asked = self.detail.ask.selectors.iter();
+        let selectors = Vec::from_iter(asked.map(|asked| asked.selector.clone()));
+        let address = sent.and_then(|sent| self.address.find_chosen(sent));
+        let older = self.load_older_loans(&selectors, address, sent).await?;
+
         Ok(html! {
             (no_default_button())
             (self.render_details(sent).await?)
             (self.render_conditions(sent))
+            (older.render(sent))
             (rules::flags(&self.detail.flags))
         })
     }
@@ -156,13 +170,51 @@ impl<'f> LoanForm<'f> {
             return Ok(Err(html! { (say("page-ask-check-date")) (date_notes) }));
         }
 
-        let is_once = self.detail.ask.mode == Mode::Follow && !sent.has("follow");
+        let older = self
+            .load_older_loans(&selectors, address.as_deref(), Some(sent))
+            .await?;
+        if let Some(message) = older.find_unseen(sent) {
+            return Ok(Err(message));
+        }
+
         Ok(Ok(Loan {
             selectors,
             address,
             until,
-            mode: is_once.then_some(Mode::Once),
+            mode: self.chosen_mode(sent),
+            ending: OlderLoans::ticked(sent)
+                .into_iter()
+                .map(str::to_owned)
+                .collect(),
         }))
+    }
+
+    /// The mode that she has chosen, if it is not the one that was asked for.
+    fn chosen_mode(&self, sent: &FormData) -> Option<Mode> {
+        let is_once = self.detail.ask.mode == Mode::Follow && !sent.has("follow");
+        is_once.then_some(Mode::Once)
+    }
+
+    /// Loads the older loans that would outlast one of these selectors and this address, with the
+    /// end and the mode that were `sent` or asked for.
+    async fn load_older_loans(
+        &self,
+        selectors: &[String],
+        address: Option<&str>,
+        sent: Option<&FormData>,
+    ) -> Result<OlderLoans, PageError> {
+        let Some(peer) = &self.peer else {
+            return Ok(OlderLoans::default());
+        };
+
+        let ask = &self.detail.ask;
+        let until = sent.and_then(|sent| locale().end_of_day(chosen_end(sent)));
+        let mode = sent.and_then(|sent| self.chosen_mode(sent));
+        let request = ListOlderLoans::new(peer, selectors, &ask.purpose)
+            .until(until.or(timestamp_of(&ask.until)))
+            .mode(mode.or(ask.mode.known()))
+            .address(address);
+        OlderLoans::load(self.context, request).await
     }
 
     /// The selectors of each detail that is ticked or filled in. The error says why that is no loan.

@@ -284,6 +284,20 @@ impl AddressChoice {
         self.is_empty() && !Line::ALL.iter().any(is_typed) && !self.others().any(is_chosen)
     }
 
+    /// The saved address that a form which she sent has picked or typed, if it is not the proposed one.
+    pub fn find_chosen(&self, sent: &FormData) -> Option<&str> {
+        if !self.is_empty() && !sent.has("other_address") {
+            return None;
+        }
+
+        let picked = self.others().find(|it| it.record == sent.value("address"));
+        let saved = picked.or_else(|| {
+            let lines = AddressForm::from_form(sent).read().ok()?.to_map();
+            self.0.items.iter().find(|it| it.lines == lines)
+        });
+        saved.map(|saved| saved.record.as_str())
+    }
+
     fn others(&self) -> impl Iterator<Item = &SavedAddressJson> {
         self.0.items.iter().filter(|saved| {
             saved.record != self.0.proposed
@@ -355,21 +369,15 @@ impl AddressChoice {
         if !self.is_empty() && !sent.has("other_address") {
             return Ok(Ok(self.record().to_owned()));
         }
-        if let Some(saved) = self
-            .others()
-            .find(|saved| saved.record == sent.value("address"))
-        {
-            return Ok(Ok(saved.record.clone()));
+        // A form that is sent twice must not save its address twice.
+        if let Some(record) = self.find_chosen(sent) {
+            return Ok(Ok(record.to_owned()));
         }
 
         let lines = match AddressForm::from_form(sent).read() {
             Ok(address) => address.to_map(),
             Err(mistake) => return Ok(Err(mistake)),
         };
-        // A form that is sent twice must not save its address twice.
-        if let Some(same) = self.0.items.iter().find(|saved| saved.lines == lines) {
-            return Ok(Ok(same.record.clone()));
-        }
 
         // A saved address that she has removed may still be that of another loan.
         let is_removed = self.address().is_empty() && self.record() != ME;

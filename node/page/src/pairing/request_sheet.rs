@@ -324,6 +324,7 @@ fn lending(sheet: &Sheet, loan: Loan, sent: &FormData) -> CheckIn {
         .check_in(sent)
         .lend(loan.selectors)
         .address(loan.address)
+        .end(loan.ending)
         .until(loan.until)
         .mode(loan.mode)
         .terms(sent.non_empty("terms"))

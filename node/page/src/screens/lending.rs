@@ -3,7 +3,7 @@
 //! The purpose is chosen first, because the terms depend on it and the user must see them before
 //! lending.
 
-use allod_api::{Lend, PeerJson, ShowLoanTerms, TermsState, Url};
+use allod_api::{Lend, ListOlderLoans, PeerJson, ShowLoanTerms, TermsState, Url};
 use allod_messages::{
     delivery::Progress,
     fields::{
@@ -17,8 +17,8 @@ use maud::{Markup, html};
 
 use crate::{
     asks::{
-        chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
-        render_asker,
+        chosen_end, detail_name, end_fact, follow_choice, older_loans::OlderLoans, other_day_field,
+        purpose_fact, render_asker,
     },
     domain::checked,
     framework::{
@@ -113,6 +113,7 @@ async fn show_form(
     let purpose = sent.value("purpose");
     let choice = AddressChoice::load(context, Some(&peer.id), purpose).await?;
     let (lendable, lent) = load_lendable_and_lent(context, peer, purpose, choice.record()).await?;
+    let older = load_older_loans(context, peer, sent, ticked).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, purpose)).await?;
     let no = secondary_button_to(company_path(name), "page-not-now");
     let yes = html! { button #lend { (say("page-ask-lend")) } };
@@ -130,6 +131,7 @@ async fn show_form(
                 (hidden_field("shown_address", choice.record()))
                 (render_details(&lendable, ticked))
                 (render_conditions(sent, &lent))
+                (older.render(Some(sent).filter(|_| !ticked.is_empty())))
                 (terms::going_with(&under, name, &[]))
                 @if under.state == TermsState::Countered {
                     @if let Some(proposal) = &under.proposal {
@@ -141,6 +143,32 @@ async fn show_form(
             }))
         }
     })
+}
+
+fn chosen_mode(sent: &FormData) -> Mode {
+    if sent.has("follow") {
+        Mode::Follow
+    } else {
+        Mode::Once
+    }
+}
+
+/// Loads the older loans that would outlast one of the `ticked` details.
+async fn load_older_loans(
+    context: &PageContext,
+    peer: &PeerJson,
+    sent: &FormData,
+    ticked: &[&str],
+) -> Result<OlderLoans, PageError> {
+    if ticked.is_empty() {
+        return Ok(OlderLoans::default());
+    }
+
+    let request = ListOlderLoans::new(&peer.id, sent.split_values("lend"), sent.value("purpose"))
+        .until(locale().end_of_day(chosen_end(sent)))
+        .mode(chosen_mode(sent))
+        .address(sent.non_empty("shown_address"));
+    OlderLoans::load(context, request).await
 }
 
 fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Markup {
@@ -182,21 +210,20 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let selectors = sent.split_values("lend");
     let end = chosen_end(&sent);
     let until = locale().end_of_day(end);
+    let older = load_older_loans(&context, &peer, &sent, &sent.values("lend")).await?;
 
     let mistake = if selectors.is_empty() {
         failure_text("page-ask-nothing-ticked")
     } else if until.is_none() && end != NO_END {
         failure_text("page-ask-no-day")
+    } else if let Some(message) = older.find_unseen(&sent) {
+        message
     } else {
-        let mode = if sent.has("follow") {
-            Mode::Follow
-        } else {
-            Mode::Once
-        };
         let loan = Lend::new(&peer.id, selectors, sent.value("purpose"))
             .address(sent.non_empty("shown_address"))
             .until(until)
-            .mode(mode);
+            .mode(chosen_mode(&sent))
+            .end(OlderLoans::ticked(&sent));
         match context.try_call(loan.terms(sent.non_empty("terms"))).await {
             Err(error) => warning_span(context.refusal_text(&error)?),
             Ok(lent) => {

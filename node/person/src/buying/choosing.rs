@@ -5,7 +5,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_api::{
-    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, ComparedJson, FieldJson,
+    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, ComparedJson, FieldJson, GrantJson,
     MarketUseJson, Time, convert_all, to_texts,
 };
 use allod_app::{
@@ -24,8 +24,9 @@ use allod_protocol::{
         path::{FieldPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        time::Timestamp,
     },
-    operations::view,
+    operations::{older_grants::ListOlderGrants, view},
     peer::{
         domain::{self, DomainClaim, State},
         markets::ManageMarkets,
@@ -277,6 +278,27 @@ async fn preview_values(
     Ok(convert_all(fields))
 }
 
+/// The running loans to the seller that would outlast one of these paths with this end.
+async fn find_older_loans(
+    api: &Api,
+    found: &FoundOffer,
+    paths: &[FieldPath],
+    until: Timestamp,
+) -> Reply<Vec<GrantJson>> {
+    let Some(peer) = find_seller(api, &found.view.origin).await? else {
+        return Ok(Vec::new());
+    };
+    let list = ListOlderGrants {
+        peer,
+        selectors: paths.iter().cloned().map(Selector::Field).collect(),
+        purpose: Some(found.view.offer.purpose.clone()),
+        until: Some(until),
+        mode: command::Mode::Follow,
+        address: None,
+    };
+    Ok(convert_all(api.output(list).await?))
+}
+
 /// The claim that the seller's web site has to confirm. A connected company's offer has none,
 /// unless its site has denied or dropped the key.
 fn claim_to_verify(origin: &Origin) -> Option<DomainClaim> {
@@ -403,6 +425,8 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         Some(api.output(command::Status {}).await?.name)
     };
 
+    let until = now().after(Duration::from_secs(found.view.offer.keeps_s));
+    let older_loans = find_older_loans(api, &found, &lent_paths, until).await?;
     let mut json = ChoicePreviewJson {
         wish: wish.id.to_full_string(),
         reveals: revealed_criteria,
@@ -411,7 +435,8 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         missing,
         delicate: sensitive,
         values,
-        until: Time(now().after(Duration::from_secs(found.view.offer.keeps_s))),
+        until: Time(until),
+        older_loans,
         clauses: terms
             .iter()
             .flat_map(|terms| &terms.clauses)
@@ -524,7 +549,8 @@ pub async fn choose(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
         .collect_vec();
     let answers = computed::answers_to_lend(api, &selectors).await?;
     let deadline = Instant::now() + WAIT_MAX;
-    let (_, deliveries) = api.run(WithAnswers(answers, fresh.command)).await?;
+    let choose = command::Ending(request.end.clone(), fresh.command);
+    let (_, deliveries) = api.run(WithAnswers(answers, choose)).await?;
     let mut choice = wait_for_outcome(api, wish.id, deadline).await?;
 
     let is_seller_offline = deliveries

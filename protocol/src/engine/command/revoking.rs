@@ -103,6 +103,31 @@ impl EngineState {
         self.finish_revocation(tx, ticket, &relationship, vec![(grant, revoked)])
     }
 
+    /// Runs a command, and then revokes those of these grants that are still running. The command
+    /// comes first, so that it proposes the address that the person was shown.
+    pub(super) fn run_and_end_grants(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        command: command::AnyCommand,
+        ids: &[String],
+    ) -> StepResult<()> {
+        let mut keys = Vec::new();
+        for id in ids {
+            keys.push(Grant::find_by_prefix_where(tx, id, Grant::is_ours)?.key());
+        }
+
+        self.run_command(tx, ticket, command)?;
+        for (peer, id) in keys {
+            if let Some(grant) = Grant::find(tx, peer, id)?
+                && grant.is_lending(tx.wall())
+            {
+                self.end_grant(tx, grant)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Revokes a running grant of ours, in the step of a command that replies for itself.
     pub(super) fn end_grant(&mut self, tx: &mut Tx<'_>, mut grant: Grant) -> StepResult<()> {
         let relationship = Relationship::load(tx, grant.relationship)?;

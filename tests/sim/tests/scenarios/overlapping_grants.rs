@@ -1,9 +1,13 @@
-//! Tests that a company sees one current address, however many loans have parts of it.
+//! Tests that a company sees one current address, however many loans have parts of it, and that
+//! a person learns of the older loans that outlast a new one.
+
+use std::time::Duration;
 
 use allod_protocol::{
     model::path::{FieldPath, Path},
+    operations::older_grants::ListOlderGrants,
     peer::relationship::Relationship,
-    step::command::{Get, Mode, ReadPeople, Usage},
+    step::command::{Ending, Get, Mode, ReadPeople, Usage},
 };
 use allod_sim::{World, network::NodeId, scenario::GrantOptions};
 
@@ -129,4 +133,78 @@ fn fields_that_are_named_together_never_mix_two_addresses() {
 
     world.grant(alice, shop, [CITY]);
     assert_eq!(get(&mut world, &[STREET, CITY]), Ok(2));
+}
+
+#[test]
+fn an_older_loan_is_named_only_if_it_shares_a_field_and_outlasts_the_new_one() {
+    const DAY: Duration = Duration::from_secs(86_400);
+    let mut world = World::seeded(94_201);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, CITY, "Lyon");
+    let for_a_week = GrantOptions {
+        until: Some(DAY * 7),
+        ..GrantOptions::default()
+    };
+    let older = world.grant_on(alice, shop, [CITY], for_a_week);
+
+    let now = world.wall_clock(alice);
+    let longer = ListOlderGrants {
+        peer: "shop".to_owned(),
+        selectors: vec![CITY.parse().unwrap()],
+        purpose: Some(world.grant_of(alice, &older).purpose),
+        until: Some(now.after(DAY * 8)),
+        mode: Mode::Follow,
+        address: None,
+    };
+    let count = |world: &mut World, change: &dyn Fn(&mut ListOlderGrants)| {
+        let mut new = longer.clone();
+        change(&mut new);
+        world.run_ok(alice, new).len()
+    };
+    let shorten = |new: &mut ListOlderGrants| new.until = Some(now.after(DAY));
+    let to_office = |new: &mut ListOlderGrants| new.address = "address/office".parse().ok();
+
+    assert_eq!(count(&mut world, &|_| {}), 0);
+    assert_eq!(count(&mut world, &|new| new.until = None), 0);
+    assert_eq!(count(&mut world, &shorten), 1);
+    assert_eq!(count(&mut world, &|new| new.mode = Mode::Once), 1);
+    assert_eq!(count(&mut world, &to_office), 1);
+
+    let for_other_purpose = |new: &mut ListOlderGrants| {
+        to_office(new);
+        new.purpose = None;
+    };
+    assert_eq!(count(&mut world, &for_other_purpose), 0);
+    let of_other_field = |new: &mut ListOlderGrants| {
+        shorten(new);
+        new.selectors = vec![STREET.parse().unwrap()];
+    };
+    assert_eq!(count(&mut world, &of_other_field), 0);
+
+    world.revoke(alice, &older);
+    assert_eq!(count(&mut world, &shorten), 0);
+}
+
+#[test]
+fn an_older_loan_ends_with_the_new_one_or_not_at_all() {
+    let mut world = World::seeded(94_202);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, CITY, "Lyon");
+    let older = world.grant(alice, shop, [CITY]);
+    let ending = |world: &World, path: &str| {
+        let new = world.grant_command(alice, shop, &[path], &ONCE);
+        Ending(vec![older.clone()], new)
+    };
+
+    let refused = ending(&world, STREET);
+    assert!(world.try_run(alice, refused).is_err(), "she has no street");
+    assert_eq!(seen(&mut world, shop), [("Lyon".to_owned(), false)]);
+
+    // The second time, the older loan is over already.
+    for _ in 0..2 {
+        let command = ending(&world, CITY);
+        world.run_ok(alice, command);
+        world.set(alice, CITY, "Lyon");
+        assert_eq!(seen(&mut world, shop), [("Lyon".to_owned(), true)]);
+    }
 }

@@ -18,6 +18,7 @@ use super::{
     parts::{join_markets, pass_on, seller, wish_path},
 };
 use crate::{
+    asks::older_loans::OlderLoans,
     computer::answers::not_computed,
     framework::{
         Field, FormData, PageContext, PageError, PageResult, address::AddressForm, as_strs, bdi,
@@ -32,6 +33,7 @@ fn read_request(id: &str, sent: &FormData) -> ChoiceRequest {
         terms: sent.non_empty("terms").map(str::to_owned),
         only: None,
         digest: None,
+        end: Vec::new(),
     }
 }
 
@@ -219,6 +221,7 @@ fn render_choice_form(
                     (hidden_field("only", path))
                 }
             }
+            (OlderLoans(preview.older_loans.clone()).render(None))
             (render_connection_line(preview))
             (decision(consequences, no, main_button("label-choose")))
         }
@@ -287,6 +290,7 @@ pub async fn choose(context: PageContext, id: String, sent: FormData) -> PageRes
     let body = ChoiceRequest {
         only,
         digest: Some(sent.value("digest").into()),
+        end: to_texts(OlderLoans::ticked(&sent)),
         ..read_request(&id, &sent)
     };
     let chosen = context
