@@ -119,14 +119,25 @@ pub struct Step {
 }
 
 impl Step {
-    fn from_tx(mut tx: Tx<'_>) -> Self {
+    /// Ends a step. The markets in its effects get their proxies' logins here, since the rows that
+    /// named them hold none.
+    fn from_tx(mut tx: Tx<'_>) -> StoreResult<Self> {
+        let mut effects = tx.take_effects();
+        for effect in &mut effects {
+            if let Effect::Market(action) = effect {
+                for market in action.markets_mut() {
+                    crate::peer::markets::add_proxy_login(&tx, market)?;
+                }
+            }
+        }
+
         let changed = std::mem::take(&mut tx.changed_records);
-        let (writes, effects) = tx.finish();
-        Self {
+        let (writes, _) = tx.finish();
+        Ok(Self {
             writes,
             effects,
             changed,
-        }
+        })
     }
 }
 
@@ -321,7 +332,7 @@ impl Engine {
             .state
             .resume_work(&mut tx)
             .map_err(StepError::into_fault)?;
-        let step = Step::from_tx(tx);
+        let step = Step::from_tx(tx)?;
         Ok((engine, step))
     }
 
@@ -351,7 +362,7 @@ impl Engine {
             Ok(()) => {
                 self.state.may_have_jobs |= tx.started_job();
                 invariants::check_step(&tx)?;
-                let step = Step::from_tx(tx);
+                let step = Step::from_tx(tx)?;
                 self.state.cache.invalidate(&step.writes);
                 self.state.track_protected_links(&step.effects);
                 Ok(step)

@@ -7,6 +7,7 @@ pub(crate) mod deadline;
 pub mod effect;
 pub mod event;
 pub mod job;
+pub mod outside_secrets;
 pub(crate) mod pack;
 pub mod secret;
 pub mod shared;

@@ -96,7 +96,10 @@ json_structs! {
         oldest: Option<Time>,
         rights: bool = view.system.answers_rights,
         /// Whether it has a webhook. An answer of 410 ends one.
-        webhook: bool = view.system.webhook.is_some(),
+        webhook: bool = view.webhook.is_some(),
+        /// Present while a restore has left out its webhook. It is not notified until it gets an
+        /// address again.
+        needs_webhook?: bool = view.needs_webhook,
         /// If its last notification failed: the HTTP status that it answered, or 0 if no answer
         /// came.
         webhook_failed?: Option<u16> = None,

@@ -163,12 +163,19 @@ json_enums! {
         LoginRefused,
         Untrusted,
         Unreachable,
+        NeedsPassword,
     }
 }
 
 impl MailboxState {
     pub const fn is_failing(self) -> bool {
         !matches!(self, Self::Ok | Self::Reading)
+    }
+
+    /// Whether only a new password helps. A refused one is not sent again, since providers lock an
+    /// account for that.
+    pub const fn waits_for_password(self) -> bool {
+        matches!(self, Self::LoginRefused | Self::NeedsPassword)
     }
 
     /// The id of its short name.
@@ -179,6 +186,7 @@ impl MailboxState {
             Self::LoginRefused => "mailbox-refused",
             Self::Untrusted => "mailbox-untrusted",
             Self::Unreachable => "mailbox-unreachable",
+            Self::NeedsPassword => "mailbox-needs-password",
         }
     }
 
@@ -189,6 +197,7 @@ impl MailboxState {
             Self::LoginRefused => Some("mailbox-refused-why"),
             Self::Untrusted => Some("mailbox-untrusted-why"),
             Self::Unreachable => Some("mailbox-unreachable-why"),
+            Self::NeedsPassword => Some("node-mail-no-password"),
         }
     }
 }

@@ -42,6 +42,9 @@ json_structs! {
         areas: Vec<String>,
         /// The proxy, without its user name and password.
         proxy?: Option<String>,
+        /// Present while a restore has left out the proxy's user name and password. The market is
+        /// not contacted until it is added again with them.
+        needs_login?: bool,
         /// A company's key, as `ed25519:HEX`. The market's operator can give it an allowance.
         company_key?: Option<String>,
         /// The number of customers for which it has one, if the market has just said so.
@@ -55,5 +58,21 @@ json_structs! {
         market: String,
         /// When the loss was noticed.
         found: Time,
+    }
+}
+
+impl MarketJson {
+    /// The request that gives this market's proxy a login, written `USER:PASSWORD` as in a URL, and
+    /// leaves its other settings as they are. Returns `None` if it has no proxy.
+    #[must_use]
+    pub fn with_proxy_login(self, login: &str) -> Option<AddMarket> {
+        let (scheme, host) = self.proxy.as_ref()?.split_once("://")?;
+        let proxy = format!("{scheme}://{}@{host}", login.trim());
+        Some(AddMarket {
+            market: self.market,
+            sells: self.sells,
+            areas: self.areas,
+            proxy: Some(proxy),
+        })
     }
 }

@@ -30,8 +30,8 @@ states! {
         Current = "current",
         Behind = "behind",
         Filling = "filling",
-        /// It is left alone until the company has reviewed a restore.
-        Unreviewed = "unreviewed",
+        /// A restore left out its URL. It is left alone until it is set again.
+        NeedsUrl = "needs_url",
         Down = "down",
     }
 }
@@ -39,7 +39,7 @@ states! {
 json_structs! {
     /// How the mirror is doing.
     pub struct MirrorJson {
-        /// `filling`, `current`, `behind`, `unreviewed` or `down`.
+        /// `filling`, `current`, `behind`, `needs_url` or `down`.
         state: Word<MirrorState> as String,
         /// The people whose rows may be out of date. Counting stops at 100,000.
         due: u64,
@@ -90,7 +90,7 @@ impl MirrorJson {
             Some(MirrorState::Current) => 0,
             Some(MirrorState::Behind) => 1,
             Some(MirrorState::Filling) => 2,
-            Some(MirrorState::Unreviewed) => 3,
+            Some(MirrorState::NeedsUrl) => 3,
             None => 4,
             Some(MirrorState::Down) => 5,
         }
@@ -117,7 +117,7 @@ mod tests {
     fn an_unknown_state_of_a_shard_is_worse_than_all_but_down() {
         for (known, expected) in [
             ("current", "migrating"),
-            ("unreviewed", "migrating"),
+            ("needs_url", "migrating"),
             ("down", "down"),
         ] {
             assert_eq!(

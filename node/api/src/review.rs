@@ -1,19 +1,21 @@
-//! A company's review of its keys, codes and systems after a restore.
+//! What waits after a restore: the secrets to enter again, and a company's review of its keys,
+//! codes and systems.
 
 use allod_protocol::{
     model::{id::CodeId, time::Timestamp},
     operations::review::PendingReview,
     sharing::api_keys::ApiKey,
+    step::outside_secrets::SecretSlot,
 };
 
-use crate::{LoginJson, Time, to_texts};
+use crate::{LoginJson, Time, Word, to_texts};
 
 operations! {
     /// What waits for the review, on any shard.
     GET "/v1/review" ShowReview -> ReviewJson;
 
     /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says
-    /// that their list is complete. `mirror` and `gifts` let those go on, and `all` does all of
+    /// that their list is complete. `gifts` lets those go on, and `all` does all of
     /// this.
     POST "/v1/review/{id}/approve" ApproveReview[id] -> ReviewJson;
 }
@@ -31,8 +33,8 @@ json_structs! {
         logins?: Vec<LoginJson>,
         /// The counter codes that are off.
         codes: Vec<ReviewCodeJson>,
-        /// Present while the mirror's database is left alone.
-        mirror?: bool = waiting.mirror,
+        /// The passwords and other outside secrets to enter again. A person's home has these too.
+        missing_secrets?: Vec<MissingSecretJson>,
         /// Present while invoices, and all else that customers are given or lent, are on hold.
         gifts?: bool = waiting.gifts,
         /// How many customers are back, on the shards that were restored in the last 30 days.
@@ -41,11 +43,11 @@ json_structs! {
 }
 
 impl ReviewJson {
-    /// Whether nothing waits for the review.
+    /// Whether nothing waits for an approval. Secrets may still be missing.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         let are_all_on = self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty();
-        are_all_on && self.systems.is_none() && !self.mirror && !self.gifts
+        are_all_on && self.systems.is_none() && !self.gifts
     }
 
     /// Adds what waits on other shards.
@@ -61,12 +63,15 @@ impl ReviewJson {
         other.keys.retain(|key| !self.keys.contains(key));
         other.codes.retain(|code| !self.codes.contains(code));
         other.logins.retain(|login| !self.logins.contains(login));
+        other
+            .missing_secrets
+            .retain(|secret| !self.missing_secrets.contains(secret));
+        self.missing_secrets.extend(other.missing_secrets);
         self.keys.extend(other.keys);
         self.codes.extend(other.codes);
         self.logins.extend(other.logins);
 
         self.systems = self.systems.take().or(other.systems);
-        self.mirror |= other.mirror;
         self.gifts |= other.gifts;
         self.customers = match (self.customers.take(), other.customers) {
             (Some(own), Some(more)) => Some(CustomersBackJson {
@@ -79,6 +84,30 @@ impl ReviewJson {
     }
 }
 
+states! {
+    /// What a missing secret is for.
+    pub enum MissingSecret {
+        Mirror = "mirror",
+        Proxy = "proxy",
+        Mail = "mail",
+        Webhook = "webhook",
+    }
+}
+
+impl MissingSecretJson {
+    /// The id of the message that asks for it, which takes its `name` and says what to type.
+    #[must_use]
+    pub fn message_id(&self) -> &'static str {
+        match self.kind.known() {
+            Some(MissingSecret::Mirror) => "secret-missing-mirror",
+            Some(MissingSecret::Proxy) => "secret-missing-proxy",
+            Some(MissingSecret::Mail) => "secret-missing-mail",
+            Some(MissingSecret::Webhook) => "secret-missing-webhook",
+            None => "secret-missing-other",
+        }
+    }
+}
+
 json_structs! {
     /// How far a company has come since a restore. A frozen relationship is in neither count.
     pub struct CustomersBackJson {
@@ -88,6 +117,15 @@ json_structs! {
         back: u64,
         /// Those who have not been heard, whose values are paused, or whose invoices are on hold.
         away: u64,
+    }
+
+    /// A secret that no backup holds, and that has not been entered since the restore.
+    #[derive(PartialEq)]
+    pub struct MissingSecretJson from slot: SecretSlot {
+        /// `mirror`, `proxy`, `mail` or `webhook`.
+        kind: Word<MissingSecret> as String = Word::parse(slot.kind.as_str()),
+        /// The market, the mail account or the system. It is empty for the mirror.
+        name: String,
     }
 
     /// A key that is off.

@@ -217,6 +217,9 @@ async fn remove_system(session: &Session, name: String, consent: Consent) -> Cli
 fn system_row(system: &SystemJson) -> Row {
     let yes_or_no = |is_set: bool| translate(if is_set { "systems-yes" } else { "systems-no" });
     let webhook = match system.webhook_failed.map(u64::from) {
+        None if system.needs_webhook => {
+            translate(msg!("systems-webhook-missing", name = &system.system))
+        }
         None => yes_or_no(system.webhook),
         Some(status @ 300..400) => translate(msg!("systems-webhook-redirects", status)),
         Some(status) => translate(msg!("systems-webhook-fails", status)),

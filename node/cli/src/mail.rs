@@ -163,7 +163,7 @@ async fn read_password(file: Option<&Path>, facts: &Facts) -> CliResult<Zeroizin
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
-fn read_secret_file(path: &Path) -> CliResult<Zeroizing<String>> {
+pub fn read_secret_file(path: &Path) -> CliResult<Zeroizing<String>> {
     File::open(path)
         .and_then(|file| prompt::read_secret(file, MAILBOX_CA_MAX_BYTES + 1))
         .at_path(path)

@@ -1,19 +1,25 @@
 //! The commands `market`, which adds, follows and removes a market, and `markets`, which lists
 //! them.
 
+use std::path::{Path, PathBuf};
+
 use allod_api::{
     AddMarket, FollowMarkets, GrantDirection, ListCodes, ListGrants, ListLostBoxes, ListMarkets,
     ListPeers, LostBoxJson, MarketJson, RemoveMarket, ShowPeer, Text,
 };
 use allod_messages::markets;
+use allod_platform::file::others_can_read;
 use allod_protocol::model::{limits::MARKETS_MAX, refusal::Code};
 use clap::{Args, Subcommand};
 
 use crate::{
+    mail::read_secret_file,
     market_server::{self, OperatorCommand, parse_market_url},
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
+        formatting::print_with_hint,
         help_notes::HelpNotes,
+        prompt,
         row::print_table,
         screen::{eprint_unless_json, is_json, print_message, print_next_page_hint, translate},
     },
@@ -41,6 +47,11 @@ enum Action {
         peer: String,
         #[command(flatten)]
         consent: Consent,
+    },
+    Login {
+        url: String,
+        #[arg(long, value_name = "FILE")]
+        login_file: Option<PathBuf>,
     },
     Lost,
     #[command(flatten)]
@@ -74,6 +85,14 @@ pub async fn market(session: &Session, args: MarketArgs) -> CliResult {
         Action::Operator(command) => market_server::run(session, command).await,
         Action::Remove { url } => remove(session, &parse_market_url(&url)?.to_string()).await,
         Action::Follow { peer, consent } => follow(session, &peer, consent).await,
+        Action::Login { url, login_file } => {
+            log_in(
+                session,
+                parse_market_url(&url)?.as_str(),
+                login_file.as_deref(),
+            )
+            .await
+        }
         Action::Lost => {
             let page = PagingArgs::default();
             session
@@ -82,6 +101,33 @@ pub async fn market(session: &Session, args: MarketArgs) -> CliResult {
                 .await
         }
     }
+}
+
+/// Gives the proxy of a market its user name and password, and leaves the market's other settings.
+async fn log_in(session: &Session, market: &str, file: Option<&Path>) -> CliResult {
+    let no_proxy = || CliError::failed(Code::NotFound, msg!("markets-no-proxy", market));
+    let ours = session.call(ListMarkets::new()).await?.items;
+    let known = ours.into_iter().find(|known| known.market == market);
+    let known = known.ok_or_else(no_proxy)?;
+    let proxy = known.proxy.clone().ok_or_else(no_proxy)?;
+
+    let login = match file {
+        Some(path) => {
+            if others_can_read(path) {
+                eprint_unless_json(msg!("mailbox-file-open", path = path.display()));
+            }
+            read_secret_file(path)?
+        }
+        None if prompt::has_terminal() => {
+            prompt::ask_secret(translate(msg!("markets-ask-login", proxy)) + " ").await?
+        }
+        None => return Err(CliError::usage(msg!("markets-no-login", market))),
+    };
+
+    let request = known.with_proxy_login(&login).ok_or_else(no_proxy)?;
+    session
+        .call_and_report(request, msg!("markets-logged-in", market))
+        .await
 }
 
 /// Starts to use the markets that a peer uses, after a confirmation.
@@ -251,6 +297,9 @@ async fn markets(session: &Session, page: PagingArgs) -> CliResult {
     } else {
         print_table(&markets, market_row)?;
     }
+    for market in markets.iter().filter(|market| market.needs_login) {
+        print_with_hint(msg!("secret-missing-proxy", name = &market.market))?;
+    }
     if let Some(key) = markets
         .iter()
         .find_map(|market| market.company_key.as_ref())
@@ -271,7 +320,9 @@ async fn markets(session: &Session, page: PagingArgs) -> CliResult {
 }
 
 fn market_row(market: &MarketJson) -> Row {
-    let state = if market.online {
+    let state = if market.needs_login {
+        "markets-needs-login"
+    } else if market.online {
         "markets-answers"
     } else {
         "markets-silent"

@@ -94,7 +94,7 @@ fn print_mirror(mirror: MirrorJson) -> CliResult {
             Some(MirrorState::Current) => print_message("mirror-state-current")?,
             Some(MirrorState::Behind) => print_message("mirror-state-behind")?,
             Some(MirrorState::Filling) => print_message("mirror-state-filling")?,
-            Some(MirrorState::Unreviewed) => print_with_hint("mirror-state-unreviewed")?,
+            Some(MirrorState::NeedsUrl) => print_with_hint("secret-missing-mirror")?,
             Some(MirrorState::Down) | None => {
                 print_message(placeholder_id("mirror-state", mirror.state.as_str()))?
             }

@@ -2,10 +2,7 @@
 //! has disabled.
 
 use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
-use allod_protocol::{
-    operations::review::{ALL, GIFTS, SYSTEMS},
-    sharing::systems::MIRROR,
-};
+use allod_protocol::operations::review::{ALL, GIFTS, SYSTEMS};
 use clap::Args;
 
 use crate::terminal::{
@@ -32,10 +29,11 @@ async fn review(session: &Session, args: ReviewArgs) -> CliResult {
         None => ShowReview::new().to_call(),
     };
     let pending = session.call_or_print_json(request).await?;
-    if pending.is_empty() {
-        print_message("review-none")?;
-    } else {
+    print_missing_secrets(&pending)?;
+    if !pending.is_empty() {
         print_pending(&pending)?;
+    } else if pending.missing_secrets.is_empty() {
+        print_message("review-none")?;
     }
 
     let Some(customers) = pending.customers else {
@@ -71,15 +69,20 @@ fn print_pending(pending: &ReviewJson) -> CliResult {
     }
 
     print_pending_codes(pending)?;
-    if pending.mirror {
-        print_with_hint(msg!("review-mirror", id = MIRROR))?;
-    }
     if pending.gifts {
         print_with_hint(msg!("review-gifts", id = GIFTS))?;
     }
 
     print_paragraph("review-erasures")?;
     print_paragraph(msg!("review-all", id = ALL))
+}
+
+/// Asks for each secret that a restore left out, with the command that takes it.
+pub fn print_missing_secrets(pending: &ReviewJson) -> CliResult {
+    for secret in &pending.missing_secrets {
+        print_with_hint(msg!(secret.message_id(), name = &secret.name))?;
+    }
+    Ok(())
 }
 
 pub fn print_pending_keys(pending: &ReviewJson) -> CliResult {

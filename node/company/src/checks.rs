@@ -65,7 +65,12 @@ pub async fn run_checks(api: &Api) -> Reply<Vec<Check>> {
 
     let markets = own_markets::clients(api).await?;
     for (market, client) in &markets {
-        if client.answered_within(LAST_CALL_AGE_MAX) == Some(false) {
+        // A login that a restore left out is reported with the other such secrets.
+        let needs_login = market
+            .proxy
+            .as_ref()
+            .is_some_and(|proxy| proxy.url().is_none());
+        if !needs_login && client.answered_within(LAST_CALL_AGE_MAX) == Some(false) {
             checks.push(
                 Check::problem("markets", "doctor-market-silent")
                     .with_text("market", market.url.as_str()),

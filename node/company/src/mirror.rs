@@ -31,7 +31,7 @@ use allod_store::postgres::{DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
 use self::{
-    database::{Database, OldCopies, is_same_database, leave_database},
+    database::{Database, OldCopies, leave_database},
     worker::Health,
 };
 
@@ -73,18 +73,18 @@ async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Res
     })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.dry_run().await?;
-    let former_url = before
-        .url
-        .clone()
-        .filter(|old| !is_same_database(old, &url));
+    let name = target.name();
+    let has_other_database = before.database.as_ref().is_some_and(|old| *old != name);
 
     let setting = async {
-        let may_be_left = match &former_url {
-            Some(old) => empty_former_database(api, old, &before, old_copies).await?,
-            None => false,
+        let may_be_left = if has_other_database {
+            empty_former_database(api, &before, old_copies).await?
+        } else {
+            false
         };
         database.create_schema().await?;
         api.run(SetMirror {
+            database: name,
             url,
             old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
         })
@@ -104,10 +104,12 @@ async fn remove_database(api: &Api, old_copies: OldCopies) -> Result<bool, Failu
     let worker = api.state::<WorkerTask>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
-    let url = before.url.as_ref().ok_or(Refusal::NoMirror {})?;
+    if before.database.is_none() {
+        return Err(Refusal::NoMirror {}.into());
+    }
 
     let removing = async {
-        let may_be_left = empty_former_database(api, url, &before, old_copies).await?;
+        let may_be_left = empty_former_database(api, &before, old_copies).await?;
         api.run(RemoveMirror {
             old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
         })
@@ -120,17 +122,15 @@ async fn remove_database(api: &Api, old_copies: OldCopies) -> Result<bool, Failu
 /// Empties the database that the mirror leaves. Returns whether copies may be left there.
 async fn empty_former_database(
     api: &Api,
-    url: &DatabaseUrl,
     mirror: &MirrorView,
     old_copies: OldCopies,
 ) -> Result<bool, Failure> {
-    if mirror.is_unreviewed {
-        // The rows may be those of the home that made the backup, which has the same name there.
+    let Some(url) = &mirror.url else {
         return match old_copies {
             OldCopies::DeclaredGone => Ok(true),
-            OldCopies::MustBeRemoved => Err(Refusal::MirrorUnreviewed {}.into()),
+            OldCopies::MustBeRemoved => Err(Refusal::MirrorNeedsUrl {}.into()),
         };
-    }
+    };
 
     leave_database(url, &mirror.node, api.node(), old_copies)
         .await
@@ -145,7 +145,7 @@ async fn empty_former_database(
 pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let node = api.node();
     let mirror = node.engine.output(ReadMirror).await?;
-    let Some(url) = &mirror.url else {
+    let Some(database) = mirror.database else {
         return Ok(None);
     };
 
@@ -158,8 +158,8 @@ pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure
     let locked = system.system.except.len() as u64;
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
     let has_pending_setting = node.shard.is_some() && mirror.next.is_some();
-    let state = if mirror.is_unreviewed {
-        MirrorState::Unreviewed
+    let state = if mirror.url.is_none() {
+        MirrorState::NeedsUrl
     } else if !is_filled || has_pending_setting {
         MirrorState::Filling
     } else if due + locked > 0 {
@@ -171,15 +171,12 @@ pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure
     let lag = system
         .oldest
         .map_or(Duration::ZERO, |oldest| api.now().since(oldest));
-    let database = DatabaseTarget::parse(url)
-        .map(|target| target.location())
-        .unwrap_or_default();
     let mut status = MirrorJson {
         state: state.into(),
         due: due.max(locked),
         locked,
         lag_s: lag.as_secs(),
-        database,
+        database: database.location,
         fault: None,
         sqlstate: None,
         left_copies: None,
@@ -200,7 +197,7 @@ async fn probe_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let Some(before) = last_status(api).await? else {
         return Ok(None);
     };
-    if before.state == MirrorState::Unreviewed {
+    if before.state == MirrorState::NeedsUrl {
         return Ok(Some(before));
     }
 

@@ -69,8 +69,19 @@ async fn review_json(api: &Api, pending: PendingReview) -> Reply<ReviewJson> {
     })
 }
 
-/// The review's line in `doctor`, if anything waits for one.
-pub async fn check_review(api: &Api) -> Option<Check> {
-    let pending = ReviewJson::from(api.output(List).await.ok()?);
-    (!pending.is_empty()).then(|| Check::problem("review", "review-waits"))
+/// The lines in `doctor` for what waits after a restore: one for the review, and one for each
+/// secret that is missing.
+pub async fn check_review(api: &Api) -> Vec<Check> {
+    let Ok(pending) = api.output(List).await.map(ReviewJson::from) else {
+        return Vec::new();
+    };
+
+    let mut checks = Vec::new();
+    if !pending.is_empty() {
+        checks.push(Check::problem("review", "review-waits"));
+    }
+    for secret in pending.missing_secrets {
+        checks.push(Check::problem("review", secret.message_id()).with_text("name", secret.name));
+    }
+    checks
 }

@@ -326,6 +326,7 @@ allod_protocol::refusals! {
     /// Neither the table of providers nor an autoconfig file names the servers of this address.
     MailServersUnknown { mailbox: Text } = "node-mail-servers-unknown", NotFound;
     MailNoSmtp { mailbox: Text } = "node-mail-no-smtp", Usage;
+    MailNoPassword { mailbox: Text } = "node-mail-no-password", Conflict;
     MailLoginRefused { mailbox: Text, host: Text } = "node-mail-login-refused", LoginRefused;
     MailNeedsOauth { mailbox: Text } = "node-mail-needs-oauth", NeedsOauth;
     MailUntrusted { mailbox: Text, host: Text } = "node-mail-untrusted", Untrusted;

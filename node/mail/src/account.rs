@@ -15,7 +15,9 @@ pub struct Account {
     pub address: String,
     /// The name to log in with.
     pub user: String,
-    pub password: Password,
+    /// It is stored apart from the rest, and no backup holds it. Without it no server is contacted.
+    #[serde(skip)]
+    pub password: Option<Password>,
     pub imap: Server,
     /// Without it, the account is only read.
     pub smtp: Option<Server>,
@@ -29,9 +31,8 @@ impl fmt::Debug for Account {
     }
 }
 
-/// A mail account's password. It is wiped on drop. Outside this crate it can only be serialised,
-/// for the sealed row that stores it.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ZeroizeOnDrop)]
+/// A mail account's password. It is wiped on drop, and no row can include it.
+#[derive(Clone, PartialEq, ZeroizeOnDrop)]
 pub struct Password(pub(crate) String);
 
 impl Password {
@@ -41,6 +42,12 @@ impl Password {
         let is_usable =
             (1..=PASSWORD_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control);
         is_usable.then(|| Self(text.to_owned()))
+    }
+
+    /// The text, for storing it as an outside secret.
+    #[must_use]
+    pub fn expose(&self) -> &str {
+        &self.0
     }
 }
 

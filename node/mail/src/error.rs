@@ -8,6 +8,8 @@ use crate::limits::REASON_MAX_CHARS;
 /// connection is of no more use.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
+    #[error("the account has no password")]
+    NoPassword,
     #[error("the server refused the name or the password")]
     LoginRefused,
     #[error("the server takes no password, only OAuth")]

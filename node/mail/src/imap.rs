@@ -34,7 +34,7 @@ pub use self::{
     summary::MailSummary,
 };
 use crate::{
-    Account, Error, Security,
+    Account, Error, Password, Security,
     limits::{
         BODY_MAX_BYTES, FOLDERS_MAX, HEADER_MAX_BYTES, LOGIN_TIMEOUT, LOGOUT_TIMEOUT,
         RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES,
@@ -83,11 +83,13 @@ impl Imap {
     /// Connects with TLS and logs in.
     ///
     /// # Errors
-    /// If the server is unreachable or untrusted, or refuses the login.
+    /// If the account has no password, or the server is unreachable or untrusted, or refuses the
+    /// login.
     pub async fn connect(account: &Account) -> Result<Self, Error> {
+        let password = account.password.as_ref().ok_or(Error::NoPassword)?;
         let connecting = async {
             let mut imap = Self::open(account).await?;
-            imap.log_in(account).await?;
+            imap.log_in(&account.user, password).await?;
             Ok(imap)
         };
         timeout(LOGIN_TIMEOUT, Box::pin(connecting)).await?
@@ -115,12 +117,12 @@ impl Imap {
 
     /// Logs in, and then raises the limit on the size of answers. A refusal whose code means "try
     /// later" gives `Unreachable`, and any other `LoginRefused`.
-    async fn log_in(&mut self, account: &Account) -> Result<(), Error> {
+    async fn log_in(&mut self, user: &str, password: &Password) -> Result<(), Error> {
         let capabilities = self.capabilities().await?;
         self.0.may_identify = capabilities.has("ID");
 
         // The server's reason is dropped, since it could repeat the password.
-        self.authenticate(account, &capabilities)
+        self.authenticate(user, password, &capabilities)
             .await
             .map_err(|error| match error {
                 Error::Rejected(reason)
@@ -152,10 +154,10 @@ impl Imap {
     /// Sends the password by the best method that the server offers.
     async fn authenticate(
         &mut self,
-        account: &Account,
+        user: &str,
+        password: &Password,
         capabilities: &Capabilities,
     ) -> Result<(), Error> {
-        let Account { user, password, .. } = account;
         if capabilities.has("AUTH=PLAIN") {
             let plain = Zeroizing::new(["", user, &password.0].join("\0"));
             let encoded = Zeroizing::new(BASE64.encode(plain.as_bytes()));

@@ -125,6 +125,7 @@ impl Smtp {
 
 /// Connects to the account's SMTP server with TLS, and logs in with its password.
 async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
+    let password = account.password.as_ref().ok_or(Error::NoPassword)?;
     let server = account.smtp.as_ref().ok_or(Error::Unreachable)?;
     let transport = Box::new(transport::open(server, account.ca.as_deref()).await?);
     let connecting = AsyncSmtpConnection::connect_with_transport(transport, &CLIENT_ID);
@@ -140,7 +141,7 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
         });
     }
 
-    let credentials = Credentials::new(account.user.clone(), account.password.0.clone());
+    let credentials = Credentials::new(account.user.clone(), password.0.clone());
     match connection.auth(&MECHANISMS, &credentials).await {
         Ok(_) => Ok(connection),
         Err(error) if error.is_permanent() => Err(Error::LoginRefused),

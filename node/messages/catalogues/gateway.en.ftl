@@ -124,6 +124,7 @@ systems-column-webhook = Webhook
 systems-yes = yes
 systems-no = no
 systems-webhook-redirects = failing: it redirects ({ $status }); use the final address
+systems-webhook-missing = not in the backup: allod systems webhook { $name } --url URL
 systems-webhook-fails = failing: { $status ->
     [0] no answer
    *[other] it answers { $status }

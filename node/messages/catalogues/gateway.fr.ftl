@@ -124,6 +124,7 @@ systems-column-webhook = Webhook
 systems-yes = oui
 systems-no = non
 systems-webhook-redirects = en échec : il redirige ({ $status }) ; donnez l’adresse finale
+systems-webhook-missing = absent de la sauvegarde : allod systems webhook { $name } --url URL
 systems-webhook-fails = en échec : { $status ->
     [0] pas de réponse
    *[other] il répond { $status }

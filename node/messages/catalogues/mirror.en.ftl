@@ -13,6 +13,8 @@ node-mirror-failed = The mirror wasn’t set up. { mirror-why }
     .try = { mirror-why.try }
 node-mirror-not-emptied = Nothing was changed, because the mirror’s current database couldn’t be emptied. { mirror-why }
     .try = again when it’s working; or remove the copies there yourself, and add --yes to declare them gone
+mirror-url-first = Nothing was changed. Allod can’t empty the mirror’s database, because it hasn’t had its URL since the restore.
+    .try = give it first, with the same host and user: allod mirror set --url-file FILE; or remove the copies there yourself, and add --yes to declare them gone
 
 mirror-why = { $fault ->
     [lost] The database can’t be reached.
@@ -53,8 +55,6 @@ mirror-place = The mirror is the allod schema in { $database }.
 mirror-state-filling = It’s being filled.
 mirror-state-current = It’s up to date.
 mirror-state-behind = It’s behind.
-mirror-state-unreviewed = It isn’t being updated until you’ve reviewed the restore.
-    .try = allod review
 mirror-down = The mirror is down, so customers aren’t being told that copies of their data have been removed. { mirror-why }
     .try = { mirror-why.try }
 mirror-due = { $count ->

@@ -13,6 +13,8 @@ node-mirror-failed = Le miroir n’a pas été mis en place. { mirror-why }
     .try = { mirror-why.try }
 node-mirror-not-emptied = Rien n’a changé, car la base actuelle du miroir n’a pas pu être vidée. { mirror-why }
     .try = recommencez quand elle fonctionnera ; ou retirez-en vous-même les copies, et ajoutez --yes pour déclarer qu’elles n’existent plus
+mirror-url-first = Rien n’a été modifié. Allod ne peut pas vider la base du miroir, car il n’a plus son URL depuis la restauration.
+    .try = donnez-la d’abord, avec le même hôte et le même utilisateur : allod mirror set --url-file FICHIER ; ou supprimez vous-même les copies, et ajoutez --yes pour déclarer qu’elles ont disparu
 
 mirror-why = { $fault ->
     [lost] La base est injoignable.
@@ -53,8 +55,6 @@ mirror-place = Le miroir est le schéma allod dans { $database }.
 mirror-state-filling = Il est en cours de remplissage.
 mirror-state-current = Il est à jour.
 mirror-state-behind = Il est en retard.
-mirror-state-unreviewed = Il n’est pas mis à jour tant que vous n’avez pas vérifié la restauration.
-    .try = allod review
 mirror-down = Le miroir est en panne : aucun client n’apprend que ses copies ont été retirées. { mirror-why }
     .try = { mirror-why.try }
 mirror-due = Les lignes { $count ->

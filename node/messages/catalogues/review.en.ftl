@@ -6,18 +6,16 @@ review-first = Since the restore, no one has confirmed which systems hold custom
     .try = allod review
 review-gifts-first = Invoices are on hold until the restore has been reviewed.
     .try = allod review
-review-mirror-first = Nothing was changed. Since the restore, this Allod has left the mirror’s database alone, because the Allod that made the backup may still be using it.
-    .try = if that one has stopped for good: allod review --approve mirror, then this command again; or add --yes to leave that database as it is and declare its copies gone
 
 ## Output.
 
 review-none = Nothing is waiting for your review.
-review-waits = The restore needs your review. Until then, keys, counter codes, invoices, the mirror or confirmations of deletion are on hold.
+review-waits = The restore needs your review. Until then, keys, counter codes, invoices or confirmations of deletion are on hold.
     .try = allod review
 review-systems = Customers won’t be told their data has been removed until you confirm which systems keep copies. { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists these: { $systems }.
-    } Add any that are missing with allod systems add or allod mirror set. Webhooks wait too, and have the addresses and secrets they had in the backup: allod systems webhook changes them.
+    } Add any that are missing with allod systems add or allod mirror set. Webhooks wait too.
     .try = once the list is complete: allod review --approve { $id }
 review-key = The key { $name } ({ $scopes }) is turned off, because you may have removed it after the backup.
     .try = allod review --approve { $id }, or allod keys remove { $id }
@@ -25,8 +23,6 @@ review-login = The login of { $name } is turned off, because you may have remove
     .try = allod review --approve { $id }, or allod staff remove { $name }
 review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
     .try = allod review --approve { $id }, or allod code remove { $id }
-review-mirror = The mirror’s database isn’t being updated, because the Allod that made the backup may still be using it.
-    .try = if that one has stopped for good: allod review --approve { $id }
 review-gifts = Invoices, and anything else you give or lend customers, are on hold. If you took something back after the backup and the customer was offline, take it back again.
     .try = allod review --approve { $id }
 review-all = Remove what shouldn’t come back, then approve the rest at once: allod review --approve { $id }
@@ -34,7 +30,7 @@ review-erasures = If a customer has disconnected and had you delete their data s
 review-phones = Customers who use a phone only come back when they next open Allod.
 review-back = Customers who are back since the restore: { $back } of { $count }.
 review-restore-lost = Customers who joined after that date need to connect again. Later messages and invoices are no longer here, though customers keep theirs, so don’t reuse an invoice number.
-review-restore-off = Invoices and any mirror are on hold until your review. So are your keys ({ $keys }), counter codes ({ $codes }) and logins ({ $logins }). Create newer ones again.
+review-restore-off = Invoices are on hold until your review. So are your keys ({ $keys }), counter codes ({ $codes }) and logins ({ $logins }). Create newer ones again.
 review-restore-gateway = The gateway will listen on { $address }, as before.
 review-restore-no-certificate = The gateway is off, because a backup doesn’t include its certificate and key.
     .try = put them where { $file } says, and remove the # before “address” there
@@ -55,14 +51,13 @@ review-page-systems = Systems that keep copies of customers’ data
 review-page-systems-how = { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists { $systems }.
-    } If you connected a database or another program after the backup, reconnect it first. If you changed a webhook’s address or secret, change it again in Settings.
+    } If you connected a database or another program after the backup, reconnect it first.
 review-page-complete = Confirm list
 review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
 review-page-login-how = Login. Remove it if they left or got a new password since. Then reopen the page to employees in Settings.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
 review-page-mirror = Your database’s mirror
-review-page-mirror-how = Turn it on only if your old Allod has stopped for good. It’s emptied, and fills again as customers come back.
 review-page-gifts = Invoices, and what you lend customers
 review-page-gifts-how = First take back again whatever you took back since. Continue after your last invoice number: reusing one changes that customer’s invoice.
 review-page-all-how = First remove what shouldn’t come back, and reconnect missing systems.
@@ -80,4 +75,4 @@ review-page-approved = Approved.
 ## Help.
 
 help-review = Lists what is waiting for your review after a restore, and how many customers are back
-help-review-approve = Turns this key, code or login back on; also takes systems, mirror, gifts or all
+help-review-approve = Turns this key, code or login back on; also takes systems, gifts or all

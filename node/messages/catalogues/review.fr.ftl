@@ -6,18 +6,16 @@ review-first = Depuis la restauration, personne n’a confirmé quels systèmes 
     .try = allod review
 review-gifts-first = Les factures sont suspendues tant que la restauration n’a pas été vérifiée.
     .try = allod review
-review-mirror-first = Rien n’a été modifié. Depuis la restauration, cet Allod ne touche pas à la base du miroir, car celui qui a fait la sauvegarde l’utilise peut-être encore.
-    .try = s’il est arrêté pour de bon : allod review --approve mirror, puis de nouveau cette commande ; ou ajoutez --yes pour laisser cette base telle quelle et déclarer que ses copies ont disparu
 
 ## Output.
 
 review-none = Rien n’attend votre vérification.
-review-waits = La restauration attend votre vérification. D’ici là, des clés, des codes de comptoir, les factures, le miroir ou des confirmations de suppression sont suspendus.
+review-waits = La restauration attend votre vérification. D’ici là, des clés, des codes de comptoir, les factures ou des confirmations de suppression sont suspendus.
     .try = allod review
 review-systems = Aucun client ne reçoit de confirmation de suppression tant que vous n’avez pas confirmé quels systèmes gardent des copies. { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît ceux-ci : { $systems }.
-    } Ajoutez ceux qui manquent avec allod systems add ou allod mirror set. Les webhooks attendent aussi, avec les adresses et les secrets de la sauvegarde : allod systems webhook les change.
+    } Ajoutez ceux qui manquent avec allod systems add ou allod mirror set. Les webhooks attendent aussi.
     .try = quand la liste est complète : allod review --approve { $id }
 review-key = La clé { $name } ({ $scopes }) est désactivée, car vous l’avez peut-être retirée après la sauvegarde.
     .try = allod review --approve { $id }, ou allod keys remove { $id }
@@ -25,8 +23,6 @@ review-login = Le compte de { $name } est désactivé, car vous l’avez peut-ê
     .try = allod review --approve { $id }, ou allod staff remove { $name }
 review-code = Le code de comptoir ({ $made }) est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
     .try = allod review --approve { $id }, ou allod code remove { $id }
-review-mirror = La base du miroir n’est pas mise à jour, car l’Allod qui a fait la sauvegarde l’utilise peut-être encore.
-    .try = s’il est arrêté pour de bon : allod review --approve { $id }
 review-gifts = Les factures, et tout ce que vous donnez ou prêtez à vos clients, sont suspendus. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le de nouveau.
     .try = allod review --approve { $id }
 review-all = Retirez ce qui ne doit pas revenir, puis approuvez tout le reste : allod review --approve { $id }
@@ -34,7 +30,7 @@ review-erasures = Si un client est parti depuis la sauvegarde en demandant la su
 review-phones = Les clients qui utilisent un téléphone ne reviennent que lorsqu’ils rouvrent Allod.
 review-back = Clients de retour depuis la restauration : { $back } sur { $count }.
 review-restore-lost = Les clients arrivés après cette date doivent se relier de nouveau. Les messages et les factures plus récents ne sont plus ici, mais vos clients les ont encore : ne réutilisez aucun numéro de facture.
-review-restore-off = Les factures et l’éventuel miroir attendent votre vérification, tout comme vos clés ({ $keys }), vos codes de comptoir ({ $codes }) et vos comptes ({ $logins }). Ceux créés après la sauvegarde sont à refaire.
+review-restore-off = Les factures attendent votre vérification, tout comme vos clés ({ $keys }), vos codes de comptoir ({ $codes }) et vos comptes ({ $logins }). Ceux créés après la sauvegarde sont à refaire.
 review-restore-gateway = La passerelle écoutera sur { $address }, comme avant.
 review-restore-no-certificate = La passerelle est désactivée, car une sauvegarde ne contient ni son certificat ni sa clé.
     .try = placez-les là où l’indique { $file }, et retirez-y le # devant « address »
@@ -55,14 +51,13 @@ review-page-systems = Systèmes qui gardent des copies des données de vos clien
 review-page-systems-how = { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît { $systems }.
-    } Si vous avez relié ensuite une base de données ou un autre programme, reliez-le d’abord de nouveau. Si vous avez changé l’adresse ou le secret d’un webhook, refaites-le dans les Réglages.
+    } Si vous avez relié ensuite une base de données ou un autre programme, reliez-le d’abord de nouveau.
 review-page-complete = Confirmer la liste
 review-page-key-how = Elle permet : { $scopes }. Si vous l’aviez retirée après la sauvegarde, retirez-la de nouveau.
 review-page-login-how = Compte. Retirez-le en cas de départ ou de nouveau mot de passe depuis. Rouvrez ensuite la page au personnel dans les réglages.
 review-page-code = Code de comptoir ({ $made })
 review-page-code-how = Si vous l’aviez retiré après la sauvegarde, retirez-le de nouveau.
 review-page-mirror = Le miroir dans votre base de données
-review-page-mirror-how = Ne l’activez que si votre ancien Allod est arrêté pour de bon. Il est vidé, puis se remplit au retour de vos clients.
 review-page-gifts = Vos factures, et ce que vous prêtez à vos clients
 review-page-gifts-how = Reprenez d’abord ce que vous aviez repris depuis. Continuez après votre dernier numéro de facture : en réutiliser un modifie la facture de ce client.
 review-page-all-how = Retirez d’abord ce qui ne doit pas revenir, et reconnectez les logiciels manquants.
@@ -80,4 +75,4 @@ review-page-approved = C’est approuvé.
 ## Help.
 
 help-review = Liste ce qui est à vérifier après une restauration, et le nombre de clients de retour
-help-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, mirror, gifts ou all
+help-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, gifts ou all

@@ -146,6 +146,7 @@ impl Features for Computer {
             moving::news(reader).boxed(),
             buying::news::news(reader).boxed(),
             terms::news(reader).boxed(),
+            restore_review::news(reader).boxed(),
             mailboxes::news(reader).boxed(),
             private_mail::news(reader).boxed(),
             collected_folders::news(reader).boxed(),

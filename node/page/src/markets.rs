@@ -3,7 +3,7 @@
 
 use allod_api::{
     AcceptedMarketJson, AddMarket, FollowMarkets, ListAcceptedMarkets, ListCodes, ListMarkets,
-    ListPeers, MarketJson, PeerJson, RemoveAcceptedMarket, RemoveMarket, ShowStatus, Word,
+    ListPeers, MarketJson, PeerJson, RemoveAcceptedMarket, RemoveMarket, ShowStatus, Text, Word,
 };
 use allod_messages::{markets, selling};
 use allod_protocol::{
@@ -27,6 +27,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, list, add)
         .post("/settings/markets/remove", remove)
+        .post("/settings/markets/login", log_in)
         .post("/settings/markets/ask-again", ask_again)
         .post("/companies/{peer}/markets", follow)
 }
@@ -178,11 +179,12 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     };
 
     let accepted = load_accepted_card(&context).await?;
+    let ours = html! { (login_cards(&context, &markets)) (card(list)) (accepted) };
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading("page-markets-title", line))
         @if context.is_company() && markets.len() < 2 { (Notice::new(Icon::Mail, "markets-two")) }
-        (even_sides(html! { (card(list)) (accepted) }, render_add_form(&context, &given, markets.is_empty())))
+        (even_sides(ours, render_add_form(&context, &given, markets.is_empty())))
     })
 }
 
@@ -230,11 +232,53 @@ fn market_row(context: &PageContext, market: &MarketJson) -> Row {
         row = row.line(msg!("page-markets-allowance", count));
     }
 
-    if market.online {
+    if market.needs_login {
+        row.tag(Tone::Bad, "secret-needed").menu(menu)
+    } else if market.online {
         row.tag(Tone::Good, "page-markets-online").menu(menu)
     } else {
         row.tag(Tone::Bad, "page-markets-offline").menu(menu)
     }
+}
+
+/// Asks for the login of each proxy that has lacked it since a restore.
+fn login_cards(context: &PageContext, markets: &[MarketJson]) -> Markup {
+    let waiting = markets.iter().filter(|market| market.needs_login);
+    html! {
+        @for market in waiting {
+            // Each market has this form, and a label finds its control by the name.
+            @let name = login_field_name(&market.market);
+            @let login = Field { input_type: "password", ..Field::text(&name, "page-markets-login", "") };
+            (Card::new(bdi(&market.market)).part(context.part_form("/settings/markets/login", html! {
+                (hidden_field("market", &market.market))
+                (footnote(msg!("page-markets-login-why", proxy = market.proxy.as_text())))
+                (login)
+                (footnote("page-markets-login-how"))
+                (secondary_submit("page-save"))
+            })))
+        }
+    }
+}
+
+fn login_field_name(market: &str) -> String {
+    format!(
+        "login-{}",
+        market.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+    )
+}
+
+async fn log_in(context: PageContext, sent: FormData) -> PageResult {
+    let market = sent.value("market");
+    let login = sent.value(&login_field_name(market));
+    let ours = context.list_first_page(ListMarkets::new()).await?;
+    let known = ours.into_iter().find(|known| known.market == market);
+    let request = known.and_then(|known| known.with_proxy_login(login));
+    let Some(request) = request else {
+        return Ok(context.redirect_with_message(HERE, msg!("markets-no-proxy", market)));
+    };
+
+    context.call_or_redirect(request, HERE).await?;
+    Ok(context.redirect_with_success(HERE, msg!("markets-logged-in", market)))
 }
 
 fn category_name(word: impl std::fmt::Display) -> Markup {

@@ -1,8 +1,8 @@
 //! The mail accounts that the person connected, with their passwords and their status. The API
 //! calls them mailboxes. They have nothing to do with the boxes at a market.
 //!
-//! They are stored in one sealed row and not as records, so a password is never searched, exported
-//! or granted. No route returns one. [`crate::mail`] reads their mail.
+//! They are stored in one sealed row, and each password as an outside secret, so none is searched,
+//! exported, granted or backed up. No route returns one. [`crate::mail`] reads their mail.
 
 mod discovery;
 pub mod routes;
@@ -13,8 +13,16 @@ use allod_api::MailboxState;
 use allod_app::server::{Api, Reply, rows::SingletonRow};
 use allod_core::failure::{Failure, NodeRefusal};
 pub use allod_mail::Service;
-use allod_mail::{Account, Error};
-use allod_protocol::model::{codec::Coded, time::Timestamp};
+use allod_mail::{Account, Error, Password};
+use allod_protocol::{
+    model::{codec::Coded, time::Timestamp},
+    step::{
+        outside_secrets::{SecretKind, SecretSlot},
+        store::StoreResult,
+        table::Key,
+        tx::Tx,
+    },
+};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
@@ -33,6 +41,21 @@ impl Coded for Mailboxes {}
 
 impl SingletonRow for Mailboxes {
     const NAME: &'static str = "mailboxes";
+}
+
+impl Mailboxes {
+    /// Loads the row, whose accounts have no passwords.
+    fn load(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::meta(Self::NAME), self);
+    }
+}
+
+fn password_slot(address: &str) -> SecretSlot {
+    SecretSlot::new(SecretKind::Mail, address)
 }
 
 /// A connected mail account, with the outcome of its last check.
@@ -55,6 +78,7 @@ pub struct Mailbox {
 /// The state of a mailbox whose check ended with this error.
 pub const fn state_for_error(error: &Error) -> MailboxState {
     match error {
+        Error::NoPassword => MailboxState::NeedsPassword,
         Error::LoginRefused | Error::NeedsOauth => MailboxState::LoginRefused,
         Error::Untrusted | Error::NoTls => MailboxState::Untrusted,
         Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => {
@@ -65,7 +89,18 @@ pub const fn state_for_error(error: &Error) -> MailboxState {
 
 /// Loads all mailboxes, in the order in which they were added.
 pub async fn load_all(api: &Api) -> Reply<Vec<Mailbox>> {
-    Ok(api.load_row::<Mailboxes>().await?.all)
+    api.step(|tx| {
+        let mut all = Mailboxes::load(tx)?.all;
+        for mailbox in &mut all {
+            let stored = password_slot(&mailbox.account.address).load_text(tx)?;
+            mailbox.account.password = stored.and_then(|text| Password::new(&text));
+            if mailbox.account.password.is_none() {
+                mailbox.state = MailboxState::NeedsPassword;
+            }
+        }
+        Ok(all)
+    })
+    .await
 }
 
 /// Loads the accounts of all mailboxes.
@@ -188,6 +223,7 @@ pub fn server_failure(account: &Account, service: Service, error: Error) -> Fail
     let host = server.host.clone();
 
     Failure::from(match error {
+        Error::NoPassword => NodeRefusal::MailNoPassword { mailbox },
         Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
         Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },
         Error::Untrusted => NodeRefusal::MailUntrusted { mailbox, host },

@@ -368,12 +368,77 @@ pub struct MarketAccess {
 pub enum NamedBy {
     /// Our own person added it.
     Us {
-        /// The URL of a proxy through which it is contacted.
-        proxy: Option<String>,
+        /// The proxy through which it is contacted.
+        proxy: Option<Proxy>,
     },
     /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public
     /// address.
     Others,
+}
+
+/// A proxy that our person chose for a market. A row that holds it holds no user name and no
+/// password, since those are an outside secret.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Proxy {
+    /// Its URL, without a login.
+    address: String,
+    /// Present if it needs a login. The number changes whenever the login is stored, so that all
+    /// who use this proxy connect again.
+    pub(crate) login_version: Option<u64>,
+    #[serde(skip)]
+    pub(crate) url_with_login: Option<UrlWithLogin>,
+}
+
+impl Proxy {
+    /// The proxy at this URL, which may include a login.
+    #[must_use]
+    pub fn new(url: &str) -> Self {
+        let (scheme, rest) = url.split_once("://").unwrap_or_default();
+        let Some((_, host)) = rest.rsplit_once('@') else {
+            return Self {
+                address: url.to_owned(),
+                login_version: None,
+                url_with_login: None,
+            };
+        };
+        Self {
+            address: format!("{scheme}://{host}"),
+            login_version: Some(0),
+            url_with_login: Some(UrlWithLogin(url.to_owned())),
+        }
+    }
+
+    /// Its URL without a login, which may be shown.
+    #[must_use]
+    pub fn address(&self) -> &str {
+        &self.address
+    }
+
+    /// The URL to connect to, or `None` if its login is missing. The market must then not be
+    /// contacted at all.
+    #[must_use]
+    pub fn url(&self) -> Option<&str> {
+        match self.login_version {
+            None => Some(&self.address),
+            Some(_) => self.url_with_login.as_ref().map(|url| url.0.as_str()),
+        }
+    }
+}
+
+/// A proxy's whole URL. It is wiped on drop, and never printed.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct UrlWithLogin(pub(crate) String);
+
+impl Drop for UrlWithLogin {
+    fn drop(&mut self) {
+        zeroize::Zeroize::zeroize(&mut self.0);
+    }
+}
+
+impl fmt::Debug for UrlWithLogin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("UrlWithLogin(..)")
+    }
 }
 
 /// What opens, reads and closes one box at one market.

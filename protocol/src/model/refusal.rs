@@ -460,8 +460,8 @@ refusals! {
     SystemsUnreviewed { } = "review-first", Conflict;
     /// The company was restored, and has not said yet that its gifts go on.
     GiftsUnreviewed { } = "review-gifts-first", Conflict;
-    /// The company was restored, and the mirror's database may belong to a copy that still runs.
-    MirrorUnreviewed { } = "review-mirror-first", Conflict;
+    /// The company was restored, and lacks the URL with which it could empty the mirror's database.
+    MirrorNeedsUrl { } = "mirror-url-first", Conflict;
     /// Nothing of this name waits for review after a restore.
     NothingToReview { id: Text } = "review-unknown", NotFound;
     /// A round of asking all customers has not ended yet, and has asked this many.

@@ -2,7 +2,8 @@
 //!
 //! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the
 //! keys of sessions, logs, hints, kept messages and mailboxes stay out, and so do the values that
-//! others have lent to us. A restore replaces or fetches all of these anyway.
+//! others have lent to us. A restore replaces or fetches all of these anyway. The secrets that open
+//! something outside Allod stay out too, and the owner enters them again.
 
 use std::borrow::Cow;
 
@@ -19,6 +20,7 @@ use crate::{
     },
     sharing::recalls::Recalls,
     step::{
+        outside_secrets::SecretRow,
         store::StoreResult,
         table::{EntryPart, Key, Table},
         tx::{seal_row, unseal},
@@ -52,6 +54,7 @@ pub fn export_row<'row>(
         Table::Incarnations => return row.redact(Incarnation::scramble_offer, rng),
         Table::FormerKeys => return row.redact(FormerKeys::blank_keys, rng),
         Table::Recalls => return row.redact(Recalls::change_slot, rng),
+        Table::OutsideSecrets => return row.redact(SecretRow::remove_secret, rng),
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::OwnCheckIns => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,

@@ -1,20 +1,21 @@
-//! A company's review of its keys, logins, counter codes, systems, mirror and gifts after a
-//! restore.
+//! What waits for the owner after a restore: the outside secrets that no backup holds, and a
+//! company's review of its keys, logins, counter codes, systems and gifts.
 
 use crate::{
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{
-        domain,
+        domain, markets,
         pairing::code::CodeRow,
         unreviewed::{SharingReview, Unreviewed},
     },
     sharing::{
         api_keys::{self, ApiKey},
         staff::{Login, ProxySecret},
-        systems::{self, MIRROR, System},
+        systems::{self, System},
     },
     step::{
         job::Job,
+        outside_secrets::{SecretKind, SecretSlot},
         store::StoreResult,
         task::Task,
         tx::{StepResult, Tx},
@@ -39,8 +40,8 @@ pub struct PendingReview {
     pub logins: Vec<Login>,
     /// The counter codes that are turned off, each with the time when it was made.
     pub codes: Vec<(CodeId, Timestamp)>,
-    /// Whether there is a mirror, and it is not written to.
-    pub mirror: bool,
+    /// The outside secrets to enter again. No approval replaces that.
+    pub missing_secrets: Vec<SecretSlot>,
     /// Whether gifts and grants to customers are on hold.
     pub gifts: bool,
     /// When this home was last restored. It stays after the review.
@@ -80,7 +81,7 @@ impl PendingReview {
 }
 
 /// After a company's restore, disables all its API keys, logins and counter codes until they are
-/// reviewed. It also puts its mirror, its gifts and its confirmations of purges on hold.
+/// reviewed. It also puts its gifts and its confirmations of purges on hold.
 pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::load_all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::load_active(tx)?
@@ -92,9 +93,6 @@ pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
     let unreviewed = Unreviewed {
         systems: true,
         ids: keys.chain(codes).chain(logins).collect(),
-        mirror: System::load_all(tx)?
-            .iter()
-            .any(|system| system.name == MIRROR),
         sharing: SharingReview::Unreviewed,
         at: Some(tx.wall()),
     };
@@ -129,11 +127,27 @@ pub fn load_pending(tx: &Tx<'_>) -> StoreResult<PendingReview> {
         keys,
         logins,
         codes: codes.collect(),
-        mirror: unreviewed.mirror,
+        missing_secrets: list_missing_secrets(tx)?,
         gifts: unreviewed.sharing == SharingReview::Unreviewed,
         restored: unreviewed.at,
         site: domain::own_name(tx)?,
     })
+}
+
+/// The outside secrets that a restore left out, and that the owner has a reason to enter.
+fn list_missing_secrets(tx: &Tx<'_>) -> StoreResult<Vec<SecretSlot>> {
+    let own_markets = markets::load_ours(tx)?;
+    let mut missing = SecretSlot::list_missing(tx)?;
+    missing.retain(|slot| match slot.kind {
+        // It is made again from the mirror's URL.
+        SecretKind::MirrorSetting => false,
+        // A removed market keeps its login only for the boxes that are left there.
+        SecretKind::Proxy => own_markets
+            .iter()
+            .any(|market| market.url.as_str() == slot.name),
+        SecretKind::Mirror | SecretKind::Mail | SecretKind::Webhook => true,
+    });
+    Ok(missing)
 }
 
 /// Lists what waits for the review.
@@ -149,7 +163,7 @@ impl Task for List {
 }
 
 /// Turns one key, login or code on again, by a prefix of its id. With [`SYSTEMS`] it confirms that
-/// their list is complete. [`MIRROR`] and [`GIFTS`] resume those, and [`ALL`] does all of this. The
+/// their list is complete. [`GIFTS`] resumes those, and [`ALL`] does all of this. The
 /// output is what still waits.
 #[derive(Debug)]
 pub struct Approve(pub String);
@@ -166,12 +180,10 @@ impl Task for Approve {
         match matches.as_slice() {
             [] if name == ALL => {
                 unreviewed.ids = Vec::new();
-                unreviewed.mirror = false;
                 approve_systems(tx, &mut unreviewed)?;
                 approve_gifts(tx, &mut unreviewed);
             }
             [] if name == SYSTEMS && unreviewed.systems => approve_systems(tx, &mut unreviewed)?,
-            [] if name == MIRROR && unreviewed.mirror => unreviewed.mirror = false,
             [] if name == GIFTS && unreviewed.sharing == SharingReview::Unreviewed => {
                 approve_gifts(tx, &mut unreviewed);
             }

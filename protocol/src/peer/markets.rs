@@ -6,10 +6,11 @@ use crate::{
     model::{
         codec::Coded,
         limits::{MARKETS_MAX, PEER_BOXES_MAX},
-        market::{Area, Category, MarketAccess, MarketUrl, NamedBy},
+        market::{Area, Category, MarketAccess, MarketUrl, NamedBy, Proxy, UrlWithLogin},
         refusal::Refusal,
     },
     step::{
+        outside_secrets::{SecretKind, SecretSlot, SlotContent},
         shared::{self, SharedKind},
         store::StoreResult,
         table::Key,
@@ -23,8 +24,8 @@ use crate::{
 pub struct Market {
     /// Its address.
     pub url: MarketUrl,
-    /// The URL of the proxy through which it is contacted.
-    pub proxy: Option<String>,
+    /// The proxy through which it is contacted.
+    pub proxy: Option<Proxy>,
     /// The categories whose wishes a company reads there.
     pub sells: Vec<Category>,
     /// Where it sells them.
@@ -65,9 +66,9 @@ impl MarketsRow {
             .0
             .retain(|url| self.0.iter().all(|market| market.url != *url));
         removed.0.truncate(PEER_BOXES_MAX);
-        removed.save(tx);
-
         tx.put(&Key::meta("markets"), self);
+        removed.save(tx)?;
+
         tx.note(Note::MarketsChanged);
         tx.note(Note::ProfileChanged);
         SHARED.note_changed(tx, "");
@@ -89,14 +90,30 @@ impl Removed {
         Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
     }
 
-    pub(crate) fn save(&self, tx: &mut Tx<'_>) {
+    /// Stores the list. The boxes at a removed market are still read and closed through its proxy,
+    /// so its login is shredded only when it leaves this list without being ours again.
+    pub(crate) fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let ours = load_ours(tx)?;
+        for url in Self::load(tx)?.0 {
+            if !self.0.contains(&url) && ours.iter().all(|market| market.url != url) {
+                login_slot(&url).shred(tx)?;
+            }
+        }
+
         if self.0.is_empty() {
             tx.delete(&Key::meta(Self::NAME));
         } else {
             tx.put(&Key::meta(Self::NAME), self);
         }
+        Ok(())
     }
 }
+
+/// Our markets as a company's shards share them, each with its proxy's login.
+#[derive(Default, Serialize, Deserialize)]
+struct SharedMarkets(Vec<(Market, Option<SlotContent>)>);
+
+impl Coded for SharedMarkets {}
 
 /// A company has one list. Each shard has its own boxes there.
 pub(crate) const SHARED: SharedKind = SharedKind {
@@ -108,21 +125,60 @@ pub(crate) const SHARED: SharedKind = SharedKind {
             .into_iter()
             .collect())
     },
-    read: |tx, _| Ok(MarketsRow::load(tx)?.map(|row| row.encode())),
-    adopt: |tx, _, bytes| {
-        let row = match bytes {
-            Some(bytes) => shared::decode(bytes)?,
-            None => MarketsRow::default(),
+    read: |tx, _| {
+        let Some(MarketsRow(markets)) = MarketsRow::load(tx)? else {
+            return Ok(None);
         };
-        row.save(tx)?;
-        Ok(())
+        let mut item = SharedMarkets::default();
+        for market in markets {
+            let login = login_slot(&market.url).load(tx)?;
+            item.0.push((market, login));
+        }
+        Ok(Some(item.encode()))
+    },
+    adopt: |tx, _, bytes| {
+        let SharedMarkets(item) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
+        let mut markets = Vec::new();
+        for (market, login) in item {
+            login_slot(&market.url).replace(tx, login)?;
+            markets.push(market);
+        }
+        Ok(MarketsRow(markets).save(tx)?)
     },
 };
 
-/// Our markets, in ascending order of address.
+/// Our markets, in ascending order of address. Their proxies lack their logins, as in any row.
 pub(crate) fn load_ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     let MarketsRow(markets) = MarketsRow::load(tx)?.unwrap_or_default();
     Ok(markets)
+}
+
+/// Like [`load_ours`], for a task whose caller contacts the markets.
+pub(crate) fn load_with_logins(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
+    let mut markets = load_ours(tx)?;
+    for market in &mut markets {
+        if let Some(proxy) = &mut market.proxy {
+            load_login(tx, &market.url, proxy)?;
+        }
+    }
+    Ok(markets)
+}
+
+/// Gives the proxy of a market its login, if it needs one and no restore has left that out.
+pub(crate) fn add_proxy_login(tx: &Tx<'_>, market: &mut MarketAccess) -> StoreResult<()> {
+    match &mut market.named_by {
+        NamedBy::Us { proxy: Some(proxy) } => load_login(tx, &market.url, proxy),
+        NamedBy::Us { proxy: None } | NamedBy::Others => Ok(()),
+    }
+}
+
+/// The slot holds the whole URL, so a login never goes to a proxy that the market had earlier.
+fn load_login(tx: &Tx<'_>, market: &MarketUrl, proxy: &mut Proxy) -> StoreResult<()> {
+    if proxy.login_version.is_some() {
+        let url = login_slot(market).load_text(tx)?;
+        proxy.url_with_login = url.map(|url| UrlWithLogin(url.as_str().to_owned()));
+    }
+    Ok(())
 }
 
 /// How the market at `url` may be contacted. One of `ours` is contacted as configured, and any
@@ -155,8 +211,11 @@ impl Task for ManageMarkets {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Market>> {
         let mut markets = load_ours(tx)?;
         match self {
-            Self::List => return Ok(markets),
-            Self::Add(market) => add_or_replace(&mut markets, market)?,
+            Self::List => return Ok(load_with_logins(tx)?),
+            Self::Add(mut market) => {
+                store_login(tx, &mut market)?;
+                add_or_replace(&mut markets, market)?;
+            }
             Self::Remove(url) => {
                 let Some(index) = markets.iter().position(|known| known.url == url) else {
                     return Err(Refusal::NoSuchMarket {
@@ -167,9 +226,27 @@ impl Task for ManageMarkets {
                 markets.remove(index);
             }
         }
-        MarketsRow(markets.clone()).save(tx)?;
-        Ok(markets)
+        MarketsRow(markets).save(tx)?;
+        Ok(load_with_logins(tx)?)
     }
+}
+
+/// Stores the login of a market's proxy in place of the former one.
+fn store_login(tx: &mut Tx<'_>, market: &mut Market) -> StoreResult<()> {
+    let slot = login_slot(&market.url);
+    let Some(proxy) = &mut market.proxy else {
+        return slot.shred(tx);
+    };
+    let Some(url) = proxy.url_with_login.take() else {
+        return slot.shred(tx);
+    };
+
+    proxy.login_version = Some(u64::from_le_bytes(tx.random_bytes()));
+    slot.save_text(tx, &url.0)
+}
+
+fn login_slot(market: &MarketUrl) -> SecretSlot {
+    SecretSlot::new(SecretKind::Proxy, market.as_str())
 }
 
 /// Puts a market into a sorted list. It replaces one with the same address.

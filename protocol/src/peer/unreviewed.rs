@@ -19,9 +19,6 @@ pub(crate) struct Unreviewed {
     pub(crate) systems: bool,
     /// The gateway's keys, the logins and the counter codes that are off.
     pub(crate) ids: Vec<[u8; 16]>,
-    /// The mirror's database is left alone, since the home that made the backup may still be
-    /// filling it.
-    pub(crate) mirror: bool,
     pub(crate) sharing: SharingReview,
     /// When the backup was restored.
     pub(crate) at: Option<Timestamp>,

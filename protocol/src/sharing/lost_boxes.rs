@@ -181,7 +181,7 @@ impl Task for GiveUpMarket {
         let next = page.get(PEERS_PER_STEP - 1).map(|(_, PeerRef(id))| *id);
         if next.is_none() {
             removed.0.retain(|market| *market != self.market);
-            removed.save(tx);
+            removed.save(tx)?;
         }
         Ok(next)
     }

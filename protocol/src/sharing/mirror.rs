@@ -7,6 +7,10 @@
 //! A company's shards share one [`Setting`]. A shard that learns of a new one stays with its old
 //! database, and delays purges, until its node has deleted its rows from that database and calls
 //! [`FollowSetting`].
+//!
+//! The database's URL is an outside secret. A restored home therefore leaves the database alone,
+//! which another home may still be filling, until its owner gives the URL again. The system stays,
+//! so no purge is confirmed meanwhile.
 
 use std::fmt;
 
@@ -19,13 +23,12 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::unreviewed::Unreviewed,
     sharing::{
         feed::{Cursor, FeedHead},
         systems::{AddSystem, ConfirmProgress, MIRROR, RemoveSystem, ResetProgress, System},
     },
     step::{
-        job::Job,
+        outside_secrets::{SecretKind, SecretSlot, SlotContent},
         shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
@@ -35,7 +38,7 @@ use crate::{
 };
 
 /// The URL of a database. It may hold a password, so it is wiped on drop and never printed.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone)]
 pub struct DatabaseUrl(pub String);
 
 impl Drop for DatabaseUrl {
@@ -48,6 +51,15 @@ impl fmt::Debug for DatabaseUrl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("DatabaseUrl(..)")
     }
+}
+
+/// What tells a database from others, and opens nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DatabaseName {
+    /// Its hosts, ports and name.
+    pub location: String,
+    /// A hash of the user and the options, by which a pooler may choose the database.
+    pub selection_hash: [u8; 32],
 }
 
 /// What the database was last known to have committed.
@@ -65,7 +77,7 @@ pub struct Progress {
 /// This shard's database and progress.
 #[derive(Debug, Serialize, Deserialize)]
 struct MirrorRow {
-    url: DatabaseUrl,
+    database: DatabaseName,
     progress: Option<Progress>,
     /// Whether another shard has changed the [`Setting`] since.
     is_outdated: bool,
@@ -88,11 +100,16 @@ impl MirrorRow {
     }
 }
 
-/// A company's latest configuration of its mirror.
+fn url_slot() -> SecretSlot {
+    SecretSlot::new(SecretKind::Mirror, "")
+}
+
+/// A company's latest configuration of its mirror. It includes the URL, so it is an outside secret.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Setting {
     /// `None` if the mirror was removed.
-    pub url: Option<DatabaseUrl>,
+    pub database: Option<DatabaseName>,
+    url: Option<SlotContent>,
     /// Whether the copies in a former database that can't be emptied were declared gone.
     pub old_copies_are_gone: bool,
     /// When it was made. This tells settings apart, since setting the same database again refills
@@ -103,28 +120,32 @@ pub struct Setting {
 impl Coded for Setting {}
 
 impl Setting {
-    fn key() -> Key {
-        MirrorRow::key().join(&[1])
+    fn slot() -> SecretSlot {
+        SecretSlot::new(SecretKind::MirrorSetting, "")
     }
 
-    /// Loads the setting. A home that set its mirror before it became a shard has no such row, so
-    /// it is derived from the mirror's.
+    /// Loads the setting. A home that set its mirror before it became a shard has none stored, and
+    /// neither has a restored one, so it is derived from the mirror's row.
     fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        let from_mirror_row = |stored: MirrorRow| Self {
-            url: Some(stored.url),
+        if let Some(setting) = Self::slot().load_parts(tx)? {
+            return Ok(Some(setting));
+        }
+        let Some(stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
+            return Ok(None);
+        };
+        Ok(Some(Self {
+            database: Some(stored.database),
+            url: url_slot().load(tx)?,
             old_copies_are_gone: false,
             at: Timestamp::default(),
-        };
-        Ok(tx
-            .get(&Self::key())?
-            .or(tx.get(&MirrorRow::key())?.map(from_mirror_row)))
+        }))
     }
 
     /// Applies this setting of the mirror to our home, and queues it for the company's other shards
     /// if there are any.
     fn share_and_apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         if shared::load_shard(tx)?.is_some() {
-            tx.put(&Self::key(), &self);
+            Self::slot().save_parts(tx, &self)?;
             SHARED.note_changed(tx, "");
         }
         self.apply(tx)
@@ -135,25 +156,18 @@ impl Setting {
     /// The node must have emptied that database before.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let had_mirror = tx.has(&MirrorRow::key())?;
-        let mut unreviewed = Unreviewed::load_or_default(tx)?;
-        if unreviewed.mirror {
-            unreviewed.mirror = false;
-            unreviewed.save(tx);
-        }
-        if had_mirror {
-            tx.delete(&MirrorRow::key());
-            Job::schedule_reseal(tx, MirrorRow::key().bucket())?;
-        }
+        url_slot().replace(tx, self.url)?;
 
-        let Some(url) = self.url else {
+        let Some(database) = self.database else {
             if had_mirror {
+                tx.delete(&MirrorRow::key());
                 RemoveSystem(MIRROR.to_owned()).remove(tx)?;
             }
             return Ok(());
         };
 
         let row = MirrorRow {
-            url,
+            database,
             progress: None,
             is_outdated: false,
         };
@@ -165,7 +179,7 @@ impl Setting {
                 answers_rights: false,
                 webhook: None,
             }
-            .insert(tx);
+            .insert(tx)?;
         }
         ResetProgress(MIRROR.to_owned()).run(tx)
     }
@@ -184,7 +198,7 @@ pub(crate) const SHARED: SharedKind = SharedKind {
 /// has no database to empty first.
 fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
-    tx.put(&Setting::key(), &setting);
+    Setting::slot().save_parts(tx, &setting)?;
     let Some(mut stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
         return setting.apply(tx);
     };
@@ -222,6 +236,8 @@ pub struct MirrorView {
     /// again. Each shard but the first adds its number.
     pub node: String,
     /// `None` if there is no mirror.
+    pub database: Option<DatabaseName>,
+    /// `None` if there is no mirror, or a restore left its URL out.
     pub url: Option<DatabaseUrl>,
     /// `None` if the database must be swept and filled, as after [`SetMirror`] or a restore of this
     /// home.
@@ -230,9 +246,6 @@ pub struct MirrorView {
     pub except: Vec<RelationshipId>,
     /// What another shard has set since, which this one has to follow.
     pub next: Option<Setting>,
-    /// Whether the database must be left alone, because this home was restored and may be only a
-    /// trial.
-    pub is_unreviewed: bool,
 }
 
 impl Task for ReadMirror {
@@ -249,11 +262,11 @@ impl Task for ReadMirror {
         let Some(stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
             return Ok(MirrorView {
                 node,
+                database: None,
                 url: None,
                 progress: None,
                 except: Vec::new(),
                 next: None,
-                is_unreviewed: false,
             });
         };
 
@@ -266,14 +279,14 @@ impl Task for ReadMirror {
             None
         };
         let except = System::load(tx, MIRROR)?.except;
-        let is_unreviewed = Unreviewed::load_or_default(tx)?.mirror;
+        let url = url_slot().load_text(tx)?;
         Ok(MirrorView {
             node,
-            url: Some(stored.url),
+            database: Some(stored.database),
+            url: url.map(|url| DatabaseUrl(url.as_str().to_owned())),
             progress,
             except,
             next,
-            is_unreviewed,
         })
     }
 }
@@ -283,6 +296,8 @@ impl Task for ReadMirror {
 #[derive(Debug)]
 pub struct SetMirror {
     /// The database.
+    pub database: DatabaseName,
+    /// Its URL.
     pub url: DatabaseUrl,
     /// See [`Setting::old_copies_are_gone`].
     pub old_copies_are_gone: bool,
@@ -297,7 +312,8 @@ impl Task for SetMirror {
             System::require_capacity(tx)?;
         }
         Setting {
-            url: Some(self.url),
+            database: Some(self.database),
+            url: Some(SlotContent::from_text(&self.url.0)),
             old_copies_are_gone: self.old_copies_are_gone,
             at: tx.wall(),
         }
@@ -319,6 +335,7 @@ impl Task for RemoveMirror {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         MirrorRow::require_exists(tx)?;
         Setting {
+            database: None,
             url: None,
             old_copies_are_gone: self.old_copies_are_gone,
             at: tx.wall(),

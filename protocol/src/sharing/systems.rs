@@ -25,6 +25,7 @@ use crate::{
     step::{
         command::PurgeState,
         job::Job,
+        outside_secrets::{SecretKind, SecretSlot, SlotContent},
         shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
@@ -55,17 +56,22 @@ pub struct System {
     pub since: Timestamp,
     /// Whether it owes a part of every answer to a rights request.
     pub answers_rights: bool,
-    /// Where it is notified of changes, if anywhere.
-    pub webhook: Option<Webhook>,
     /// The position up to which its copy is equal to what is lent, apart from `except`.
     confirmed_through: u64,
     /// People before that position whose copies it could not bring up to date.
     pub except: Vec<RelationshipId>,
-    /// Oldest first.
-    former_secrets: Vec<FormerSecret>,
 }
 
 impl Coded for System {}
+
+/// A system as a company's shards share it.
+#[derive(Serialize, Deserialize)]
+struct SharedSystem {
+    system: System,
+    webhook: Option<SlotContent>,
+}
+
+impl Coded for SharedSystem {}
 
 /// A secret that signs beside its successor, while the system changes over.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,17 +86,30 @@ impl fmt::Debug for FormerSecret {
     }
 }
 
-/// All that it takes to notify a system.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// All that it takes to notify a system. It is an outside secret as a whole, since its URL may hold
+/// one too.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookTarget {
     /// The system's name.
     pub system: String,
     /// Its webhook, with the current secret.
     pub webhook: Webhook,
+    /// Oldest first.
     former_secrets: Vec<FormerSecret>,
 }
 
+impl Coded for WebhookTarget {}
+
 impl WebhookTarget {
+    /// Loads a system's webhook. Returns `None` if it has none, or a restore left it out.
+    fn load(tx: &Tx<'_>, system: &str) -> StoreResult<Option<Self>> {
+        webhook_slot(system).load_parts(tx)
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        webhook_slot(&self.system).save_parts(tx, self)
+    }
+
     /// The secrets that sign a notification at this time, the newest first.
     pub fn secrets(&self, now: Timestamp) -> impl Iterator<Item = &str> {
         let former = self
@@ -176,15 +195,6 @@ impl System {
         Ok(())
     }
 
-    /// Returns what is needed to notify the system, or `None` if it has no webhook.
-    fn into_webhook_target(self) -> Option<WebhookTarget> {
-        Some(WebhookTarget {
-            system: self.name,
-            webhook: self.webhook?,
-            former_secrets: self.former_secrets,
-        })
-    }
-
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&key(tx, &self.name), self);
     }
@@ -200,6 +210,10 @@ impl System {
 
 fn key(tx: &Tx<'_>, name: &str) -> Key {
     Key::system(tx.petname_tag(name))
+}
+
+fn webhook_slot(system: &str) -> SecretSlot {
+    SecretSlot::new(SecretKind::Webhook, system)
 }
 
 /// All shards of a company have the same systems, each with its own progress. The mirror is an item
@@ -220,7 +234,8 @@ pub(crate) const SHARED: SharedKind = SharedKind {
         };
         system.confirmed_through = 0;
         system.except.clear();
-        Ok(Some(system.encode()))
+        let webhook = webhook_slot(name).load(tx)?;
+        Ok(Some(SharedSystem { system, webhook }.encode()))
     },
     adopt,
 };
@@ -229,7 +244,10 @@ pub(crate) const SHARED: SharedKind = SharedKind {
 /// own progress is retained if it is the same system, which the time of its creation shows.
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let local = tx.get::<System>(&key(tx, name))?;
-    let remote = bytes.map(shared::decode::<System>).transpose()?;
+    let (remote, webhook) = match bytes.map(shared::decode).transpose()? {
+        Some(SharedSystem { system, webhook }) => (Some(system), webhook),
+        None => (None, None),
+    };
     match (local, remote) {
         (Some(local), Some(mut remote)) if local.since == remote.since => {
             remote.confirmed_through = local.confirmed_through;
@@ -246,7 +264,7 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
             }
         }
     }
-    Ok(())
+    Ok(webhook_slot(name).replace(tx, webhook)?)
 }
 
 /// Refuses the name of the built-in mirror. Only the tasks of `mirror` may add that system, confirm
@@ -421,24 +439,31 @@ impl Task for AddSystem {
         }
 
         SHARED.note_changed(tx, name);
-        self.insert(tx);
-        Ok(())
+        Ok(self.insert(tx)?)
     }
 }
 
 impl AddSystem {
     /// Stores the system without any checks.
-    pub(super) fn insert(self, tx: &mut Tx<'_>) {
+    pub(super) fn insert(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if let Some(webhook) = self.webhook {
+            let target = WebhookTarget {
+                system: self.name.clone(),
+                webhook,
+                former_secrets: Vec::new(),
+            };
+            target.save(tx)?;
+        }
+
         let system = System {
             name: self.name,
             since: tx.wall(),
             answers_rights: self.answers_rights,
-            webhook: self.webhook,
             confirmed_through: 0,
             except: Vec::new(),
-            former_secrets: Vec::new(),
         };
         system.save(tx);
+        Ok(())
     }
 }
 
@@ -479,6 +504,7 @@ impl RemoveSystem {
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::require_exists(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
+        webhook_slot(&self.0).shred(tx)?;
         let tag = tx.petname_tag(&self.0);
         shred_parts(tx, &Key::table(Table::SystemParts), |row| {
             row.third_id() == tag
@@ -560,6 +586,10 @@ impl Task for ResetProgress {
 pub struct SystemView {
     /// The system.
     pub system: System,
+    /// Where it is notified of changes, if anywhere.
+    pub webhook: Option<Webhook>,
+    /// Whether it had a webhook, which a restore left out.
+    pub needs_webhook: bool,
     /// The position up to which it has confirmed.
     pub cursor: Cursor,
     /// How many customers have changes that it has not confirmed. Counting stops at 100,000.
@@ -609,7 +639,10 @@ impl SystemView {
         }
         let oldest = waiting.iter().map(|listed| listed.at).min();
 
+        let slot = webhook_slot(&system.name).load(tx)?;
         Ok(Self {
+            webhook: WebhookTarget::load(tx, &system.name)?.map(|target| target.webhook),
+            needs_webhook: slot.is_some_and(|content| content.is_missing()),
             cursor: head.cursor_at(system.confirmed_through),
             behind,
             oldest,
@@ -699,10 +732,10 @@ impl Task for ListDueWebhooks {
         }
         let mut behind = Vec::new();
         for system in System::load_all(tx)? {
-            if system.webhook.is_some()
+            if let Some(target) = WebhookTarget::load(tx, &system.name)?
                 && !feed::people_after(tx, system.confirmed_through, 1)?.is_empty()
             {
-                behind.extend(system.into_webhook_target());
+                behind.push(target);
             }
         }
         Ok((FeedHead::load_for_company(tx)?.last, behind))
@@ -719,10 +752,13 @@ impl Task for ListWishWebhooks {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WebhookTarget>> {
         let selling = api_keys::systems_with_scope(tx, &Scope::Offers)?;
-        let systems = System::load_all(tx)?
-            .into_iter()
-            .filter(|system| selling.contains(&system.name));
-        Ok(systems.filter_map(System::into_webhook_target).collect())
+        let mut targets = Vec::new();
+        for system in System::load_all(tx)? {
+            if selling.contains(&system.name) {
+                targets.extend(WebhookTarget::load(tx, &system.name)?);
+            }
+        }
+        Ok(targets)
     }
 }
 
@@ -761,28 +797,40 @@ impl Task for ChangeWebhook {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<SecretChange> {
         reject_mirror(&self.system)?;
-        let mut system = System::load(tx, &self.system)?;
-        let now = tx.wall();
-        let former = &mut system.former_secrets;
-        former.retain(|former| now < former.until);
-        let url = self
-            .url
-            .or_else(|| system.webhook.as_ref().map(|webhook| webhook.url.clone()));
-        let url = url.ok_or(Refusal::NoWebhook { name: self.system })?;
+        System::require_exists(tx, &self.system)?;
+        SHARED.note_changed(tx, &self.system);
 
-        let (secret, change) = match system.webhook.take() {
-            None => (self.secret, SecretChange::First),
-            Some(Webhook { secret, .. }) if self.replaces_secret => {
-                let until = now.after(SECRET_OVERLAP);
-                former.push(FormerSecret { secret, until });
-                former.drain(..former.len().saturating_sub(FORMER_SECRETS_MAX));
-                (self.secret, SecretChange::Replaced(until))
-            }
-            Some(Webhook { secret, .. }) => (secret, SecretChange::Unchanged),
+        let Some(mut target) = WebhookTarget::load(tx, &self.system)? else {
+            let Some(url) = self.url else {
+                return Err(Refusal::NoWebhook { name: self.system }.into());
+            };
+            let secret = self.secret;
+            let target = WebhookTarget {
+                system: self.system,
+                webhook: Webhook { url, secret },
+                former_secrets: Vec::new(),
+            };
+            target.save(tx)?;
+            return Ok(SecretChange::First);
         };
-        system.webhook = Some(Webhook { url, secret });
-        system.save(tx);
-        SHARED.note_changed(tx, &system.name);
+
+        if let Some(url) = self.url {
+            target.webhook.url = url;
+        }
+
+        let now = tx.wall();
+        let former = &mut target.former_secrets;
+        former.retain(|former| now < former.until);
+        let mut change = SecretChange::Unchanged;
+        if self.replaces_secret {
+            let secret = std::mem::replace(&mut target.webhook.secret, self.secret);
+            let until = now.after(SECRET_OVERLAP);
+            former.push(FormerSecret { secret, until });
+            former.drain(..former.len().saturating_sub(FORMER_SECRETS_MAX));
+            change = SecretChange::Replaced(until);
+        }
+
+        target.save(tx)?;
         Ok(change)
     }
 }
@@ -795,14 +843,10 @@ impl Task for EndWebhook {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for mut system in System::load_all(tx)? {
-            if system
-                .webhook
-                .take_if(|webhook| webhook.id() == self.0)
-                .is_some()
-            {
-                system.former_secrets.clear();
-                system.save(tx);
+        for system in System::load_all(tx)? {
+            let target = WebhookTarget::load(tx, &system.name)?;
+            if target.is_some_and(|target| target.webhook.id() == self.0) {
+                webhook_slot(&system.name).shred(tx)?;
                 SHARED.note_changed(tx, &system.name);
             }
         }
@@ -829,7 +873,8 @@ mod tests {
                     answers_rights: false,
                     webhook,
                 }
-                .insert(tx);
+                .insert(tx)
+                .unwrap();
 
                 for secret in ["b", "c"] {
                     tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
@@ -845,10 +890,7 @@ mod tests {
                     .unwrap();
                 }
 
-                let bell = System::load(tx, "crm")
-                    .unwrap()
-                    .into_webhook_target()
-                    .unwrap();
+                let bell = WebhookTarget::load(tx, "crm").unwrap().unwrap();
                 let signing = |halves: u32| {
                     String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)))
                 };

@@ -151,6 +151,17 @@ pub enum MarketAction {
     },
 }
 
+impl MarketAction {
+    /// The markets that it contacts.
+    pub fn markets_mut(&mut self) -> Vec<&mut MarketAccess> {
+        match self {
+            Self::Dial { boxes, .. } => boxes.iter_mut().map(|route| &mut route.market).collect(),
+            Self::Open(own_box) | Self::Close(own_box) => vec![&mut own_box.market],
+            Self::Store { boxes, .. } => boxes.iter_mut().map(|(market, _)| market).collect(),
+        }
+    }
+}
+
 /// Whether a post is worth a notification to a person whose app is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {

@@ -206,7 +206,7 @@ tables! {
     /// code that it came by. The boxes that it came through follow it (0), and when it last checked
     /// in (1).
     Arrivals = b'Q', Unpadded;
-    /// The URL of a company's mirror, and how far it has come.
+    /// Which database a company's mirror is in, and how far it has come.
     Mirror = b')', Padded;
     /// The keys of a company's gateway, by the hash of their secret.
     ApiKeys = b'6', Unpadded;
@@ -278,6 +278,8 @@ tables! {
     /// These calls in the order in which they expire. The keys hold all the data, so the rows are
     /// empty.
     CallEnds = 0xa1, Raw;
+    /// The secrets that open something outside Allod.
+    OutsideSecrets = 0xa8, Padded;
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Unpadded;
     /// The peers that have not synced since a market lost our box for them.
@@ -565,6 +567,7 @@ keys! {
     /// One record about a peer, or about everybody if `peer` is `None`.
     record_about(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
         RecordsBySubject[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
+    outside_secret(tag: [u8; 16]) = OutsideSecrets[&tag];
     /// A single row with a fixed name.
     meta(name: &str) = Meta[&[0], name.as_bytes()];
 

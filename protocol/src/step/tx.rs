@@ -382,6 +382,11 @@ impl<'a> Tx<'a> {
         self.effects.push(effect);
     }
 
+    /// Takes the effects that are queued so far.
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
+        std::mem::take(&mut self.effects)
+    }
+
     /// Queues the answer to a command for after the commit. It reports no deliveries to peers.
     pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
         self.push_effect(Effect::Reply {
@@ -601,6 +606,11 @@ impl<'a> Tx<'a> {
     /// A keyed hash, for store keys, of the name of an item that a company's shards share.
     pub(crate) fn shared_tag(&self, name: &str) -> [u8; 16] {
         self.tag(b"shared", name)
+    }
+
+    /// A keyed hash, for store keys, of the kind and name of an outside secret.
+    pub(crate) fn outside_secret_tag(&self, name: &str) -> [u8; 16] {
+        self.tag(b"outside-secret", name)
     }
 
     /// A keyed hash, for store keys, of a file's fingerprint, which is its SHA-256 in hex.

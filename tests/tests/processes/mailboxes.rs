@@ -35,7 +35,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     let account = Account {
         address: ANA.into(),
         user: ANA.into(),
-        password: Password::new(&server.password(ANA)).unwrap(),
+        password: Password::new(&server.password(ANA)),
         imap: at(server.imap, Security::StartTls),
         smtp: Some(at(server.smtps, Security::Tls)),
         ca: fs::read_to_string(&server.ca).ok(),
@@ -106,7 +106,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     );
 
     let wrong = Account {
-        password: Password::new("wrong").unwrap(),
+        password: Password::new("wrong"),
         ..account.clone()
     };
     for (account, expected) in [

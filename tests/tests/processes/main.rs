@@ -50,6 +50,7 @@ mod notices;
 mod older_home;
 mod operations;
 mod originals;
+mod outside_secrets;
 mod page;
 mod pairing;
 mod phone;

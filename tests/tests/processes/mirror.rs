@@ -221,14 +221,15 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     )
     .expect_success();
     let back = back.started();
-    // It may be a trial, so it leaves the database alone until its owner says otherwise.
-    awaits(&back, "state", "unreviewed");
+    // It may be a trial, so it leaves the database alone until its owner gives the URL again.
+    back.run("review --approve all");
+    awaits(&back, "state", "needs_url");
     assert_eq!(back.expect_refusal("mirror remove").code, "conflict");
     until("Ben is heard", 60, || {
         back.run("peers show ben")["state"] == "paired"
     });
     assert_eq!(cities(&database), "Blois Caen");
-    back.run("review --approve mirror");
+    set(&back, &database.url(), "").unwrap();
     awaits(&back, "state", "current");
     assert_eq!(
         database.sql("SELECT person FROM allod.paused"),

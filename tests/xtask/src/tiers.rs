@@ -175,7 +175,7 @@ pub static FULL: &[Group] = &[
         about: "The mirror, shards and standbys.",
         tests: &[
             "test(/^(counter_shards|cross_shard_commands|gateway::shards|large_shard)::/)",
-            "test(/^(mirror|shared_shard_settings|standby|store_migration)::/)",
+            "test(/^(mirror|outside_secrets|shared_shard_settings|standby|store_migration)::/)",
         ],
         run: run_tests,
     },

@@ -29,11 +29,7 @@ use allod_platform::rng;
 use allod_protocol::{
     engine::{Engine, Settings, Step},
     exchanges::devices::ListDevices,
-    model::{
-        codec::Coded,
-        market::{MarketAccess, NamedBy},
-        time::Timestamp,
-    },
+    model::{codec::Coded, market::NamedBy, time::Timestamp},
     operations::view,
     peer::platform::Platform,
     step::{
@@ -322,21 +318,13 @@ impl RecallingHome {
     /// The backup knows a shop's market as one that a stranger named, which is contacted only at a
     /// public address. One that is on the sheet was named by the person herself.
     fn adapt(&self, mut errand: MarketAction) -> Option<MarketAction> {
-        let markets: Vec<&mut MarketAccess> = match &mut errand {
-            MarketAction::Dial {
-                addresses, boxes, ..
-            } => {
-                addresses.clear();
-                boxes.iter_mut().map(|route| &mut route.market).collect()
-            }
-            MarketAction::Open(own_box) => vec![&mut own_box.market],
-            MarketAction::Store { boxes, .. } => {
-                boxes.iter_mut().map(|(market, _)| market).collect()
-            }
-            _ => return None,
-        };
+        match &mut errand {
+            MarketAction::Dial { addresses, .. } => addresses.clear(),
+            MarketAction::Open(_) | MarketAction::Store { .. } => {}
+            MarketAction::Close(_) => return None,
+        }
 
-        for market in markets {
+        for market in errand.markets_mut() {
             if self
                 .sheet_markets
                 .iter()

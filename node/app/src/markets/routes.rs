@@ -13,7 +13,7 @@ use allod_core::{
 use allod_protocol::{
     model::{
         limits::OFFER_ITEMS_MAX,
-        market::{Area, Category, MarketUrl},
+        market::{Area, Category, MarketUrl, Proxy},
     },
     peer::{
         domain::{CheckResult, ManageDomain},
@@ -45,13 +45,15 @@ async fn probe_market(api: &Api, market: Market, client: MarketClient) -> Market
     let company_key = prove_company(api, &client).await.ok().flatten();
     let about = client.fetch_info_within(WAIT_MAX).await.ok();
     let round_s = about.as_ref().map(|about| about.round_s);
+    let proxy = market.proxy.as_ref();
     MarketJson {
         market: market.url.to_string(),
         online: round_s.is_some(),
         round_s,
         sells: to_texts(market.sells.iter().map(|category| category.as_str())),
         areas: to_texts(&market.areas),
-        proxy: market.proxy.as_deref().map(without_login),
+        proxy: proxy.map(|proxy| proxy.address().to_owned()),
+        needs_login: proxy.is_some_and(|proxy| proxy.url().is_none()),
         company_key: company_key.as_ref().map(domain_file::format_key),
         allowance: about.and_then(|about| about.allowance),
     }
@@ -66,7 +68,9 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
         require_proven_domain(&api).await?;
     }
 
-    let is_known = ours.iter().any(|known| known.access() == market.access());
+    let is_known = ours
+        .iter()
+        .any(|known| known.url == market.url && proxy_url(known) == proxy_url(&market));
     if !is_known {
         let client = MarketClient::new(environment, &market.access());
         verify_market(&client, market.proxy.is_some()).await?;
@@ -170,7 +174,7 @@ fn parse_market(environment: &dyn Environment, request: AddMarket) -> Result<Mar
 
     Ok(Market {
         url,
-        proxy: request.proxy,
+        proxy: request.proxy.as_deref().map(Proxy::new),
         sells: sells.into_iter().collect(),
         areas: areas.into_iter().collect(),
     })
@@ -186,10 +190,9 @@ fn is_usable_proxy(environment: &dyn Environment, url: &str) -> bool {
         && environment.connect(Route::Proxy(url.to_owned())).is_some()
 }
 
-/// The URL of a proxy without its user name and password.
-fn without_login(proxy: &str) -> String {
-    let (scheme, rest) = proxy.split_once("://").unwrap_or_default();
-    format!("{scheme}://{}", rest.rsplit('@').next().unwrap_or_default())
+/// The URL of a market's proxy. The inner value is `None` while its login is missing.
+fn proxy_url(market: &Market) -> Option<Option<&str>> {
+    market.proxy.as_ref().map(Proxy::url)
 }
 
 #[cfg(test)]
@@ -199,7 +202,7 @@ mod tests {
     #[test]
     fn a_proxy_is_shown_without_its_password_and_never_leaves_names_to_our_own_name_server() {
         assert_eq!(
-            without_login("socks5://ana:p@ss@127.0.0.1:9050"),
+            Proxy::new("socks5://ana:p@ss@127.0.0.1:9050").address(),
             "socks5://127.0.0.1:9050"
         );
 

@@ -112,6 +112,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     let site = review.site.clone();
     let is_company = restored.kind == ConfiguredKind::Company;
     let review = ReviewJson::from(review);
+    let has_review = is_company || !review.missing_secrets.is_empty();
     let home = session.home.display().to_string();
     let at = format_sortable(restored.created_at);
 
@@ -122,7 +123,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
         at,
         records: restored.records,
         peers: restored.peers,
-        review: is_company.then_some(&review),
+        review: has_review.then_some(&review),
     })?;
 
     let facts = facts!(
@@ -134,6 +135,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     );
     print_message(msg!("restore-done", ..facts))?;
     print_message(msg!("restore-removed", ..facts))?;
+    if !review.missing_secrets.is_empty() {
+        print_paragraph("secret-missing-lead")?;
+        crate::review::print_missing_secrets(&review)?;
+    }
     if is_company {
         return print_company_advice(session, &review, site);
     }

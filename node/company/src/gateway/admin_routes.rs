@@ -93,7 +93,7 @@ async fn system_list(api: Api, others: OtherShards, _: ListSystems) -> Reply<Ite
     let attempts = api.state::<webhook::AttemptStats>();
     let failures: Vec<_> = views
         .iter()
-        .map(|view| attempts.last_failure(view.system.webhook.as_ref()?))
+        .map(|view| attempts.last_failure(view.webhook.as_ref()?))
         .collect();
     let mut systems = Items::<SystemJson>::single_page(views);
     for (system, failure) in systems.items.iter_mut().zip(failures) {

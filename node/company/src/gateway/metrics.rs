@@ -291,7 +291,7 @@ async fn add_system_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Rep
     );
 
     if let Some(mirror) = mirror::last_status(api).await? {
-        let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::Unreviewed;
+        let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::NeedsUrl;
         all.add_gauge(
             "mirror_up",
             "0 if its database does not work, or if it waits for a review",

@@ -512,14 +512,6 @@ impl MirrorTransaction<'_> {
     }
 }
 
-/// Whether two URLs name one database.
-pub(super) fn is_same_database(first: &DatabaseUrl, second: &DatabaseUrl) -> bool {
-    match (DatabaseTarget::parse(first), DatabaseTarget::parse(second)) {
-        (Ok(first), Ok(second)) => first.is_same(&second),
-        _ => false,
-    }
-}
-
 /// Empties a database that the mirror leaves. Returns whether copies may be left in it.
 pub(super) async fn leave_database(
     url: &DatabaseUrl,

@@ -28,20 +28,22 @@ pub fn routes() -> Routes {
     routes!("mirror", [show_mirror, set_mirror, remove_mirror])
 }
 
-/// The mirror's line in `doctor`, if there is a mirror.
+/// The mirror's line in `doctor`, if there is a mirror. A missing URL is reported with the other
+/// secrets that a restore left out.
 pub async fn check_mirror(api: &Api) -> Option<Check> {
     if !api.is_company() {
         return None;
     }
 
     let status = super::probe_status(api).await.ok()??;
+    if status.state == MirrorState::NeedsUrl {
+        return None;
+    }
+
     Some(match status.fault {
         Some(fault) => Check::problem("mirror", "mirror-down")
             .with_text("fault", fault)
             .with_text("sqlstate", status.sqlstate.unwrap_or_default()),
-        _ if status.state == MirrorState::Unreviewed => {
-            Check::problem("mirror", "mirror-state-unreviewed")
-        }
         _ if status.locked > 0 => {
             Check::problem("mirror", "mirror-locked").with_number("count", status.locked)
         }

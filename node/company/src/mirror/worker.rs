@@ -40,7 +40,7 @@ use tokio::{
 };
 
 use super::{
-    database::{Database, OldCopies, WriteOutcome, is_same_database, leave_database},
+    database::{Database, OldCopies, WriteOutcome, leave_database},
     reader::{self, Batch, FeedReader},
     rows::{PersonRows, to_rows},
 };
@@ -104,8 +104,8 @@ impl Health {
 enum StopReason {
     Engine(Failure),
     Database(Fault),
-    /// The home was restored, and its owner has not said yet that it takes the database over.
-    Unreviewed,
+    /// The home was restored, and its owner has not given the database's URL again.
+    NeedsUrl,
 }
 
 impl From<Failure> for StopReason {
@@ -141,7 +141,7 @@ async fn follow_with_retries(node: &Node, health: &Health) {
             Ok(()) if node.shard.is_none() => return,
             Ok(()) => {}
             Err(_) if lacks_lease(node) => sleep(RETRY_PAUSE).await,
-            Err(StopReason::Unreviewed) => sleep(RETRY_PAUSE).await,
+            Err(StopReason::NeedsUrl) => sleep(RETRY_PAUSE).await,
             Err(StopReason::Engine(failure)) if failure.code == Code::Locked => {
                 // Unlocking wakes the feed. Until then the worker holds neither a connection nor
                 // the URL.
@@ -193,7 +193,7 @@ async fn follow_as_shard(
     let setting_changed = async {
         while shared_items.changed().await.is_ok() {
             let current = node.engine.output(ReadMirror).await?;
-            if current.next.is_some() || current.url.is_some() != before.url.is_some() {
+            if current.next.is_some() || current.database.is_some() != before.database.is_some() {
                 break;
             }
         }
@@ -211,20 +211,19 @@ async fn follow_as_shard(
 async fn apply_shared_setting(node: &Node, health: &Health) -> Result<MirrorView, StopReason> {
     loop {
         let mirror = node.engine.output(ReadMirror).await?;
-        let Some(old) = &mirror.url else {
-            return Ok(mirror);
-        };
         let Some(next) = &mirror.next else {
             return Ok(mirror);
         };
 
-        let is_unchanged = next
-            .url
-            .as_ref()
-            .is_some_and(|new| is_same_database(old, new));
-        if !is_unchanged {
+        if next.database != mirror.database {
             let old_copies = OldCopies::from_are_gone(next.old_copies_are_gone);
-            leave_database(old, &mirror.node, node, old_copies).await?;
+            match &mirror.url {
+                Some(old) => {
+                    leave_database(old, &mirror.node, node, old_copies).await?;
+                }
+                None if old_copies == OldCopies::DeclaredGone => {}
+                None => return Err(StopReason::NeedsUrl),
+            }
         }
 
         node.engine.run(FollowSetting(next.at)).await?;
@@ -306,12 +305,10 @@ impl<'a> MirrorWriter<'a> {
     /// is no mirror.
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, StopReason> {
         let mirror = node.engine.output(ReadMirror).await?;
-        let Some(url) = &mirror.url else {
+        if mirror.database.is_none() {
             return Ok(None);
-        };
-        if mirror.is_unreviewed {
-            return Err(StopReason::Unreviewed);
         }
+        let url = mirror.url.as_ref().ok_or(StopReason::NeedsUrl)?;
 
         let target = DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?;
         let mut database = Database::connect(&target, &mirror.node, node).await?;

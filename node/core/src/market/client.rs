@@ -55,7 +55,8 @@ const BLOCKING_LIMITS: [&str; 5] = [
 pub enum MarketError {
     /// Somebody else named it, and it is not at a public address. Or the proxy's URL is unusable.
     NotAllowed,
-    /// There was no answer, or only its proxy's. A post may have been stored all the same.
+    /// There was no answer, or only its proxy's. A post may have been stored all the same. A market
+    /// whose proxy waits for its login counts as down too, so that nothing for it is given up.
     Unreachable,
     /// What answered does not speak this protocol.
     NotAMarket,
@@ -440,6 +441,12 @@ impl MarketClient {
             return Err(MarketError::Unreachable);
         }
 
+        if let NamedBy::Us { proxy: Some(proxy) } = &self.0.access.named_by
+            && proxy.url().is_none()
+        {
+            return self.record_outcome(Err(MarketError::Unreachable));
+        }
+
         let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
         let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body.len());
         let Ok(request) = self.build_request(method, &path, secret, body) else {
@@ -521,7 +528,7 @@ fn choose_route(access: &MarketAccess, environment: &dyn Environment) -> Option<
         NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
         NamedBy::Us { proxy: None } if is_plain_http => Some(Route::Direct(Reach::Any)),
         NamedBy::Us { proxy: None } => Some(Route::Default),
-        NamedBy::Us { proxy: Some(proxy) } => Some(Route::Proxy(proxy.clone())),
+        NamedBy::Us { proxy: Some(proxy) } => proxy.url().map(|url| Route::Proxy(url.to_owned())),
     }
 }
 

@@ -11,16 +11,7 @@ use allod_core::{
     restore::commit_steps,
 };
 use allod_platform::{home::Home, rng};
-use allod_protocol::{
-    operations::{restore as incarnation, review::Approve},
-    sharing::systems::MIRROR,
-    step::{
-        command::NodeKind,
-        store::Store,
-        task::Task,
-        tx::{StepError, Tx},
-    },
-};
+use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
 use allod_store::postgres::{Database, LeaseTiming, PostgresStore, Shard, ShardRow, ShardState};
 
 use super::{offline_shard, open, open_vault, require_own_shard};
@@ -133,8 +124,8 @@ fn has_gone_back(row: &ShardRow) -> bool {
     matches!(row.state, ShardState::WentBack | ShardState::Restoring)
 }
 
-/// Treats a shard as restored from a backup: begins a new log with each customer, and approves the
-/// mirror, so that it goes on without the owner's review.
+/// Treats a shard as restored from a backup: begins a new log with each customer. The mirror keeps
+/// its URL, so it goes on without the owner, and drops what was revoked.
 fn apply_restore_rules(shard: &Arc<Shard>, vault: &[u8]) -> Result<(), Failure> {
     let vault = open_vault(vault)?;
     let now = Clock::start().now();
@@ -143,16 +134,7 @@ fn apply_restore_rules(shard: &Arc<Shard>, vault: &[u8]) -> Result<(), Failure> 
     commit_steps(&mut store, |view, after| {
         incarnation::prepare_page(view, &vault, NodeKind::Company, now, rng, after)
     })?;
-
-    // The mirror may have gone back with this database, and must drop what was revoked without a
-    // review. The approval is refused if there is no mirror.
-    let mut tx = Tx::new(&store, &vault, rng, now);
-    if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
-        return Err(fault.into());
-    }
-
-    let (writes, _) = tx.finish();
-    Ok(store.commit(&writes)?)
+    Ok(())
 }
 
 /// Fails if somebody commits to the shard. It waits as long as a standby would, since a restored

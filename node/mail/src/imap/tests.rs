@@ -49,7 +49,7 @@ fn account(port: u16) -> Account {
         security: Security::StartTls,
     };
     let address = "ana@post.example".to_owned();
-    let password = Password::new("zibeline").unwrap();
+    let password = Password::new("zibeline");
     Account {
         user: "a\"na".into(),
         address,
@@ -58,6 +58,11 @@ fn account(port: u16) -> Account {
         smtp: Some(server),
         ca: None,
     }
+}
+
+async fn log_in(imap: &mut Imap) -> Result<(), Error> {
+    let Account { user, password, .. } = account(1);
+    imap.log_in(&user, &password.unwrap()).await
 }
 
 fn fetched(uid: u32, structure: &str) -> String {
@@ -110,7 +115,7 @@ async fn no_password_goes_to_a_server_that_does_without_tls() {
 #[tokio::test]
 async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
     let (mut imap, server) = scripted(&["* CAPABILITY IMAP4rev1\r\nTAG OK", "+ go on", "TAG OK"]);
-    assert_eq!(imap.log_in(&account(1)).await, Ok(()));
+    assert_eq!(log_in(&mut imap).await, Ok(()));
     assert_eq!(
         server.await.unwrap()[1..],
         [r#"a2 LOGIN "a\"na" {8}"#, "zibeline"]
@@ -131,7 +136,7 @@ async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
         ("LOGINDISABLED AUTH=XOAUTH2", "TAG OK", Error::NeedsOauth),
     ] {
         let (mut imap, _) = scripted(&[&format!("* CAPABILITY {offers}\r\nTAG OK"), "+", answer]);
-        assert_eq!(imap.log_in(&account(1)).await, Err(expected));
+        assert_eq!(log_in(&mut imap).await, Err(expected));
     }
 }
 
@@ -230,7 +235,7 @@ async fn a_server_that_opens_no_folder_for_a_nameless_client_is_told_the_name_on
         ]
         .concat(),
     );
-    imap.log_in(&account(1)).await.unwrap();
+    log_in(&mut imap).await.unwrap();
     assert_eq!(imap.examine("INBOX").await.unwrap().uid_validity, 7);
     assert_eq!(
         imap.examine("Gone").await,

@@ -111,8 +111,7 @@ fn mailbox_row(context: &PageContext, mailbox: &MailboxJson) -> Row {
             .line(msg!(why, mailbox = address))
             .tag(Tone::Bad, "page-mailbox-failing")
             .action(form(HERE, row_button("page-mailbox-again", address)));
-        // A refused password is not sent again, since providers lock an account for that.
-        if mailbox.state != MailboxState::LoginRefused {
+        if !mailbox.state.waits_for_password() {
             menu = menu.item(form("/mail/check", main_button("page-mailbox-check")));
         }
     } else if mailbox.state == MailboxState::Reading {
@@ -305,7 +304,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it
-/// is not notified.
+/// is not notified. A password that a restore left out has its item with the other such secrets.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mailboxes = reader.list_first_page(ListMailboxes::new()).await?;
     let item = |one: &MailboxJson| {
@@ -326,7 +325,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
 
     Ok(mailboxes
         .iter()
-        .filter(|one| one.state.is_failing())
+        .filter(|one| one.state.is_failing() && one.state != MailboxState::NeedsPassword)
         .map(item)
         .collect())
 }

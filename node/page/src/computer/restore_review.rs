@@ -1,14 +1,15 @@
-//! The screen of the review after a restore, and its news.
+//! The screen of the review after a restore, and its news, which also asks for the secrets that no
+//! backup holds.
 
 use allod_api::{
-    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ReviewJson,
-    ShowDomain, ShowReview,
+    ApproveReview, CustomersBackJson, MissingSecret, MissingSecretJson, RemoveCode, RemoveKey,
+    RemoveLogin, Request, ReviewJson, ShowDomain, ShowReview,
 };
 use allod_client::ClientError;
 use allod_messages::Message;
 use allod_protocol::{
     operations::review::{ALL, GIFTS, SYSTEMS},
-    sharing::{api_keys::KeyId, systems::MIRROR},
+    sharing::api_keys::KeyId,
 };
 use maud::{Markup, Render, html};
 
@@ -33,6 +34,16 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
                 .without_done_button(),
         );
     }
+    for secret in &waiting.missing_secrets {
+        let request = SecretRequest::new(secret);
+        items.push(
+            NewsItem::new(Rank::Overdue, request.title, request.path, request.line)
+                .icon(Icon::Warning)
+                .action(request.path, "secret-page-enter")
+                .without_done_button(),
+        );
+    }
+
     let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
         return Ok(items);
     };
@@ -56,6 +67,45 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     .icon(Icon::Person);
     items.push(count.cause(customers.restored.0.as_millis()));
     Ok(items)
+}
+
+/// How the page asks for a missing secret.
+struct SecretRequest {
+    title: Markup,
+    line: &'static str,
+    /// The screen that takes it, or says how to give it.
+    path: &'static str,
+}
+
+impl SecretRequest {
+    fn new(secret: &MissingSecretJson) -> Self {
+        let name = bdi(&secret.name);
+        let (title, line, path) = match secret.kind.known() {
+            Some(MissingSecret::Mirror) => (say("review-page-mirror"), "secret-page-mirror", HERE),
+            Some(MissingSecret::Proxy) => (name, "secret-page-proxy", "/settings/markets"),
+            Some(MissingSecret::Mail) => (name, "secret-page-mail", "/mail"),
+            Some(MissingSecret::Webhook) => (name, "secret-page-webhook", "/systems"),
+            None => (name, "secret-needed", HERE),
+        };
+        Self { title, line, path }
+    }
+
+    /// Its row in the review. The mirror has no screen, so its row says what to type.
+    fn to_row(secret: &MissingSecretJson) -> Row {
+        let request = Self::new(secret);
+        let row = Row::new(request.title.clone()).line(request.line);
+        match secret.kind.known() {
+            Some(MissingSecret::Mirror) => row.line("secret-page-mirror-how"),
+            Some(_) => row.action(row_link(request.path, "secret-page-enter", request.title)),
+            None => row,
+        }
+    }
+}
+
+/// Renders the card of the secrets to enter again, which is empty if there are none.
+fn render_missing_secrets(secrets: &[MissingSecretJson]) -> Markup {
+    let secret_rows = rows(secrets.iter().map(SecretRequest::to_row));
+    Card::new("secret-page-title").part(secret_rows).render()
 }
 
 /// Where the key stands that ends the customers' pause.
@@ -120,7 +170,9 @@ async fn show(context: PageContext) -> PageResult {
         .await
         .map_err(|error| context.error_screen(&error))?;
 
-    let main = if waiting.is_empty() {
+    let main = if waiting.is_empty() && !waiting.missing_secrets.is_empty() {
+        Markup::default()
+    } else if waiting.is_empty() {
         card(empty_state(
             Icon::Check,
             "review-done",
@@ -142,7 +194,7 @@ async fn show(context: PageContext) -> PageResult {
             (heading("review-title", "review-why"))
             (Notice::new(Icon::Warning, "review-erasures"))
         }
-        (sides(main, progress))
+        (sides(html! { (render_missing_secrets(&waiting.missing_secrets)) (main) }, progress))
     })
 }
 
@@ -201,14 +253,6 @@ fn waiting_rows(context: &PageContext, waiting: &ReviewJson) -> Vec<Row> {
             advice,
             &code.code,
             Some(("remove", &code.code)),
-        ));
-    }
-    if waiting.mirror {
-        rows.push(held(
-            say("review-page-mirror"),
-            "review-page-mirror-how".into(),
-            MIRROR,
-            None,
         ));
     }
     if waiting.gifts {

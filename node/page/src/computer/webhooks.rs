@@ -31,6 +31,7 @@ fn system_card(context: &PageContext, system: &SystemJson) -> Card {
     let failed_status = system.webhook_failed.map(u64::from);
     let state = match failed_status {
         Some(_) => tag(Tone::Bad, "systems-webhook-failing"),
+        None if system.needs_webhook => tag(Tone::Bad, "secret-needed"),
         None if system.webhook => tag(Tone::Good, "page-serve-on"),
         None => tag(Tone::Plain, "page-serve-off"),
     };
@@ -40,6 +41,7 @@ fn system_card(context: &PageContext, system: &SystemJson) -> Card {
 
     let card = Card::new(html! { (bdi(&system.system)) " " (state) })
         .padded(html! { @if let Some(status) = failed_status { (footnote(msg!("systems-webhook-failed", status))) } })
+        .padded(html! { @if system.needs_webhook { (footnote("secret-page-webhook-how")) } })
         .part(context.folded_form("systems-webhook-move", HERE, "page-save", html! {
             (name)
             (Field::text(&address, "systems-webhook-address", ""))

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, time::Duration};
 
-use allod_api::{MailSkippedJson, MailboxState};
+use allod_api::MailSkippedJson;
 use allod_app::server::{Api, Reply};
 use allod_protocol::model::refusal::Code;
 use tokio::{
@@ -101,7 +101,7 @@ pub async fn read_exclusively(
     let mut changes = mailboxes::subscribe_to_changes(api);
     loop {
         let mailbox = mailboxes::require(api, address).await?;
-        if cause == Trigger::Interval && mailbox.state == MailboxState::LoginRefused {
+        if cause == Trigger::Interval && mailbox.state.waits_for_password() {
             return Ok(Vec::new());
         }
 

@@ -15,8 +15,9 @@ use allod_mail::{
     Account, Imap, Password, Server, Service, Smtp, provider,
     provider::{Provider, Settings},
 };
+use allod_protocol::step::{store::StoreResult, tx::Tx};
 
-use super::{Mailbox, Mailboxes, discovery::discover_provider, server_failure};
+use super::{Mailbox, Mailboxes, discovery::discover_provider, password_slot, server_failure};
 
 /// With [`MAILBOX_CA_MAX_BYTES`], this many fit in one row.
 const MAILBOXES_MAX: usize = 10;
@@ -109,7 +110,7 @@ impl GivenSettings {
             (Some(imap), _) => Ok(Account {
                 user: self.user.unwrap_or_else(|| self.address.clone()),
                 address: self.address,
-                password,
+                password: Some(password),
                 imap,
                 smtp: self.smtp,
                 ca,
@@ -117,7 +118,7 @@ impl GivenSettings {
             (None, Some(existing)) => Ok(Account {
                 user: self.user.unwrap_or(existing.user),
                 address: self.address,
-                password,
+                password: Some(password),
                 imap: existing.imap,
                 smtp: self.smtp.or(existing.smtp),
                 ca: ca.or(existing.ca),
@@ -202,7 +203,7 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
     check_logins(&account).await?;
 
     let address = account.address.clone();
-    api.change_row(move |row| upsert_mailbox(row, account, interval))
+    api.step(move |tx| Ok(upsert_mailbox(tx, account, interval)?))
         .await?;
     super::notify_change(&api);
 
@@ -242,7 +243,10 @@ async fn check_logins(account: &Account) -> Reply<()> {
 }
 
 /// Replaces the settings of the mailbox with this address, or else adds one unless the row is full.
-fn upsert_mailbox(row: &mut Mailboxes, account: Account, interval: Duration) {
+fn upsert_mailbox(tx: &mut Tx<'_>, mut account: Account, interval: Duration) -> StoreResult<()> {
+    let slot = password_slot(&account.address);
+    let password = account.password.take();
+    let mut row = Mailboxes::load(tx)?;
     row.revision += 1;
     let new = Mailbox {
         account,
@@ -265,6 +269,14 @@ fn upsert_mailbox(row: &mut Mailboxes, account: Account, interval: Duration) {
         };
     } else if row.all.len() < MAILBOXES_MAX {
         row.all.push(new);
+    } else {
+        return Ok(());
+    }
+
+    row.save(tx);
+    match password {
+        Some(password) => slot.save_text(tx, password.expose()),
+        None => Ok(()),
     }
 }
 
@@ -273,9 +285,13 @@ async fn mail_remove(api: Api, request: RemoveMailbox) -> Reply<Items<MailboxJso
         .await?
         .account
         .address;
-    let remove =
-        move |row: &mut Mailboxes| row.all.retain(|mailbox| mailbox.account.address != address);
-    api.change_row(remove).await?;
+    api.step(move |tx| {
+        let mut row = Mailboxes::load(tx)?;
+        row.all.retain(|mailbox| mailbox.account.address != address);
+        row.save(tx);
+        Ok(password_slot(&address).shred(tx)?)
+    })
+    .await?;
 
     super::notify_change(&api);
     mail_list(api, ListMailboxes::new()).await

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use allod_protocol::sharing::mirror::DatabaseUrl;
+use allod_protocol::sharing::mirror::{DatabaseName, DatabaseUrl};
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
     client::{
@@ -198,13 +198,15 @@ impl DatabaseTarget {
         format!("{}/{database}", endpoints.join(","))
     }
 
-    /// Whether both are known to lead to the same rows. A pooler may choose the database by the
-    /// user or the options.
+    /// Its name. Two targets with the same name are known to lead to the same rows.
     #[must_use]
-    pub fn is_same(&self, other: &Self) -> bool {
-        self.location() == other.location()
-            && self.config.get_user() == other.config.get_user()
-            && self.config.get_options() == other.config.get_options()
+    pub fn name(&self) -> DatabaseName {
+        let user = self.config.get_user().unwrap_or_default();
+        let options = self.config.get_options().unwrap_or_default();
+        DatabaseName {
+            location: self.location(),
+            selection_hash: allod_crypto::sha256(&[user.as_bytes(), &[0], options.as_bytes()]),
+        }
     }
 
     /// The time for one host to let us in.

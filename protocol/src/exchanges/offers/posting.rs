@@ -38,7 +38,7 @@ const OFFERS_AT_ONCE: usize = 100;
 /// Of a company's shards only the first sells there, so that an offer is posted once and its
 /// choices have one reader.
 fn selling_markets(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    let mut own_markets = markets::load_ours(tx)?;
+    let mut own_markets = markets::load_with_logins(tx)?;
     let is_seller = shared::load_shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
     own_markets.retain(|market| is_seller && !market.sells.is_empty());
     Ok(own_markets)
@@ -265,7 +265,7 @@ impl Task for ListPostings {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         sign_outdated_standing(tx)?;
 
-        let own_markets = markets::load_ours(tx)?;
+        let own_markets = markets::load_with_logins(tx)?;
         let after = self
             .0
             .map(|id| OfferIndex::Unposted.key().join(id.as_bytes()));
@@ -316,7 +316,7 @@ impl Task for ListPostingsOf {
     type Output = Vec<Posting>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
-        let own_markets = markets::load_ours(tx)?;
+        let own_markets = markets::load_with_logins(tx)?;
         Ok(OwnOffer::find(tx, self.0)?
             .map(|own| pending_postings(tx, &own, &own_markets))
             .unwrap_or_default())

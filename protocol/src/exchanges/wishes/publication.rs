@@ -162,12 +162,17 @@ impl Task for ListMarketWork {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let own_markets = markets::load_ours(tx)?;
+        let own_markets = markets::load_with_logins(tx)?;
         let mut boxes = Vec::new();
         let mut choices = Vec::new();
         for wish in WishRow::load_all(tx)? {
             boxes.extend(boxes_of(&wish, &own_markets, tx.wall()));
             choices.extend(unposted_choices(&wish, &own_markets));
+        }
+
+        // A box at a market that was removed has the proxy from its own row.
+        for wish_box in &mut boxes {
+            markets::add_proxy_login(tx, &mut wish_box.market)?;
         }
         Ok((boxes, choices))
     }

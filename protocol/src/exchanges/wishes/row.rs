@@ -11,7 +11,7 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
-        market::{Area, Category, ComputedAnswer, MarketUrl, OfferId, WishId},
+        market::{Area, Category, ComputedAnswer, MarketUrl, OfferId, Proxy, WishId},
         path::{FieldPath, RecordPath},
         refusal::Refusal,
         time::Timestamp,
@@ -90,7 +90,7 @@ pub(super) struct BoxRow {
     pub(super) market: MarketUrl,
     /// The market's proxy at the time. The box is closed through it if the market is removed
     /// meanwhile.
-    pub(super) proxy: Option<String>,
+    pub(super) proxy: Option<Proxy>,
     pub(super) is_posted: bool,
     pub(super) cursor: Option<String>,
 }

@@ -3,15 +3,24 @@ use std::{collections::BTreeMap, time::Duration};
 use super::*;
 use crate::{
     engine::fixtures::Ours,
-    model::{purpose::Purpose, value::Value},
+    model::{
+        codec,
+        market::{MarketUrl, Proxy},
+        purpose::Purpose,
+        value::Value,
+    },
+    operations::backup::export_row,
     peer::relationship::Side,
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        mirror::{DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
+        mirror::{DatabaseName, DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
         recipients::RecipientsTask,
         systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
     },
-    step::command::{self, Command, Input, PeerState, SetItem},
+    step::{
+        command::{self, Command, Input, PeerState, SetItem},
+        tx::open_row,
+    },
 };
 
 /// The company's table.
@@ -154,7 +163,7 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
     let (mut company, mut first, mut second) = company();
     second.draws_apart();
-    let url = crate::model::market::MarketUrl::parse("market.example").unwrap();
+    let url = MarketUrl::parse("market.example").unwrap();
     let market = markets::Market {
         url,
         proxy: None,
@@ -363,11 +372,85 @@ fn a_record_leaves_all_shards_when_it_is_no_longer_about_everybody_and_overwrite
 }
 
 #[test]
+fn outside_secrets_reach_every_shard_and_no_backup() {
+    let (mut company, mut first, mut second) = company();
+    let webhook = systems::Webhook {
+        url: "https://crm.example/?token=sesame".to_owned(),
+        secret: "whsec_sesame".to_owned(),
+    };
+    let add_system = AddSystem {
+        webhook: Some(webhook.clone()),
+        ..system(false)
+    };
+    let proxy_url = "socks5://sesame:sesame@proxy.example:1080";
+    let market = markets::Market {
+        url: MarketUrl::parse("market.example").unwrap(),
+        proxy: Some(Proxy::new(proxy_url)),
+        sells: Vec::new(),
+        areas: Vec::new(),
+    };
+    let database_url = "postgresql://shop:sesame@db";
+    let set_mirror = SetMirror {
+        database: database_name(),
+        url: DatabaseUrl(database_url.to_owned()),
+        old_copies_are_gone: false,
+    };
+    does(&mut first, add_system);
+    does(&mut first, markets::ManageMarkets::Add(market));
+    does(&mut first, set_mirror);
+    company.spreads(&mut first, &mut second);
+
+    for shard in [&mut first, &mut second] {
+        let proxy = does(shard, markets::ManageMarkets::List).remove(0).proxy;
+        assert_eq!(proxy.unwrap().url(), Some(proxy_url));
+        assert_eq!(does(shard, ListSystems)[0].webhook, Some(webhook.clone()));
+        assert_eq!(does(shard, ReadMirror).url.unwrap().0, database_url);
+
+        let backup = shard.sees(opened_backup);
+        assert!(backup.contains("proxy.example") && !backup.contains("sesame"));
+    }
+}
+
+#[test]
+fn a_proxy_that_lacks_its_login_has_no_url_and_one_that_needs_none_keeps_its_own() {
+    let as_stored = |url| {
+        let mut bytes = Vec::new();
+        codec::encode_into(&Proxy::new(url), &mut bytes);
+        codec::decode_stored_prefix::<Proxy>(&mut bytes.as_slice()).unwrap()
+    };
+    let tor = "socks5://127.0.0.1:9050";
+    assert_eq!(as_stored(tor).url(), Some(tor));
+    assert_eq!(as_stored("socks5://ana:sesame@127.0.0.1:9050").url(), None);
+}
+
+/// All that a backup holds of the sealed rows, opened.
+fn opened_backup(tx: &mut Tx<'_>) -> String {
+    let (view, vault) = tx.snapshot();
+    let mut text = String::new();
+    for (key, stored) in view.scan(&[], None, usize::MAX).unwrap() {
+        if let Some(exported) = export_row(vault, &key, &stored, tx.rng).unwrap()
+            && let Ok((_, plain)) = open_row(vault, &key, &exported)
+        {
+            text += &String::from_utf8_lossy(&plain);
+        }
+    }
+    text
+}
+
+fn database_name() -> DatabaseName {
+    DatabaseName {
+        location: "db".to_owned(),
+        selection_hash: [0; 32],
+    }
+}
+
+#[test]
 fn a_mirror_that_another_shard_removed_holds_purges_back_until_it_is_left() {
     let (mut company, mut first, mut second) = company();
     does(
         &mut first,
         SetMirror {
+            database: database_name(),
             url: DatabaseUrl("postgresql://db".to_owned()),
             old_copies_are_gone: false,
         },
