@@ -44,6 +44,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("health", files::health),
     ("archive", files::archive),
     ("mail", files::mail),
+    ("auth_results", files::auth_results),
     ("provider", provider::provider),
     ("reply", files::reply),
     ("mcp", files::mcp),

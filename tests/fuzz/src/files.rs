@@ -7,7 +7,7 @@ use allod_core::failure::Failure;
 use allod_formats::{
     import::{
         self, Archive, Format, Hints, Records, health,
-        mail::{HeaderSummary, Provider, Survey},
+        mail::{HeaderSummary, Provider, ResultsHeader, Survey},
     },
     json, offer, payee, reply,
 };
@@ -217,6 +217,27 @@ pub fn mail(mut bytes: &[u8]) {
             .map(|sender| u64::from(sender.mails))
             .sum::<u64>()
             <= survey.mails
+    );
+}
+
+/// A mail's `Authentication-Results`. A header that is accepted leaves nothing open, so it neither
+/// swallows nor changes a result behind it. Whatever is quoted is one value, and adds no result.
+pub fn auth_results(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    if let Some(header) = ResultsHeader::parse(&text) {
+        let longer = ResultsHeader::parse(&format!("{text}; dmarc=fail")).expect("it is whole");
+        let (last, before) = longer.results.split_last().expect("one was added");
+        assert_eq!((&*last.method, &*last.result), ("dmarc", "fail"));
+        assert_eq!((&longer.server, before), (&header.server, &*header.results));
+    }
+
+    let quoted = text.replace('\\', "\\\\").replace('"', "\\\"");
+    let echo = format!("mx.example; spf=pass smtp.mailfrom=\"{quoted}\"");
+    let results = ResultsHeader::parse(&echo).expect("it is quoted").results;
+    assert_eq!(results.len(), 1);
+    assert_eq!(
+        results[0].properties["smtp.mailfrom"],
+        text.to_ascii_lowercase()
     );
 }
 

@@ -27,7 +27,7 @@ use self::author::Author;
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::summary::{HEADERS_JOB, HeaderReader, HeaderSummary};
 pub use self::{
-    authentication::Provider,
+    authentication::{Provider, ResultsHeader},
     author::{
         first_label, is_filler, is_mailing_service, is_no_reply, is_provider, name_key,
         short_name_key,

@@ -5,17 +5,24 @@
 //! provider's name, and is placed where no sender can write: above the `Received` of the hop by
 //! which the mail came in from outside. A few providers write theirs below that hop, but on every
 //! mail, so that the topmost is theirs. The provider of an archive is unknown, so its topmost
-//! result is trusted.
+//! result is trusted. A malformed header confirms nothing, and neither do those beside it.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
 //! sent.
+
+mod header;
 
 use std::net::{IpAddr, SocketAddr};
 
 use serde::{Deserialize, Serialize};
 
+use self::header::MethodResult;
+pub use self::header::ResultsHeader;
 use super::fields::HeaderFields;
 use crate::{import::limits::UNSUBSCRIBE_MAX_BYTES, text::registered_domain};
+
+/// The methods whose failure speaks against a mail's sender.
+const SENDER_CHECKS: [&str; 3] = ["dmarc", "dkim", "spf"];
 
 /// Where a provider puts its result.
 #[derive(Clone, Copy, PartialEq)]
@@ -125,11 +132,14 @@ impl Provider {
         host.contains('.') && !is_inner && self.result_position(host).is_none()
     }
 
-    /// Joins with `;` the `Authentication-Results` that this provider wrote, and drops those that
-    /// the sender may have forged. `results` has all of them from the top, each with its index
-    /// among the header fields.
-    fn own_results(&self, fields: &HeaderFields<'_>, results: &[(usize, String)]) -> String {
-        let top = results.first().map_or(0, |(index, _)| *index);
+    /// The results that this provider wrote, without those that the sender may have forged.
+    /// `headers` has all `Authentication-Results` from the top.
+    fn own_results(
+        &self,
+        fields: &HeaderFields<'_>,
+        headers: &[PlacedHeader],
+    ) -> Vec<MethodResult> {
+        let top = headers.first().map_or(0, |header| header.index);
         let entry = fields
             .raw_values("received")
             .find(|(_, hop)| self.is_external_hop(&hop.to_ascii_lowercase()));
@@ -139,28 +149,32 @@ impl Provider {
             .map(|(index, _)| index)
             .find(|index| *index > top);
 
+        let is_out_of_senders_reach = |index: usize, usual: ResultPosition| match entry {
+            Some(_) if next_hop.is_some_and(|hop| hop < index) => false,
+            Some((entry, _)) => index < entry || (index == top && usual == ResultPosition::Topmost),
+            None => index == top,
+        };
+
         let mut own = Vec::new();
-        for (index, text) in results {
-            let name = text
-                .split([';', ' '])
-                .find(|word| !word.is_empty())
-                .unwrap_or_default();
-            let Some(usual) = self.result_position(name) else {
+        for PlacedHeader { index, parsed } in headers {
+            let Some(header) = parsed else {
+                // It may be the provider's, and have said that a check failed.
+                if is_out_of_senders_reach(*index, ResultPosition::AboveEntry) {
+                    return Vec::new();
+                }
                 break;
             };
-            let is_own = match entry {
-                Some(_) if next_hop.is_some_and(|hop| hop < *index) => false,
-                Some((entry, _)) => {
-                    *index < entry || (*index == top && usual == ResultPosition::Topmost)
-                }
-                None => *index == top,
-            };
-            if !is_own {
+
+            let usual = header
+                .server
+                .as_deref()
+                .and_then(|name| self.result_position(name));
+            if !usual.is_some_and(|usual| is_out_of_senders_reach(*index, usual)) {
                 break;
             }
-            own.push(text.as_str());
+            own.extend_from_slice(&header.results);
         }
-        own.join(";")
+        own
     }
 }
 
@@ -175,12 +189,23 @@ fn is_public(address: IpAddr) -> bool {
     }
 }
 
-/// The `Authentication-Results` headers of one mail, in lower case and without comments.
+/// One `Authentication-Results` header of a mail.
+struct PlacedHeader {
+    /// Its index among the header fields.
+    index: usize,
+    /// `None` if it is malformed.
+    parsed: Option<ResultsHeader>,
+}
+
+/// What the `Authentication-Results` headers of one mail say.
 pub(super) struct AuthenticationResults {
-    /// The results that the person's provider wrote, joined by `;`.
-    trusted: String,
-    /// The topmost one, whoever wrote it. A failure is believed from anybody.
-    topmost: String,
+    /// The results that the person's provider wrote.
+    trusted: Vec<MethodResult>,
+    /// Those of the topmost header, whoever wrote it. A failure is believed from anybody.
+    topmost: Vec<MethodResult>,
+    /// Whether the topmost header is malformed and mentions a failure, which a sender must not be
+    /// able to hide by breaking the header.
+    has_garbled_failure: bool,
 }
 
 impl AuthenticationResults {
@@ -188,27 +213,34 @@ impl AuthenticationResults {
     /// `provider` these are its own, and without one, as in an archive, the topmost. None is
     /// trusted unless the mail has exactly one `From`.
     pub(super) fn parse(fields: &HeaderFields<'_>, provider: Option<&Provider>) -> Self {
-        let results: Vec<_> = fields
-            .raw_values("authentication-results")
-            .map(|(index, value)| (index, strip_comments(&value)))
-            .collect();
-        let topmost = results
-            .first()
-            .map(|(_, text)| text.clone())
+        let mut headers = Vec::new();
+        let mut has_garbled_failure = false;
+        for (index, value) in fields.raw_values("authentication-results") {
+            let parsed = ResultsHeader::parse(&value);
+            if headers.is_empty() && parsed.is_none() {
+                has_garbled_failure = mentions_failure(&value);
+            }
+            headers.push(PlacedHeader { index, parsed });
+        }
+
+        let topmost = headers.first().and_then(|header| header.parsed.as_ref());
+        let topmost = topmost
+            .map(|header| header.results.clone())
             .unwrap_or_default();
 
         // With two authors, the provider may have checked the other one.
         let has_one_author = fields.unique_value("from").is_some();
-        let own = match provider {
+        let trusted = match provider {
             None if has_one_author => topmost.clone(),
             Some(provider) if has_one_author && fields.is_complete => {
-                provider.own_results(fields, &results)
+                provider.own_results(fields, &headers)
             }
-            _ => String::new(),
+            _ => Vec::new(),
         };
         Self {
-            trusted: own,
+            trusted,
             topmost,
+            has_garbled_failure,
         }
     }
 
@@ -216,6 +248,9 @@ impl AuthenticationResults {
     /// DMARC or an aligned DKIM signature passed, `None` if a check failed instead, and
     /// `Some(false)` if there is no evidence either way.
     pub(super) fn confirm(&self, domain: &str) -> Option<bool> {
+        if self.has_garbled_failure {
+            return None;
+        }
         match evaluate(&self.trusted, domain)? {
             true => Some(true),
             false => evaluate(&self.topmost, domain).map(|_| false),
@@ -238,7 +273,7 @@ impl AuthenticationResults {
             .collect();
         let is_covered = self
             .trusted
-            .split(';')
+            .iter()
             .filter(|result| is_signed_by(result, domain))
             .any(|result| {
                 // Anybody can add a signature that fails, so each one that the result may mean must
@@ -265,63 +300,68 @@ pub(super) fn is_https(link: &str) -> bool {
         && link.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-/// Leaves out comments and quoted strings, since they repeat the sender's own text.
-fn strip_comments(results: &str) -> String {
-    let mut depth = 0_u32;
-    let mut is_quoted = false;
-    let mut is_escaped = false;
-    let mut stripped = results.to_ascii_lowercase();
-    stripped.retain(|letter| {
-        match letter {
-            _ if is_escaped => is_escaped = false,
-            '\\' => is_escaped = true,
-            '"' if depth == 0 => is_quoted = !is_quoted,
-            '(' if !is_quoted => depth += 1,
-            ')' if !is_quoted => depth = depth.saturating_sub(1),
-            _ => return depth == 0 && !is_quoted,
-        }
-        false
-    });
-    stripped
+fn mentions_failure(header: &str) -> bool {
+    let header = header.to_ascii_lowercase();
+    SENDER_CHECKS
+        .iter()
+        .any(|method| header.contains(&format!("{method}=fail")))
 }
 
-/// Evaluates authentication results that `;` separates. Returns `Some(true)` if DMARC or DKIM
-/// passed for `domain`, else `None` if any DMARC, DKIM or SPF check failed, and else `Some(false)`.
-fn evaluate(results: &str, domain: &str) -> Option<bool> {
-    let mut has_failed = false;
-    for result in results.split(';') {
-        match result.split_whitespace().next() {
-            Some("dmarc=pass") if is_aligned(result, "header.from=", domain) != Some(false) => {
-                return Some(true);
-            }
-            _ if is_signed_by(result, domain) => return Some(true),
-            Some("dmarc=fail" | "dkim=fail" | "spf=fail") => has_failed = true,
-            _ => {}
-        }
+/// Returns `Some(true)` if DMARC or DKIM passed for `domain`, else `None` if any DMARC, DKIM or SPF
+/// check failed, and else `Some(false)`.
+///
+/// A provider checks DMARC on each mail, so a result that a sender slipped in stands beside the
+/// real one. DMARC therefore passes only if all its results do, and its failure outweighs any
+/// signature.
+fn evaluate(results: &[MethodResult], domain: &str) -> Option<bool> {
+    let dmarc = Vec::from_iter(results.iter().filter(|found| found.method == "dmarc"));
+    if dmarc.iter().any(|found| found.result == "fail") {
+        return None;
     }
+
+    let is_dmarc_pass = |found: &&MethodResult| {
+        let from = property(found, "header.from");
+        found.result == "pass" && from.is_none_or(|from| is_aligned_identity(from, domain))
+    };
+    let has_passed_dmarc = !dmarc.is_empty() && dmarc.iter().all(is_dmarc_pass);
+    if has_passed_dmarc || results.iter().any(|found| is_signed_by(found, domain)) {
+        return Some(true);
+    }
+
+    let has_failed = results
+        .iter()
+        .any(|found| found.result == "fail" && SENDER_CHECKS.contains(&found.method.as_str()));
     (!has_failed).then_some(false)
 }
 
-/// The value of a property in one authentication result. `name` includes its equals sign, as in
-/// `header.d=`.
-fn property<'r>(result: &'r str, name: &str) -> Option<&'r str> {
-    result
-        .split_whitespace()
-        .find_map(|word| word.strip_prefix(name))
+fn property<'r>(result: &'r MethodResult, name: &str) -> Option<&'r str> {
+    result.properties.get(name).map(String::as_str)
 }
 
-/// Whether the host or address in the result's property `name` belongs to the registered `domain`.
-/// Returns `None` if there is no such property.
-fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
-    Some(registered_domain(property(result, name)?.rsplit('@').next()?) == Some(domain))
+/// Whether this is a host name, and belongs to the registered `domain`.
+fn is_aligned_host(host: &str, domain: &str) -> bool {
+    let is_host_name = host
+        .chars()
+        .all(|letter| letter.is_alphanumeric() || "-_.".contains(letter));
+    is_host_name && registered_domain(host) == Some(domain)
 }
 
-/// Whether one authentication result says that a DKIM signature of `domain` passed.
-fn is_signed_by(result: &str, domain: &str) -> bool {
-    result.split_whitespace().next() == Some("dkim=pass")
-        && is_aligned(result, "header.d=", domain)
-            .or_else(|| is_aligned(result, "header.i=", domain))
-            == Some(true)
+/// Like [`is_aligned_host`], for a host or an address.
+fn is_aligned_identity(identity: &str, domain: &str) -> bool {
+    let host = identity.split_once('@').map_or(identity, |(_, host)| host);
+    is_aligned_host(host, domain)
+}
+
+/// Whether a result says that a DKIM signature of `domain` passed. It must name the signer, and if
+/// it does so in both ways, they must agree.
+fn is_signed_by(result: &MethodResult, domain: &str) -> bool {
+    let signer = property(result, "header.d");
+    let identity = property(result, "header.i").filter(|identity| identity.contains('@'));
+    result.method == "dkim"
+        && result.result == "pass"
+        && (signer.is_some() || identity.is_some())
+        && signer.is_none_or(|host| is_aligned_host(host, domain))
+        && identity.is_none_or(|identity| is_aligned_identity(identity, domain))
 }
 
 /// The value of a tag in a `DKIM-Signature` header, or an empty text. `name` includes its equals
@@ -335,9 +375,9 @@ fn tag<'t>(tags: &'t str, name: &str) -> &'t str {
 /// Whether an authentication result may be about the DKIM signature with these tags. The signature
 /// must be from `domain`, and must match the selector and the signature prefix if the result gives
 /// them (RFC 6008).
-fn may_refer_to(result: &str, tags: &str, domain: &str) -> bool {
+fn may_refer_to(result: &MethodResult, tags: &str, domain: &str) -> bool {
     registered_domain(tag(tags, "d=")) == Some(domain)
-        && [("header.s=", "s="), ("header.b=", "b=")]
+        && [("header.s", "s="), ("header.b", "b=")]
             .iter()
             .all(|(property_name, name)| {
                 tag(tags, name).starts_with(property(result, property_name).unwrap_or_default())

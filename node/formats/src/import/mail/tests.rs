@@ -42,6 +42,121 @@ fn only_the_topmost_result_proves_a_sender_and_only_for_its_own_domain() {
     }
 }
 
+/// Whether these results confirm `shop.example`, or `None` if they make its mail a forgery.
+fn verdict(results: &str) -> Option<bool> {
+    let top = format!("Authentication-Results: {results}\n");
+    sender(&top, "info@shop.example").map(|found| found.proven)
+}
+
+#[test]
+fn text_that_a_stranger_chose_confirms_nobody() {
+    for results in [
+        // Brackets and quotation marks that are not closed, or were never opened.
+        "dkim=pass header.d=shop.example(.evil.example",
+        "dkim=pass header.d=shop.example (.evil.example",
+        "dkim=pass header.d=shop.example (a (b) .evil.example",
+        "dkim=pass header.d=shop.example).evil.example",
+        "dkim=pass header.d=shop.example\".evil.example",
+        "dkim=pass header.d=shop.example\\.evil.example",
+        "dkim=pass header.d=shop.example; spf=pass smtp.mailfrom=\"a@evil.example",
+        // A comment or a quoted string that cuts a name, or joins one.
+        "dkim=pass header.d=shop.example(.evil.example; spf=pass smtp.helo=a)",
+        "dkim=pass header.d=shop(.evil.example).example",
+        "dkim=pass header.d=shop\"x\".example",
+        "dkim=pass header.d=\"shop.example\".evil.example",
+        // A name that only ends or begins like the shop's.
+        "dkim=pass header.d=shop.example .evil.example",
+        "dkim=pass header.d=evil.example@shop.example",
+        "dkim=pass header.d=evil.example/.shop.example",
+        "dkim=pass header.i=@evil.example@shop.example",
+        "dkim=pass header.i=\"a@shop.example\"@evil.example",
+        "dkim=pass header.d=evil.example header.d=shop.example",
+        "dkim=pass header.i=@evil.example header.d=shop.example",
+        // An envelope's address that ends a comment or a result early.
+        "spf=pass (domain of \"); dmarc=pass (\"@evil.example)",
+        "spf=pass (domain of \"\\\"); dmarc=pass (\\\"\"@evil.example)",
+        "spf=pass (a (b); dmarc=pass (c) d)",
+        "spf=pass smtp.mailfrom=\"a\\\"; dmarc=pass; b\"@evil.example",
+        "spf=pass smtp.mailfrom=a; dmarc=pass b.c=@evil.example; dmarc=none",
+    ] {
+        assert_eq!(
+            verdict(&format!("mx.example; {results}")),
+            Some(false),
+            "{results}"
+        );
+    }
+}
+
+#[test]
+fn a_stranger_can_neither_hide_a_failure_nor_outvote_it() {
+    for results in [
+        "dkim=pass header.d=shop.example(.evil.example; dmarc=fail",
+        "spf=pass smtp.mailfrom=\"a@evil.example; dmarc=fail",
+        "spf=pass smtp.mailfrom=a; dmarc=pass b.c=@evil.example; dmarc=fail",
+        "spf=pass smtp.mailfrom=a; dkim=pass header.d=shop.example b.c=@evil.example; dmarc=fail",
+    ] {
+        assert_eq!(
+            verdict(&format!("mx.example; {results}")),
+            None,
+            "{results}"
+        );
+    }
+}
+
+#[test]
+fn a_malformed_header_of_the_provider_spoils_its_others_and_one_of_the_sender_does_not() {
+    let malformed = "Authentication-Results: mx.post.example; spf=pass (\n";
+    let confirmed = |top: String| head(&format!("{top}From: info@shop.example\n")).confirmed;
+    assert_eq!(confirmed(format!("{OWN}{malformed}{ENTRY}")), "");
+    assert_eq!(confirmed(format!("{malformed}{OWN}{ENTRY}")), "");
+    assert_eq!(
+        confirmed(format!("{OWN}{ENTRY}{malformed}")),
+        "shop.example"
+    );
+}
+
+#[test]
+fn the_headers_of_real_providers_confirm() {
+    for results in [
+        // Gmail.
+        "mx.google.com;\n dkim=pass header.i=@shop.example header.s=s1 header.b=\"Ab/c+1\";\n \
+         arc=pass (i=1 spf=pass spfdomain=shop.example);\n spf=pass (google.com: domain of \
+         b+a=post.example@em.shop.example designates 2001:db8::1 as permitted sender) \
+         smtp.mailfrom=\"b+a=post.example@em.shop.example\";\n \
+         dmarc=pass (p=REJECT sp=REJECT dis=NONE) header.from=shop.example",
+        // Microsoft, which names no server, or names it between the results.
+        "spf=pass (sender IP is 203.0.113.5)\n smtp.mailfrom=shop.example; dkim=pass (signature was \
+         verified)\n header.d=shop.example;dmarc=pass action=none\n header.from=shop.example;\
+         compauth=pass reason=100",
+        "spf=pass (sender IP is 203.0.113.5) smtp.mailfrom=shop.example; outlook.com; dkim=pass \
+         (signature was verified) header.d=shop.example;outlook.com; dmarc=bestguesspass \
+         action=none header.from=shop.example;",
+        // Yahoo and Zoho.
+        "atlas1.mail.yahoo.com;\n dkim=pass header.i=@shop.example header.s=s1;\n spf=pass \
+         smtp.mailfrom=shop.example;\n dmarc=pass(p=REJECT) header.from=shop.example;",
+        "mx.zohomail.eu;\n\tdkim=pass;\n\tdmarc=pass(p=none dis=none)  header.from=shop.example",
+        // Fastmail.
+        "mx1.messagingengine.com;\n dkim=pass (2048-bit rsa key sha256) header.d=shop.example\n \
+         header.i=@shop.example header.b=Ab/c+1 header.a=rsa-sha256 x-bits=2048;\n iprev=pass \
+         smtp.remote-ip=2001:db8::1 (out.shop.example);\n x-return-mx=pass policy.is_org=yes\n \
+         (MX Records found: a.example,b.example);\n x-tls=pass smtp.bits=256/256;\n \
+         x-vs=commercial:mce score=17 state=11",
+        // iCloud, GMX and Amazon.
+        "dmarc.icloud.com; dmarc=pass header.from=shop.example",
+        "gmx.net; dkim=pass header.i=info@shop.example",
+        "amazonses.com;\n spf=pass (spfCheck: domain of shop.example designates 203.0.113.5) \
+         client-ip=203.0.113.5; envelope-from=a@shop.example; helo=out.shop.example;\n \
+         dkim=pass header.i=@shop.example;",
+        // OpenDKIM, and Rspamd for a mail without an envelope's address.
+        "mx.example; dkim=pass (2048-bit key; unprotected) header.d=shop.example \
+         header.i=@shop.example header.b=\"Ab/c\"; dkim-atps=neutral",
+        "mx.example; spf=none (mx.example: domain of \"a=b@c.example\" has no SPF policy) \
+         smtp.mailfrom=; dmarc=pass (policy=none) header.from=\"shop.example\"",
+    ] {
+        assert_eq!(verdict(results), Some(true), "{results}");
+    }
+}
+
 #[test]
 fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address_that_no_person_has()
  {
