@@ -101,6 +101,13 @@ json_structs! {
         /// The customer chose the name, and the company has typed none. A customer number does not
         /// check a name.
         self_named: bool,
+        /// For a customer who came without a name: the number to show in place of `name`, such as
+        /// `4821`, or `4821-2` if an earlier customer has it too.
+        shown_number?: Option<String>,
+        /// The short number of the relationship, which their receipt shows.
+        number?: Option<u16>,
+        /// Another customer has the same short number, so only the six words tell them apart.
+        shares_number?: bool,
         /// The customer number, or else the account.
         customer: Option<String>,
     }

@@ -129,6 +129,9 @@ json_structs! {
         /// On a company's node: the company is not known to have chosen `peer`, so `about` does not
         /// take that name.
         self_named?: bool,
+        /// For a customer who came without a name: the number to show in place of `peer`, such as
+        /// `4821`, or `4821-2` if an earlier customer has it too.
+        shown_number?: Option<String>,
         /// It began with a counter code or a chosen offer, so nobody compared the words then.
         by_code?: bool,
         /// It is another device of the same person, as `GET /v1/devices` lists them.

@@ -106,6 +106,9 @@ json_structs! {
     pub struct RequestJson {
         request: String,
         who: String,
+        /// For a customer who came without a name: the number to show in place of `who`, such as
+        /// `4821`, or `4821-2` if an earlier customer has it too.
+        shown_number?: Option<String>,
         /// The `c-` id of who asks, in a request to us.
         person?: Option<String>,
         /// In a listing: its shard, if that is another than this node's. Customers choose the ids
@@ -182,6 +185,7 @@ impl From<RequestView> for RequestJson {
         let RequestView {
             request,
             peer,
+            shown_number,
             state,
             in_doubt,
             transfer,
@@ -205,6 +209,7 @@ impl From<RequestView> for RequestJson {
                 on: due,
             }),
             who: peer,
+            shown_number,
             direction: direction.into(),
             right: request.body.right.into(),
             paths: request.body.paths,

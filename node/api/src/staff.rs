@@ -135,6 +135,9 @@ json_structs! {
         /// The customer's id. An export has none.
         person?: Option<String>,
         name?: Option<String>,
+        /// For a customer who came without a name: the number to show in place of `name`, such as
+        /// `4821`, or `4821-2` if an earlier customer has it too.
+        shown_number?: Option<String>,
         purpose?: Option<String>,
         /// Up to twelve of the paths that were read, the records that were given, or the operations
         /// that were called.
@@ -153,6 +156,7 @@ impl From<AuditLineView> for AuditJson {
             cursor,
             actor,
             customer,
+            shown_number,
             line,
         } = view;
         let (person, name) = customer
@@ -170,6 +174,7 @@ impl From<AuditLineView> for AuditJson {
             deed: line.deed.into(),
             person,
             name,
+            shown_number,
             paths: line.subjects().cloned().collect(),
             recipients: line.recipients().map(str::to_owned).collect(),
             purpose: line.purpose.map(|purpose| purpose.to_string()),

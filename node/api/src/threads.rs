@@ -67,6 +67,9 @@ json_structs! {
         peer: String,
         /// On a company's node: the customer chose that name.
         self_named?: bool,
+        /// For a customer who came without a name: the number to show in place of `peer`, such as
+        /// `4821`, or `4821-2` if an earlier customer has it too.
+        shown_number?: Option<String>,
         awaits_answer: bool,
         muted: bool = thread.is_muted,
         /// When its newest message was written.

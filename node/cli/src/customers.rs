@@ -126,10 +126,12 @@ fn has_leading_zero_or_plus(cell: &str) -> bool {
     }
 }
 
-/// A customer's name, marked as unchecked if the customer chose it.
+/// A customer's name, marked if the customer chose it, or if it is a number that another has too.
 fn display_name(customer: &CustomerNameJson) -> String {
     if customer.self_named {
         translate(msg!("customers-unchecked", name = &customer.name))
+    } else if customer.shares_number && customer.shown_number.is_some() {
+        translate(msg!("customers-shares-number", name = &customer.name))
     } else {
         plain(&customer.name)
     }

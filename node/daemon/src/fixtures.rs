@@ -291,6 +291,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         account: None,
         customer: None,
         self_named: false,
+        shown_number: None,
         by_code: false,
         words: Vec::new(),
         number: 4821,

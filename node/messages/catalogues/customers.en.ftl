@@ -168,3 +168,5 @@ page-shards-leak-do = Send it again
 customers-did-returned = scanned again
 customers-column-address = Postal address
 customers-short-number = No. { $number }
+customers-shared-number = Shared number
+customers-shares-number = { $name } (shared number)

@@ -168,3 +168,5 @@ page-shards-leak-do = Le renvoyer
 customers-did-returned = a scanné de nouveau
 customers-column-address = Adresse postale
 customers-short-number = N° { $number }
+customers-shared-number = Numéro en double
+customers-shares-number = { $name } (numéro en double)

@@ -1,10 +1,11 @@
 //! The words for a customer, for what they lend and for what they did.
 
+use std::fmt::Display;
+
 use allod_api::{
     CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word, placeholder_id,
 };
 use allod_formats::address::Line;
-use allod_protocol::peer::petname::short_number_in;
 use maud::{Markup, html};
 
 use crate::{
@@ -19,14 +20,18 @@ pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
     if who.self_named {
         locale.say(msg!("customers-quoted", name = &who.name))
     } else {
-        bdi(&petname_text(locale, &who.name))
+        bdi(&petname_text(
+            locale,
+            &who.name,
+            who.shown_number.as_deref(),
+        ))
     }
 }
 
 /// A customer's petname as a company reads it, which is "No. 4821" for one who sent no name.
 #[must_use]
-pub fn petname_text(locale: &Locale, petname: &str) -> String {
-    match short_number_in(petname) {
+pub fn petname_text(locale: &Locale, petname: &str, shown_number: Option<&str>) -> String {
+    match shown_number {
         Some(number) => short_number(locale, number),
         None => petname.to_owned(),
     }
@@ -34,7 +39,7 @@ pub fn petname_text(locale: &Locale, petname: &str) -> String {
 
 /// A short number as "No. 4821".
 #[must_use]
-pub fn short_number(locale: &Locale, number: u16) -> String {
+pub fn short_number(locale: &Locale, number: impl Display) -> String {
     // As a number, it would get a separator of thousands.
     let number = number.to_string();
     locale.text(msg!("customers-short-number", number = &number))

@@ -555,9 +555,14 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
         ),
         Some(PairingState::Paired) if view.device => return Ok(redirect(DEVICES)),
         // A known customer may be another shard's, where this name means somebody else.
-        Some(PairingState::Comparing) if view.returning => render_returning(&context, &id, &view),
+        Some(PairingState::Comparing) if view.returning => {
+            render_returning(&context, &id, &view, &returning_name(&context, &view).await)
+        }
         Some(PairingState::Paired) if view.returning => {
-            let known = say_about("page-returning-same", &petname_text(peer));
+            let known = say_about(
+                "page-returning-same",
+                &returning_name(&context, &view).await,
+            );
             return Ok(context.redirect_with_success(customer_path(view.person.as_text()), known));
         }
         Some(PairingState::Comparing) => {
@@ -689,12 +694,23 @@ fn render_comparison(
     }
 }
 
+/// What to call the known customer who has used an invitation. One of another shard keeps the
+/// petname.
+async fn returning_name(context: &PageContext, view: &PairingJson) -> String {
+    match context
+        .try_call(allod_api::ShowPeer::new(view.person.as_text()))
+        .await
+    {
+        Ok(peer) => petname_text(&peer),
+        Err(_) => view.peer.as_text().to_owned(),
+    }
+}
+
 /// Asks a company whether a known customer's receipt has the same six words.
-fn render_returning(context: &PageContext, id: &str, view: &PairingJson) -> Markup {
-    let peer = petname_text(view.peer.as_text());
+fn render_returning(context: &PageContext, id: &str, view: &PairingJson, peer: &str) -> Markup {
     let yes = html! { button name="same" value="yes" { (say("page-words-same")) } };
     html! {
-        (heading(say_about("page-words-title", &peer), "page-returning"))
+        (heading(say_about("page-words-title", peer), "page-returning"))
         (render_words(&view.words))
         (context.form(format!("/connect/{id}/words"), html! {
             (no_default_button())

@@ -28,7 +28,7 @@ pub fn doubt_tag(peer: &PeerJson) -> Option<Markup> {
     has_notable_doubts(peer).then(|| tag(Tone::Bad, "page-doubt-tag"))
 }
 
-fn describe_doubt(name: &str, doubt: &DoubtJson) -> Markup {
+fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Markup {
     let id = match doubt.id.as_str() {
         DoubtJson::PAUSED => "page-doubt-paused",
         DoubtJson::BACKUP_WAITS => "page-doubt-backup-waits",
@@ -46,7 +46,7 @@ fn describe_doubt(name: &str, doubt: &DoubtJson) -> Markup {
     };
     say(msg!(
         id,
-        peer = petname_text(name),
+        peer = petname_text(peer),
         at = locale().day(&doubt.at)
     ))
 }
@@ -55,7 +55,7 @@ fn describe_doubt(name: &str, doubt: &DoubtJson) -> Markup {
 fn describe_doubts(context: &PageContext, peer: &PeerJson) -> Markup {
     html! {
         @for doubt in &peer.doubts {
-            (describe_doubt(&peer.peer, doubt)) " "
+            (describe_doubt(peer, doubt)) " "
             @if let Some(check) = &peer.restore_check && approval_path(peer, doubt).is_some() {
                 (msg!("domain-restore-awaited", site = check.site())) " "
             }
@@ -118,7 +118,7 @@ fn render_doubt_actions(context: &PageContext, peer: &PeerJson) -> Markup {
     let name = &peer.peer;
     html! {
         @for path in peer.doubts.iter().filter_map(|doubt| approval_path(peer, doubt)) {
-            @let text = say_about("page-doubt-yes", &petname_text(name));
+            @let text = say_about("page-doubt-yes", &petname_text(peer));
             (context.post_form(path, html! { button.quiet { span { (text) } } }))
         }
         @if peer.doubts.iter().any(is_lasting) {
@@ -185,7 +185,7 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
         company_path(name)
     };
     let mut item = pinned_item(
-        bdi(&petname_text(name)),
+        bdi(&petname_text(peer)),
         link,
         describe_doubts(context, peer),
     )
@@ -195,7 +195,7 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
         .iter()
         .filter_map(|doubt| approval_path(peer, doubt))
     {
-        let text = html! { span { (say_about("page-doubt-yes", &petname_text(name))) } };
+        let text = html! { span { (say_about("page-doubt-yes", &petname_text(peer))) } };
         item = item.menu_item(context.menu_button(address_on_shard(shard, &path), text));
     }
     Some(item)

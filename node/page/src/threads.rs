@@ -135,7 +135,7 @@ fn render_peer_name(thread: &ThreadJson) -> Markup {
     if thread.self_named {
         quoted(&thread.peer)
     } else {
-        bdi(&petname_text(&thread.peer))
+        bdi(&petname_text(thread))
     }
 }
 
@@ -154,8 +154,7 @@ async fn threads_screen(context: PageContext) -> PageResult {
         next,
     } = context.call(request).await?;
 
-    let customers = threads.iter().map(|thread| (&thread.id, &thread.peer));
-    let names = CustomerNames::load(&context, customers.collect()).await?;
+    let names = CustomerNames::load(&context, threads.iter().collect()).await?;
 
     let mut list = Card::untitled()
         .part(rows(
@@ -179,10 +178,10 @@ fn thread_row(thread: &ThreadJson, names: &CustomerNames) -> Row {
     let name = if thread.self_named {
         quoted(&thread.peer)
     } else {
-        names.render(&thread.id, &thread.peer)
+        names.render(thread)
     };
     let mut row = Row::new(link_to(&thread_path, name))
-        .badge(names.badge(&thread.id, &thread.peer))
+        .badge(names.badge(thread))
         .line(time_element(&locale(), thread.at))
         .action(row_link(
             thread_path,
@@ -214,14 +213,14 @@ async fn show_thread(context: &PageContext, id: &str, refused_text: &str) -> Pag
         .after(context.query.non_empty("after"));
     let thread = context.call(request).await?;
 
-    let names = CustomerNames::load(context, vec![(&peer.id, &peer.peer)]).await?;
+    let names = CustomerNames::load(context, vec![&peer]).await?;
     let sites = if context.is_company() {
         KnownSites::default()
     } else {
         KnownSites::of(&peer, &context.load_given_grants(Some(&peer.id)).await?)
     };
 
-    let name = &petname_text(&peer.peer);
+    let name = &petname_text(&peer);
     let (newest, earlier) = thread.items.split_at(thread.items.len().min(NEWEST_SHOWN));
     let render_messages = |messages: &[MessageJson]| {
         let oldest_first = messages.iter().rev();
@@ -273,9 +272,8 @@ fn thread_header(
     };
     let action_path = |action: &str| format!("{}/{action}", path(&peer.id));
 
-    let title = link_to(peer_path, names.render(&peer.id, name));
-    let mut header =
-        PageHeader::new(html! { span.name { (title) } }).badge(names.badge(&peer.id, name));
+    let title = link_to(peer_path, names.render(peer));
+    let mut header = PageHeader::new(html! { span.name { (title) } }).badge(names.badge(peer));
     if peer.self_named || !context.is_company() {
         header = header.line(identity(peer));
     }
@@ -294,7 +292,7 @@ fn thread_header(
 
 fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Markup {
     if peer.state != PeerState::Paired {
-        return html! { div.part { (footnote(say_about("threads-cannot-write", &petname_text(&peer.peer)))) } };
+        return html! { div.part { (footnote(say_about("threads-cannot-write", &petname_text(peer)))) } };
     }
 
     context.part_form(path(&peer.id), html! {

@@ -190,6 +190,8 @@ pub struct AuditLineView {
     pub actor: Actor,
     /// The customer's id and name.
     pub customer: Option<(RelationshipId, String)>,
+    /// What a company shows in place of the petname, for a customer who came without a name.
+    pub shown_number: Option<String>,
     /// What they did.
     pub line: AuditLine,
 }

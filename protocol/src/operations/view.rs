@@ -184,9 +184,9 @@ pub fn peer_view(
         },
         words: uncompared_words.unwrap_or_default(),
         number: relationship.short_number(),
+        shown_number: relationship.shown_number(),
         self_named: subject::is_company(tx)?
-            && crate::peer::petname::short_number_in(&relationship.petname)
-                != Some(relationship.short_number())
+            && relationship.shown_number().is_none()
             && labels.labels().all(|word| word != relationship.petname),
         account: labels.account,
         customer: labels.customer,

@@ -63,7 +63,7 @@ use crate::{
         arrival::{Arrival, CodeArrival},
         chosen_labels::ChosenLabels,
         company_key, naming,
-        petname::{find_free_petname, numbered_name},
+        petname::{find_free_petname, numbered_name, petname_from_own_name},
         relationship::{NewRelationship, Relationship, Side},
         subject,
     },
@@ -373,13 +373,15 @@ impl Pairings {
         }
 
         let seller_name = by_offer::seller_petname(tx, id)?;
-        let preferred_name = labels
+        let our_choice = labels
             .name
             .as_ref()
             .or(seller_name.as_ref())
-            .or(number.as_ref())
-            .unwrap_or(&their_profile.name);
-        let petname = find_free_petname(tx, preferred_name)?;
+            .or(number.as_ref());
+        let petname = match our_choice {
+            Some(name) => find_free_petname(tx, name)?,
+            None => petname_from_own_name(tx, &their_profile.name)?,
+        };
 
         let pairing = self
             .pairings

@@ -129,7 +129,7 @@ pub(crate) fn looks_like_customer_number(name: &str) -> bool {
     is_mostly_digits || is_upper_case_code
 }
 
-/// The petname that a company gives to a peer who calls itself like a customer number.
+/// The petname that a company gives to a peer who calls itself like a customer's number.
 pub(crate) fn with_peer_prefix(name: &str) -> String {
     format!("{FALLBACK_NAME}-{name}")
 }
@@ -148,14 +148,36 @@ pub(crate) fn numbered_name(tag: &[u8; 32]) -> String {
     format!("{NUMBERED_PREFIX}{}", short_number(tag))
 }
 
-/// The short number in a petname such as `customer-4821` or `customer-4821-2`.
-#[must_use]
-pub fn short_number_in(petname: &str) -> Option<u16> {
+/// Returns what follows the prefix, such as `4821` or `4821-2`, if `petname` is the numbered name
+/// of the relationship with this `tag`. Any other number in a name means nothing.
+pub(crate) fn shown_number(petname: &str, tag: &[u8; 32]) -> Option<String> {
     let rest = petname.strip_prefix(NUMBERED_PREFIX)?;
-    let (digits, suffix) = rest.split_once('-').unwrap_or((rest, "1"));
-    let number: u16 = digits.parse().ok()?;
-    let is_numbered = digits.len() == 4 && number >= 1_000 && suffix.parse::<u64>().is_ok();
-    is_numbered.then_some(number)
+    let (number, place) = rest.split_once('-').unwrap_or((rest, "1"));
+    let is_own = number == short_number(tag).to_string() && place.parse::<u64>().is_ok();
+    is_own.then(|| rest.to_owned())
+}
+
+/// Whether a name could be read as a short number, as `customer-9135`, `No. 9 135` or `Ana 9l35`
+/// could.
+#[must_use]
+pub fn imitates_short_number(name: &str) -> bool {
+    const DIGITS: usize = 4;
+    /// The Latin, Cyrillic and Greek letters that can pass for a digit.
+    const LIKE_DIGITS: &str = "lIOoSBZ\u{406}\u{41e}\u{43e}\u{417}\u{431}\u{399}\u{39f}\u{3bf}";
+
+    let plain: String = name.nfkc().filter(|c| !is_invisible(*c)).collect();
+    let reads_as_number = |word: &str| {
+        word.chars().count() == DIGITS
+            && word.contains(char::is_numeric)
+            && word
+                .chars()
+                .all(|c| c.is_numeric() || LIKE_DIGITS.contains(c))
+    };
+    let digits = plain.chars().filter(|c| c.is_numeric()).count();
+    digits >= DIGITS
+        || plain
+            .split(|c: char| !c.is_alphanumeric())
+            .any(reads_as_number)
 }
 
 /// What a peer calls itself, cleaned as for a petname.
@@ -163,12 +185,25 @@ pub(crate) fn clean_name(requested: &str) -> String {
     base_name(requested, |_| false)
 }
 
-/// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for
-/// another. In a company's home it never looks like a customer number, since the customer who has
-/// that number may not have connected.
+/// A petname from this name: cleaned, and numbered if it is taken or was chosen for another. In a
+/// company's home it never looks like a customer number, since the customer who has that number may
+/// not have connected.
 pub(crate) fn find_free_petname(tx: &Tx<'_>, requested: &str) -> StoreResult<String> {
+    find_free(tx, requested, looks_like_customer_number)
+}
+
+/// Like [`find_free_petname`], for a name that the peer itself chose. In a company's home the
+/// result never looks like a short number either.
+pub(crate) fn petname_from_own_name(tx: &Tx<'_>, own_name: &str) -> StoreResult<String> {
+    find_free(tx, own_name, |name| {
+        looks_like_customer_number(name) || imitates_short_number(name)
+    })
+}
+
+/// Finds a free petname. In a company's home, one that `is_misleading` gets a prefix.
+fn find_free(tx: &Tx<'_>, requested: &str, is_misleading: fn(&str) -> bool) -> StoreResult<String> {
     let is_company = home_kind::is_company(tx)?;
-    let needs_prefix = |name: &str| is_company && looks_like_customer_number(name);
+    let needs_prefix = |name: &str| is_company && is_misleading(name);
     let base = base_name(requested, needs_prefix);
 
     let candidate = |number| {

@@ -332,6 +332,13 @@ impl Relationship {
         petname::short_number(&self.tag)
     }
 
+    /// The number that a company shows in place of the petname of a customer who came without a
+    /// name. It is the short number, with `-2` or the like if an earlier customer has it too.
+    #[must_use]
+    pub fn shown_number(&self) -> Option<String> {
+        petname::shown_number(&self.petname, &self.tag)
+    }
+
     /// The six words that both sides show if they have kept none from their pairing.
     pub(crate) fn derived_words(&self) -> Vec<String> {
         Sas::from_tag(&self.tag).words().map(str::to_owned).to_vec()

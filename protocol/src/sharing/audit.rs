@@ -353,10 +353,11 @@ impl StoredLine {
     /// was erased.
     fn into_view(self, tx: &Tx<'_>) -> StoreResult<AuditLineView> {
         let person = self.row_key.relationship_id();
-        let name = Relationship::find(tx, person)?
-            .map(|peer| peer.petname)
-            .unwrap_or_default();
+        let peer = Relationship::find(tx, person)?;
+        let shown_number = peer.as_ref().and_then(Relationship::shown_number);
+        let name = peer.map(|peer| peer.petname).unwrap_or_default();
         Ok(AuditLineView {
+            shown_number,
             cursor: self
                 .position()
                 .iter()

@@ -13,7 +13,6 @@ use allod_protocol::{
         case::Case,
         incarnation::Incarnation,
         log,
-        petname::short_number_in,
         relationship::{self, Relationship},
         subject,
     },
@@ -42,6 +41,8 @@ pub struct KnownPeer {
     /// The hash of the pairing: both sides have it, and no other relationship has the same.
     pub tag: Hash,
     pub petname: String,
+    /// Whether the petname is made of the short number.
+    pub is_numbered: bool,
     /// The name of the peer's node in this world, also if it came by a code and has not told it.
     pub calls_itself: String,
     pub state: PeerState,
@@ -140,7 +141,7 @@ impl World {
         });
         if !is_named
             && let Some(known) = self.known_peer(id, other)
-            && short_number_in(&known.petname).is_some()
+            && known.is_numbered
         {
             return known.petname;
         }
@@ -157,6 +158,7 @@ impl World {
                 KnownPeer {
                     tag: relationship.tag,
                     petname: relationship.petname.clone(),
+                    is_numbered: relationship.shown_number().is_some(),
                     calls_itself: self.name_of_peer(&relationship),
                     state: relationship.state,
                     waits: intact(Incarnation::load(tx, &relationship))

@@ -1,6 +1,6 @@
 //! Tests of a shop's counter, and of what the shop calls a customer who came by its code.
 
-use allod_harness::{Engine, Node, World, control::request, eventually, until};
+use allod_harness::{Engine, Node, World, control::request, eventually, pair, until};
 use serde_json::Value;
 
 use crate::{
@@ -111,6 +111,49 @@ fn showing_counts_once_for_each_employee_and_each_handover_is_reported() {
     let thread = request(&ana, "GET", "/v1/peers/shop/messages", "").json();
     assert_eq!(thread["items"][0]["text"], "Your order is ready.");
     assert!(thread["items"][1].is_null(), "a double tap sends one");
+}
+
+#[test]
+fn a_stranger_who_calls_himself_by_her_number_does_not_pass_as_her() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let code = delivery_code(&shop);
+    let (ana, row) = customer_by_code(&world, &shop, &code);
+    let petname = row["who"]["name"].as_str().unwrap();
+    let number = format!("No. {}", ana.items("peers")[0]["number"]);
+
+    // Two strangers call their nodes so, and a third lends it as his name.
+    for name in [petname, &number] {
+        let stranger = world.company(name);
+        pair(&shop, &stranger);
+    }
+    let third = world.person("third");
+    third.run(&format!(
+        "set 'contact/me/name={number}' contact/me/street=x contact/me/postcode=75001 \
+         contact/me/city=Paris contact/me/country=FR"
+    ));
+    third.run(&format!("accept {code} --lend --yes"));
+    until("his loan arrives", 60, || {
+        let rows = shop.items("customers");
+        rows.iter().filter(|row| row["lent"][0].is_object()).count() == 2
+    });
+
+    let rows = shop.items("customers");
+    let names = Vec::from_iter(rows.iter().map(|row| row["who"]["name"].as_str().unwrap()));
+    for name in [format!("peer-{number}"), format!("peer-{petname}")] {
+        assert!(names.contains(&name.as_str()), "{names:?}");
+    }
+
+    let mut page = enter(&shop);
+    let activity = read(&mut page, "/activity");
+    let as_her = activity.matches(&format!("{NAME} {number}")).count();
+    let as_stranger = activity.matches(&format!("peer-{number}")).count();
+    assert!(as_her > 0 && as_stranger > 0, "{activity}");
+    assert_eq!(
+        activity.matches(&number).count(),
+        as_her + as_stranger,
+        "{activity}"
+    );
 }
 
 #[test]

@@ -2,7 +2,9 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_api::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
+use allod_api::{
+    CustomerNameJson, CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson,
+};
 use itertools::Itertools;
 
 /// The most rights requests, asks and doubted customers that the news names, of each.
@@ -36,6 +38,20 @@ pub fn split_page(
     counts
 }
 
+/// Marks those of these customers who have the same short number. Each shard has marked only the
+/// numbers that its own customers share.
+pub fn mark_shared_numbers<'n>(names: impl Iterator<Item = &'n mut CustomerNameJson>) {
+    let by_number = names
+        .filter_map(|who| Some((who.number?, who)))
+        .into_group_map();
+    for holders in by_number.into_values() {
+        let is_shared = !holders.iter().map(|who| &who.person).all_equal();
+        for who in holders {
+            who.shares_number |= is_shared;
+        }
+    }
+}
+
 /// Adds the news of another shard.
 pub fn add_news(
     mut all: CustomerNewsJson,
@@ -50,6 +66,7 @@ pub fn add_news(
     all.deeds.extend(more.deeds);
     all.deeds.sort_by_key(|activity| Reverse(activity.did.at));
     all.deeds.truncate(ACTIVITIES_MAX);
+    mark_shared_numbers(all.deeds.iter_mut().map(|activity| &mut activity.who));
 
     for request in &mut more.due {
         request.shard = Some(shard);
@@ -109,6 +126,25 @@ pub fn join_downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<Download
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn customers_of_different_shards_who_share_a_number_are_marked() {
+        let who = |(person, number): (&str, u16)| CustomerNameJson {
+            person: person.to_owned(),
+            name: String::new(),
+            self_named: false,
+            shown_number: None,
+            number: Some(number),
+            shares_number: false,
+            customer: None,
+        };
+        let mut names = [("a", 4821), ("b", 9135), ("b", 9135), ("c", 4821)].map(who);
+        mark_shared_numbers(names.iter_mut());
+        assert_eq!(
+            names.map(|who| who.shares_number),
+            [true, false, false, true]
+        );
+    }
 
     #[test]
     fn a_page_takes_from_each_shard_those_who_did_something_last() {

@@ -17,9 +17,13 @@ use allod_app::{
 use allod_messages::record_text::name_in;
 use allod_protocol::{
     model::{id::RelationshipId, path::Selector, postal, purpose::Purpose},
-    peer::petname::short_number_in,
+    peer::{petname::imitates_short_number, relationship::Relationship},
     sharing::audit,
-    step::command::{self, HeldGrantView, Mode, PersonView, Usage},
+    step::{
+        command::{self, HeldGrantView, Mode, PersonView, Usage},
+        table::Table,
+        tx::{StepResult, Tx},
+    },
 };
 use futures::future::join;
 use itertools::Itertools;
@@ -133,8 +137,9 @@ async fn customer_names(
 
 /// The names of those of these people who are this shard's, and connected without one.
 async fn local_names(api: &Api, people: &[RelationshipId]) -> Reply<Vec<KnownNameJson>> {
-    let mut nameless = read_customers(api, people, None, &Usage::NoValues).await?;
-    nameless.retain(|view| short_number_in(&view.name).is_some());
+    let people = people.to_vec();
+    let people = api.step(move |tx| filter_nameless(tx, people)).await?;
+    let mut nameless = read_customers(api, &people, None, &Usage::NoValues).await?;
 
     let mut names = recorded_names(api, nameless.iter().map(|view| view.id).collect()).await?;
     nameless.retain(|view| {
@@ -143,6 +148,18 @@ async fn local_names(api: &Api, people: &[RelationshipId]) -> Reply<Vec<KnownNam
     });
     names.extend(lent_names(api, &nameless).await?);
     Ok(names)
+}
+
+fn filter_nameless(tx: &Tx<'_>, people: Vec<RelationshipId>) -> StepResult<Vec<RelationshipId>> {
+    tx.prefetch([Table::Relationships], people.iter().copied())?;
+
+    let mut nameless = Vec::new();
+    for id in people {
+        if Relationship::find(tx, id)?.is_some_and(|peer| peer.shown_number().is_some()) {
+            nameless.push(id);
+        }
+    }
+    Ok(nameless)
 }
 
 /// The names in the company's own records about these people.
@@ -172,7 +189,8 @@ async fn recorded_names(api: &Api, people: Vec<RelationshipId>) -> Reply<Vec<Kno
     Ok(names)
 }
 
-/// Reads the names that these customers lend. Their views need no values.
+/// Reads the names that these customers lend. Their views need no values. A name that could be
+/// read as a short number is left out, since a screen puts it before the real one.
 async fn lent_names(api: &Api, customers: &[PersonView]) -> Reply<Vec<KnownNameJson>> {
     let wanted = own_selectors(&NAME_FIELDS);
     let mut by_purpose = Vec::<(Purpose, Vec<RelationshipId>)>::new();
@@ -191,7 +209,7 @@ async fn lent_names(api: &Api, customers: &[PersonView]) -> Reply<Vec<KnownNameJ
     for (purpose, people) in by_purpose {
         for view in read_customers(api, &people, Some(vec![purpose]), &usage).await? {
             let name = lent_name(&view.grants);
-            if !name.is_empty() {
+            if !name.is_empty() && !imitates_short_number(&name) {
                 names.push(KnownNameJson {
                     person: view.id.to_full_string(),
                     name,

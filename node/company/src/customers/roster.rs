@@ -33,7 +33,6 @@ use allod_protocol::{
     peer::{
         case::{Case, CaseTable},
         chosen_labels::ChosenLabels,
-        petname::short_number_in,
         relationship::Relationship,
     },
     sharing::{
@@ -84,6 +83,8 @@ pub struct Roster {
     selections: HashSet<Arc<[Selector]>>,
     /// How many customers have each pair of [`Customer::purposes`].
     purposes: BTreeMap<(Option<usize>, Timestamp), usize>,
+    /// How many customers have each short number.
+    short_numbers: HashMap<u16, usize>,
 }
 
 /// One customer.
@@ -113,6 +114,8 @@ pub struct Standing {
     is_named: bool,
     /// The short number of the relationship, unless it was erased.
     short_number: Option<u16>,
+    /// What stands for the name of a customer who came without one.
+    shown_number: Option<Box<str>>,
     pub is_doubted: bool,
     /// The open rights requests, each with its deadline.
     pub requests: Vec<(Timestamp, RequestId)>,
@@ -154,6 +157,7 @@ impl Standing {
         let labels = ChosenLabels::load_or_default(tx, id)?;
         let peer = Relationship::find(tx, id)?;
         let short_number = peer.as_ref().map(Relationship::short_number);
+        let shown_number = peer.as_ref().and_then(Relationship::shown_number);
         let open_peer = peer.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::load_open_with(tx, id)?
             .into_iter()
@@ -167,6 +171,7 @@ impl Standing {
         let mut standing = Self {
             is_named: labels.name.is_some(),
             short_number,
+            shown_number: shown_number.map(Into::into),
             is_doubted: false,
             requests,
             ask: None,
@@ -191,7 +196,7 @@ impl Standing {
 impl Customer {
     /// Whether the name is the customer's own choice.
     fn is_self_named(&self) -> bool {
-        !self.standing.is_named && short_number_in(&self.name).is_none()
+        !self.standing.is_named && self.standing.shown_number.is_none()
     }
 
     /// Whether the customer lends anything at this time.
@@ -306,10 +311,17 @@ impl Roster {
     /// is named by the short id.
     pub fn name_of(&self, id: RelationshipId) -> CustomerNameJson {
         let known = self.people.get(&id);
+        let standing = known.map(|known| &known.standing);
+        let number = standing.and_then(|standing| standing.short_number);
+        let holders = number.and_then(|number| self.short_numbers.get(&number));
         CustomerNameJson {
             person: id.to_full_string(),
             name: known.map_or_else(|| id.short(), |known| known.name.to_string()),
             self_named: known.is_some_and(Customer::is_self_named),
+            shown_number: standing
+                .and_then(|standing| standing.shown_number.as_deref().map(str::to_owned)),
+            number,
+            shares_number: holders.is_some_and(|count| *count > 1),
             customer: known.and_then(|known| known.number.as_deref().map(str::to_owned)),
         }
     }
@@ -432,8 +444,17 @@ impl Roster {
             *self.purposes.entry(*pair).or_default() += 1;
         }
 
+        if let Some(number) = standing.short_number {
+            *self.short_numbers.entry(number).or_default() += 1;
+        }
+
+        let name_hashes = if standing.shown_number.is_some() {
+            self.hash_lent_names(&view)
+        } else {
+            Vec::new()
+        };
         let customer = Customer {
-            name_hashes: self.hash_lent_names(&view).into(),
+            name_hashes: name_hashes.into(),
             search_text: search_text_of(&view.name, view.customer.as_deref()).into(),
             changed_at: last.as_ref().map_or(view.since, |last| last.at),
             last_activity: last.map(|last| (last.kind, self.intern(last.selectors))),
@@ -462,10 +483,6 @@ impl Roster {
     /// Hashes the first [`NAME_WORDS_MAX`] words of the names that a customer without one lends.
     fn hash_lent_names(&self, view: &PersonView) -> Vec<(u64, Timestamp)> {
         let mut hashes = Vec::new();
-        if short_number_in(&view.name).is_none() {
-            return hashes;
-        }
-
         for grant in &view.grants {
             let until = grant.ends.into_iter().chain(grant.readable_until).min();
             let until = until.unwrap_or(Timestamp::NEVER);
@@ -476,8 +493,14 @@ impl Roster {
         hashes
     }
 
-    /// Removes a replaced entry from the counts of purposes and from the interned selectors.
+    /// Removes a replaced entry from the counts and from the interned selectors.
     fn release(&mut self, former: Customer) {
+        if let Some(number) = former.standing.short_number
+            && let Some(count) = self.short_numbers.get_mut(&number)
+        {
+            *count -= 1;
+        }
+
         for pair in former.purposes {
             if let Entry::Occupied(mut count) = self.purposes.entry(pair) {
                 *count.get_mut() -= 1;
@@ -519,6 +542,7 @@ impl Roster {
             self.people.clear();
             self.selections.clear();
             self.purposes.clear();
+            self.short_numbers.clear();
             self.is_filled = false;
         }
 
@@ -750,13 +774,34 @@ mod tests {
 
         let standing = Standing {
             is_named: false,
-            short_number: None,
+            short_number: Some(1_000 + u16::from(view.id.as_bytes()[0] % 10)),
+            shown_number: None,
             is_doubted: false,
             requests: Vec::new(),
             ask: None,
             has_open_proposal: false,
         };
         roster.insert(view, (standing, None));
+    }
+
+    #[test]
+    fn both_customers_who_share_a_short_number_are_marked() {
+        let mut roster = Roster::default();
+        let is_marked = |roster: &Roster, byte| {
+            roster
+                .name_of(RelationshipId::from_bytes([byte; 16]))
+                .shares_number
+        };
+        for byte in [1, 2, 1] {
+            lends(&mut roster, byte, &[]);
+        }
+        assert!(!is_marked(&roster, 1), "she was only read again");
+
+        lends(&mut roster, 11, &[]);
+        assert_eq!(
+            [1, 2, 11].map(|byte| is_marked(&roster, byte)),
+            [true, false, true]
+        );
     }
 
     #[test]

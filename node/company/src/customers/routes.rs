@@ -339,6 +339,7 @@ fn merge_tables(
             items.push(item);
         }
     }
+    merge::mark_shared_numbers(items.iter_mut().map(|item| &mut item.who));
     items.sort_by_key(|item| {
         let last_active = item.last.as_ref().map(|last| last.at).or(item.since);
         (Reverse(last_active), item.shard)

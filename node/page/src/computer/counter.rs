@@ -7,7 +7,6 @@ use allod_api::{
 };
 use allod_client::{Client, ClientError, JsonRequest};
 use allod_messages::customers::{describe_deed, short_number};
-use allod_protocol::peer::petname::short_number_in;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
@@ -20,8 +19,13 @@ use crate::{
         daily_backups, limits, reachability, restore_review, selling,
     },
     framework::{
-        NewsContext, NewsItem, PageContext, PageError, PageResult, Tab, agenda::Agenda, bdi,
-        customer_names::CustomerNames, customer_path, parts::*, shards::rewrite_links_for_shard,
+        NewsContext, NewsItem, PageContext, PageError, PageResult, Tab,
+        agenda::Agenda,
+        bdi,
+        customer_names::{CustomerNames, shared_number_tag},
+        customer_path,
+        parts::*,
+        shards::rewrite_links_for_shard,
     },
     peers,
     screens::today::{first_steps_card, way},
@@ -55,7 +59,7 @@ pub async fn show(context: &PageContext) -> PageResult {
         None => None,
     };
     let shown = visits.latest.iter().chain(&visits.earlier);
-    let shown = shown.map(|deed| (&deed.who.person, &deed.who.name));
+    let shown = shown.map(|deed| &deed.who);
     let names = CustomerNames::load(context, shown.collect()).await?;
 
     let is_complete = context.have_all_shards_answered() && !customers.partial;
@@ -182,7 +186,7 @@ impl<'d> LatestScan<'d> {
         };
 
         // A lent name is on the label already.
-        let has_own_name = short_number_in(&who.name).is_none() || names.is_recorded(&who.person);
+        let has_own_name = who.shown_number.is_none() || names.is_recorded(&who.person);
         let details = html! {
             @if has_own_name || who.customer.is_some() {
                 p {
@@ -198,7 +202,7 @@ impl<'d> LatestScan<'d> {
         };
         let words = html! { (footnote("counter-same-words")) (render_words(peer)) };
 
-        let card = Card::new(html! { (msg!("counter-latest", number = &number)) " " (visit) })
+        let card = Card::new(html! { (msg!("counter-latest", number = &number)) " " (visit) (shared_number_tag(who)) })
             .id("latest")
             .hint(locale().time_of_day(did.at.0).render())
             .part(html! { div.halves aria-live="polite" { div.part { (details) } div.part { (words) } } })
@@ -218,8 +222,8 @@ fn render_no_scan(context: &PageContext) -> Markup {
 
 fn render_earlier(deeds: &[&CustomerDeedJson], names: &CustomerNames) -> Markup {
     let earlier = deeds.iter().map(|CustomerDeedJson { who, did }| {
-        Row::new(link_to(customer_path(&who.person), names.render_who(who)))
-            .badge(names.badge(&who.person, &who.name))
+        Row::new(html! { (link_to(customer_path(&who.person), names.render_who(who))) (shared_number_tag(who)) })
+            .badge(names.badge(who))
             .line(html! { (describe_deed(&locale(), did)) " · " (locale().time_of_day(did.at.0)) })
     });
 

@@ -122,7 +122,7 @@ fn subpath(peer: &PeerJson, screen: &str) -> String {
 }
 
 fn back_to_customer(peer: &PeerJson) -> Markup {
-    back_link(customer_path(&peer.id), bdi(&petname_text(&peer.peer)))
+    back_link(customer_path(&peer.id), bdi(&petname_text(peer)))
 }
 
 /// Renders who this is: their number and their account, and until the company has linked a number,
@@ -174,7 +174,7 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
         .flat_map(|loan| &loan.selectors)
         .collect_vec();
 
-    let names = CustomerNames::load(&context, vec![(&peer.id, &peer.peer)]).await?;
+    let names = CustomerNames::load(&context, vec![&peer]).await?;
     let label = Label::load(&context, &context.client, &peer)
         .await
         .map_err(|error| context.error_screen(&error))?;
@@ -195,7 +195,7 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
     };
 
     context
-        .screen(Tab::Customers, petname_text(&peer.peer))
+        .screen(Tab::Customers, petname_text(&peer))
         .show(html! {
             (back_link("/customers", "page-place-customers"))
             (render_header(&context, &peer, &names))
@@ -205,14 +205,14 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
 }
 
 fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) -> Markup {
-    let mut header = PageHeader::new(names.render(&peer.id, &peer.peer))
-        .badge(names.badge(&peer.id, &peer.peer))
+    let mut header = PageHeader::new(names.render(peer))
+        .badge(names.badge(peer))
         .line(render_identity(peer))
         .action(secondary_button_to(
             threads::path(&peer.id),
             "threads-place",
         ));
-    let mut menu = Menu::new(bdi(&petname_text(&peer.peer)));
+    let mut menu = Menu::new(bdi(&petname_text(peer)));
 
     if peer.state == PeerState::Paired {
         header = header.action(secondary_button_to(

@@ -24,8 +24,14 @@ use crate::{
     computer::tabs::for_a_company,
     framework::{
         FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab,
-        address::incomplete_tag, address_on_shard, bdi, customer_names::CustomerNames,
-        customer_path, history::render_marks, lapse, marked, parts::*, timestamp_of,
+        address::incomplete_tag,
+        address_on_shard, bdi,
+        customer_names::{CustomerNames, shared_number_tag},
+        customer_path,
+        history::render_marks,
+        lapse, marked,
+        parts::*,
+        timestamp_of,
     },
 };
 
@@ -56,10 +62,7 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
         .call_or_redirect(request.so_far(true), "/customers")
         .await?;
     let tabs = context.companies_tabs("/customers").await?;
-    let listed = table
-        .items
-        .iter()
-        .map(|row| (&row.who.person, &row.who.name));
+    let listed = table.items.iter().map(|row| &row.who);
     let names = CustomerNames::load(&context, listed.collect()).await?;
     // A download finds nobody by a lent name, unless it is for their purpose.
     let may_differ_from_download = search.is_some() && purpose.is_none() && names.has_lent();
@@ -197,7 +200,7 @@ fn named_line(customer: &ListedCustomerJson, names: &CustomerNames) -> TableLine
             .badge(letter_badge(&recorded))
             .line(html! { @if recorded != who.name { (msg!("customers-in-allod", name = name(&locale(), who))) } }),
         _ => TableLine::new(link_to(customer_path(&who.person), names.render_who(who)))
-            .badge(names.badge(&who.person, &who.name)),
+            .badge(names.badge(who)),
     };
 
     line.line(html! {
@@ -206,6 +209,7 @@ fn named_line(customer: &ListedCustomerJson, names: &CustomerNames) -> TableLine
         } @else if who.self_named {
             (say("page-domain-unverified"))
         }
+        @if who.shown_number.is_some() { (shared_number_tag(who)) }
     })
 }
 
@@ -391,7 +395,7 @@ async fn forget_download(context: PageContext, id: String) -> PageResult {
 async fn show_activity(context: PageContext) -> PageResult {
     let news = context.call(ShowCustomerNews::new().so_far(true)).await?;
     let shown = context.current_page(&news.deeds);
-    let customers = shown.iter().map(|deed| (&deed.who.person, &deed.who.name));
+    let customers = shown.iter().map(|deed| &deed.who);
     let names = CustomerNames::load(&context, customers.collect()).await?;
 
     context.screen(Tab::Today, "customers-deeds").show(html! {

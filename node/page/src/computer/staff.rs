@@ -6,6 +6,7 @@ use allod_api::{
     OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
 };
 use allod_formats::import::paper::iban;
+use allod_messages::customers::petname_text;
 use allod_messages::customers::purpose_name;
 use allod_protocol::{
     model::audit::{ActorKind, AuditAction},
@@ -24,8 +25,8 @@ use crate::{
     computer::tabs::for_a_company,
     framework::{
         Choice, Field, FormData, LINES_PER_PAGE, Page, PageContext, PageError, PageResult, Routes,
-        Tab, bdi, customer_names::petname_text, customer_path, list_peer_details, load_own_details,
-        own_detail, parts::*, set_own_detail_request,
+        Tab, bdi, customer_path, list_peer_details, load_own_details, own_detail, parts::*,
+        set_own_detail_request,
     },
     pairing::drawn,
 };
@@ -321,12 +322,17 @@ fn audit_line(entry: &AuditJson) -> TableLine {
         Some(deed) => say(deed_id(deed)),
         None => bdi(entry.deed.as_str()),
     };
-    let customer = entry.person.as_ref().zip(entry.name.as_ref());
+    let number = entry.shown_number.as_deref();
+    let name = entry
+        .name
+        .as_ref()
+        .map(|name| petname_text(&locale(), name, number));
+    let customer = entry.person.as_ref().zip(name);
 
     TableLine::new(link_to(Url::new(AUDIT).with_param("by", &entry.by), actor))
         .line(deed)
         .cell(render_subjects(entry))
-        .cell(html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), &petname_text(name))) } })
+        .cell(html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), &name)) } })
         .cell(html! {
             (locale().moment(entry.from.0))
             @if entry.count > 1 {

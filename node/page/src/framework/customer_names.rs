@@ -4,29 +4,62 @@
 //! one, or if the company's own record has one. A lent name never goes into a window's title, which
 //! the browser's history would keep.
 
-use allod_api::{CustomerNameJson, KnownNameJson, ShowCustomerNames};
+use allod_api::{CustomerNameJson, KnownNameJson, PeerJson, ShowCustomerNames, ThreadJson};
 use allod_messages::{customers, fields};
-use allod_protocol::peer::petname::{short_number_in, strip_badges};
+use allod_protocol::peer::petname::strip_badges;
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use super::{bdi, context::PageContext, frame::PageError, marked, parts::*};
+
+/// An answer that says who a peer is.
+pub trait Named {
+    /// The whole id of the relationship.
+    fn id(&self) -> &str;
+    fn petname(&self) -> &str;
+    /// The number that stands for the petname. Only the node says so, and never the name itself.
+    fn shown_number(&self) -> Option<&str>;
+}
+
+macro_rules! named {
+    ($($answer:ty { $id:ident, $petname:ident })*) => {$(
+        impl Named for $answer {
+            fn id(&self) -> &str {
+                &self.$id
+            }
+
+            fn petname(&self) -> &str {
+                &self.$petname
+            }
+
+            fn shown_number(&self) -> Option<&str> {
+                self.shown_number.as_deref()
+            }
+        }
+    )*};
+}
+
+named! {
+    PeerJson { id, peer }
+    ThreadJson { id, peer }
+    CustomerNameJson { person, name }
+}
 
 /// The names of the customers on one screen who connected without one.
 #[derive(Default)]
 pub struct CustomerNames(Vec<KnownNameJson>);
 
 impl CustomerNames {
-    /// Fetches the names of these customers, each given by id and petname. A lent name counts as
+    /// Fetches the names of these customers. A lent name counts as
     /// shown, so pass only those who are on the screen. If the call fails, they remain numbers.
     pub async fn load(
         context: &PageContext,
-        customers: Vec<(&String, &String)>,
+        customers: Vec<&impl Named>,
     ) -> Result<Self, PageError> {
         let nameless: Vec<String> = customers
             .into_iter()
-            .filter(|(id, petname)| !id.is_empty() && short_number_in(petname).is_some())
-            .map(|(id, _)| id.clone())
+            .filter(|customer| customer.shown_number().is_some())
+            .map(|customer| customer.id().to_owned())
             .unique()
             .collect();
         if nameless.is_empty() || !context.is_company() {
@@ -51,11 +84,11 @@ impl CustomerNames {
         self.0.iter().find(|known| known.person == id)
     }
 
-    /// Renders the customer with this id and petname. A lent name is marked, and always has the
+    /// Renders a customer. A lent name is marked, and always has the
     /// number beside it, since anybody can lend any name.
-    pub fn render(&self, id: &str, petname: &str) -> Markup {
-        let number = bdi(&petname_text(petname));
-        let Some(known) = self.find(id) else {
+    pub fn render(&self, customer: &impl Named) -> Markup {
+        let number = bdi(&petname_text(customer));
+        let Some(known) = self.find(customer.id()) else {
             return number;
         };
 
@@ -68,27 +101,26 @@ impl CustomerNames {
         if who.self_named {
             customers::name(&locale(), who)
         } else {
-            self.render(&who.person, &who.name)
+            self.render(who)
         }
     }
 
     /// Renders the customer's initial, or an icon if they are only a number.
-    pub fn badge(&self, id: &str, petname: &str) -> Markup {
-        match self.find(id) {
+    pub fn badge(&self, customer: &impl Named) -> Markup {
+        match self.find(customer.id()) {
             Some(known) => letter_badge(&known.name),
-            None if locale().for_company && short_number_in(petname).is_some() => {
-                icon_badge(Tone::Plain, Icon::Person)
-            }
-            None => letter_badge(petname),
+            None if customer.shown_number().is_some() => icon_badge(Tone::Plain, Icon::Person),
+            None => letter_badge(customer.petname()),
         }
     }
 }
 
 /// A petname as this page shows it. On a company's, a customer without a name is "No. 4821".
-pub fn petname_text(petname: &str) -> String {
-    if locale().for_company {
-        customers::petname_text(&locale(), petname)
-    } else {
-        petname.to_owned()
-    }
+pub fn petname_text(peer: &impl Named) -> String {
+    customers::petname_text(&locale(), peer.petname(), peer.shown_number())
+}
+
+/// Renders the tag of a customer whose short number another has too. It is empty for any other.
+pub fn shared_number_tag(who: &CustomerNameJson) -> Markup {
+    html! { @if who.shares_number { " " (tag(Tone::Ask, "customers-shared-number")) } }
 }

@@ -22,9 +22,8 @@ use super::{
 };
 use crate::framework::{
     Choice, Field, FormData, NEAR_DEADLINE, NewsContext, NewsItem, PageContext, PageError,
-    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index,
-    customer_names::petname_text, customer_path, list_peer_details, parse_choice, parts::*,
-    redirect,
+    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index, customer_path,
+    list_peer_details, parse_choice, parts::*, redirect,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -82,11 +81,20 @@ fn is_newly_answered(request: &RequestJson) -> bool {
         && answered_at.is_some_and(|at| time_text::now().since(at) < NEAR_DEADLINE)
 }
 
+/// The other side's petname as this page shows it.
+fn who_text(request: &RequestJson) -> String {
+    allod_messages::customers::petname_text(
+        &locale(),
+        &request.who,
+        request.shown_number.as_deref(),
+    )
+}
+
 fn answer_news(request: &RequestJson) -> NewsItem {
     let label = StateLabel::of(request);
     NewsItem::new(
         Rank::Waits,
-        bdi(&petname_text(&request.who)),
+        bdi(&who_text(request)),
         path(&request.request),
         topic(request),
     )
@@ -154,17 +162,13 @@ fn table_line(context: &PageContext, request: &RequestJson) -> TableLine {
         None => deadline_text(request),
     };
 
-    let line = TableLine::new(name_link(&screen, &petname_text(&request.who)))
+    let line = TableLine::new(name_link(&screen, &who_text(request)))
         .badge(letter_badge(&request.who))
         .cell(say(topic(request)))
         .cell(day)
         .cell(StateLabel::of(request));
     if request.next.is_some() && context.is_owner() {
-        line.action(row_link(
-            &screen,
-            "label-reply",
-            bdi(&petname_text(&request.who)),
-        ))
+        line.action(row_link(&screen, "label-reply", bdi(&who_text(request))))
     } else {
         line
     }
@@ -214,7 +218,7 @@ pub async fn show_request(
 
     context.screen(Tab::Requests, topic(request)).show(html! {
         (back_link(QUEUE, "label-requests"))
-        (heading(topic(request), html! { (bdi(&petname_text(&request.who))) " " (StateLabel::of(request)) }))
+        (heading(topic(request), html! { (bdi(&who_text(request))) " " (StateLabel::of(request)) }))
         @if is_open && request.in_doubt { (Notice::warning(say_about("rights-in-doubt", &request.who))) }
         (content)
     })
@@ -222,8 +226,8 @@ pub async fn show_request(
 
 fn facts_card(request: &RequestJson, preview: &RightPreviewJson) -> Card {
     let customer = html! {
-        @if let Some(id) = &request.person { (name_link(customer_path(id), &petname_text(&request.who))) }
-        @else { (bdi(&petname_text(&request.who))) }
+        @if let Some(id) = &request.person { (name_link(customer_path(id), &who_text(request))) }
+        @else { (bdi(&who_text(request))) }
         @if preview.unidentified { " " span.hint { (say("page-queue-unidentified")) } }
     };
     let list = facts(html! {

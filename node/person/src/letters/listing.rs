@@ -59,6 +59,7 @@ pub(super) fn describe_request(
     RequestJson {
         request: proceeding.request.clone(),
         who: proceeding.who.clone(),
+        shown_number: None,
         person: None,
         shard: None,
         direction: RequestDirection::Out.into(),

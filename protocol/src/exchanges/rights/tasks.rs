@@ -44,6 +44,8 @@ pub struct RequestView {
     pub request: Request,
     /// The peer's petname.
     pub peer: String,
+    /// What a company shows in place of the petname, for a customer who came without a name.
+    pub shown_number: Option<String>,
     /// Where it stands now.
     pub state: RequestState,
     /// Whether the peer's identity is in doubt, because it is frozen or was restored recently.
@@ -103,6 +105,7 @@ pub(crate) fn to_view(tx: &Tx<'_>, request: Request) -> StepResult<RequestView> 
     Ok(RequestView {
         state: request.state_at(tx.wall()),
         request,
+        shown_number: peer.shown_number(),
         peer: peer.petname,
         in_doubt,
         transfer,

@@ -12,11 +12,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        chosen_labels::ChosenLabels,
-        log,
-        petname::{EVERYBODY, short_number_in},
-        relationship::Relationship,
-        subject,
+        chosen_labels::ChosenLabels, log, petname::EVERYBODY, relationship::Relationship, subject,
     },
     sharing::{audit, status::DeliveryEvidence},
     step::{
@@ -264,6 +260,8 @@ pub struct ThreadView {
     pub peer: String,
     /// At a company, whether the customer chose that name.
     pub self_named: bool,
+    /// What a company shows in place of the petname, for a customer who came without a name.
+    pub shown_number: Option<String>,
     /// Whether the peer wrote last, and waits for an answer.
     pub awaits_answer: bool,
     /// Whether its messages are rejected.
@@ -322,9 +320,10 @@ impl Task for ListThreads {
                 continue;
             }
 
+            let shown_number = relationship.shown_number();
             let peer = relationship.petname;
             let self_named = is_company
-                && short_number_in(&peer).is_none()
+                && shown_number.is_none()
                 && ChosenLabels::load_or_default(tx, id)?
                     .labels()
                     .all(|word| word != peer);
@@ -333,6 +332,7 @@ impl Task for ListThreads {
                     id,
                     peer,
                     self_named,
+                    shown_number,
                     awaits_answer: thread.awaits_answer,
                     is_muted: thread.is_muted,
                     at,

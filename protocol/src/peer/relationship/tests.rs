@@ -3,7 +3,7 @@
 use super::*;
 use crate::{
     engine::fixtures::Ours,
-    peer::petname::{find_free_petname, strip_badges},
+    peer::petname::{find_free_petname, petname_from_own_name, strip_badges},
     step::{
         command::{self},
         tx::StepError,
@@ -165,6 +165,43 @@ fn petnames_hold_no_slash_no_controls_and_do_not_look_like_ids() {
         &"x".repeat(65),
     ] {
         assert!(!is_valid_petname(bad), "{bad:?}");
+    }
+}
+
+#[test]
+fn a_name_that_a_stranger_chose_never_reads_as_a_short_number() {
+    let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
+    for wished in [
+        "customer-9135",
+        "No. 9135",
+        "N° 9 135",
+        "Ana No. 9135",
+        "No. 9l35",
+        "No. ９１３５",
+    ] {
+        let given = ours.sees(|tx| petname_from_own_name(tx, wished).unwrap());
+        assert_eq!(given, format!("peer-{wished}"));
+    }
+    for ordinary in ["Studio 54", "Bob", "Solo 3"] {
+        let given = ours.sees(|tx| petname_from_own_name(tx, ordinary).unwrap());
+        assert_eq!(given, ordinary);
+    }
+}
+
+#[test]
+fn only_the_number_of_the_relationship_itself_is_shown_for_a_name() {
+    let (mut ours, peers) = Ours::with(Side::Inviter, &["ana"], PeerState::Paired);
+    let mut peer = ours.sees(|tx| Relationship::load(tx, peers[0].ours).unwrap());
+    let own = peer.short_number();
+    let other = if own == 9_135 { 9_136 } else { 9_135 };
+    for (petname, shown) in [
+        (format!("customer-{own}"), Some(own.to_string())),
+        (format!("customer-{own}-2"), Some(format!("{own}-2"))),
+        (format!("customer-{other}"), None),
+        (format!("customer-{own}-x"), None),
+    ] {
+        peer.petname = petname;
+        assert_eq!(peer.shown_number(), shown);
     }
 }
 

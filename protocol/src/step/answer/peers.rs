@@ -323,6 +323,8 @@ pub struct PeerView {
     pub customer: Option<String>,
     /// This is a company's node, and the company is not known to have chosen the petname.
     pub self_named: bool,
+    /// What a company shows in place of the petname, for a customer who came without a name.
+    pub shown_number: Option<String>,
     /// It began with a counter code or a chosen offer, so nobody compared the words then.
     pub by_code: bool,
     /// Whether our person has marked it as another device of theirs.

@@ -75,5 +75,5 @@ async fn save_check(context: PageContext, id: String, sent: FormData) -> PageRes
     context
         .call_or_redirect(GiveToPeer::new(&peer.id, record, fields), &here)
         .await?;
-    Ok(context.redirect_with_success(&here, say_about("checked-saved", &petname_text(&peer.peer))))
+    Ok(context.redirect_with_success(&here, say_about("checked-saved", &petname_text(&peer))))
 }

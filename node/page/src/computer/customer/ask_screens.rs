@@ -35,7 +35,7 @@ async fn show_form_for_one(context: PageContext, id: String) -> PageResult {
 
 fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> PageResult {
     context.sheet("page-serve-ask").show(html! {
-        (heading(say_about("page-serve-ask-title", &petname_text(&peer.peer)), render_identity(peer)))
+        (heading(say_about("page-serve-ask-title", &petname_text(peer)), render_identity(peer)))
         (context.form(subpath(peer, "ask"), html! {
             (ask_form::questions(sent))
             (submit_or("label-send", customer_path(&peer.id), "page-not-now"))
@@ -62,7 +62,7 @@ async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageRe
                     };
                     return Ok(context.redirect_with_success(
                         customer_path(&peer.id),
-                        say_about(said, &petname_text(&peer.peer)),
+                        say_about(said, &petname_text(&peer)),
                     ));
                 }
             }

@@ -143,13 +143,13 @@ fn show_form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &st
     let action = context.form_action(subpath(peer, "invoice"));
 
     context.sheet("page-serve-invoice").show(html! {
-        (heading(say_about("page-serve-invoice-title", &petname_text(&peer.peer)), render_identity(peer)))
+        (heading(say_about("page-serve-invoice-title", &petname_text(peer)), render_identity(peer)))
         form.stack method="post" enctype="multipart/form-data" action=(action) {
             (no_default_button())
             (typed.render_main_inputs(context))
             (card(typed.render_folds(context)))
             (decision(
-                say_about("page-serve-invoice-keeps", &petname_text(&peer.peer)),
+                say_about("page-serve-invoice-keeps", &petname_text(peer)),
                 secondary_button_to(customer_path(&peer.id), "page-not-now"),
                 main_button("label-send"),
             ))
@@ -257,7 +257,7 @@ async fn give(
                 };
                 return Ok(context.redirect_with_success(
                     customer_path(&peer.id),
-                    msg!(said, peer = &petname_text(&peer.peer), number),
+                    msg!(said, peer = &petname_text(&peer), number),
                 ));
             }
         },

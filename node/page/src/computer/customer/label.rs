@@ -483,7 +483,7 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
 
     context.sheet("counter-label").show(html! {
         (back_link(&back, "counter-back"))
-        div.unprinted { (heading(title, bdi(&petname_text(&peer.peer)))) }
+        div.unprinted { (heading(title, bdi(&petname_text(&peer)))) }
         div.stack data-refresh=(refresh.as_str()) {
             @if sent.has("print") { (render_printable(&lines)) } @else { (render_copyable(&lines)) }
         }
@@ -552,7 +552,7 @@ async fn send_order_ready(context: PageContext, id: String) -> PageResult {
         }
     };
 
-    let customer = petname_text(&peer.peer);
+    let customer = petname_text(&peer);
     let state = say(message.state_message_id());
     let outcome = say(msg!("counter-ready-outcome", customer = &customer, state));
     let outcome = match message.state.known() {

@@ -45,7 +45,7 @@ async fn ask_number(context: PageContext, id: String) -> PageResult {
 }
 
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
-    let name = &petname_text(&peer.peer);
+    let name = &petname_text(peer);
     context.sheet("page-serve-link").show(html! {
         (heading(say_about("page-serve-link-title", name), render_identity(peer)))
         (context.form(subpath(peer, "number"), html! {
@@ -81,11 +81,7 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
     } else {
         return Ok(context.redirect_with_success(
             customer_path(&peer.id),
-            msg!(
-                "page-serve-linked",
-                peer = &petname_text(&peer.peer),
-                number
-            ),
+            msg!("page-serve-linked", peer = &petname_text(&peer), number),
         ));
     };
     context.flash = Some(why);
@@ -97,7 +93,7 @@ async fn unlink(context: PageContext, id: String) -> PageResult {
     context.call(SetPeerCustomer::new(&peer.id)).await?;
     Ok(context.redirect_with_success(
         customer_path(&peer.id),
-        say_about("page-serve-unlinked", &petname_text(&peer.peer)),
+        say_about("page-serve-unlinked", &petname_text(&peer)),
     ))
 }
 
@@ -119,7 +115,7 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
 
 async fn ask_to_end(context: PageContext, id: String) -> PageResult {
     let peer = load_customer(&context, &id).await?;
-    let title = msg!("page-end-title", peer = &petname_text(&peer.peer));
+    let title = msg!("page-end-title", peer = &petname_text(&peer));
     let consequences = [
         (Icon::TakeBack, "page-serve-end-loans"),
         (Icon::Message, "page-serve-end-silence"),
@@ -138,8 +134,5 @@ async fn ask_to_end(context: PageContext, id: String) -> PageResult {
 async fn end(context: PageContext, id: String) -> PageResult {
     let peer = load_customer(&context, &id).await?;
     context.call(ForgetPeer::new(&peer.id)).await?;
-    Ok(context.redirect_with_success(
-        "/customers",
-        say_about("page-ended", &petname_text(&peer.peer)),
-    ))
+    Ok(context.redirect_with_success("/customers", say_about("page-ended", &petname_text(&peer))))
 }

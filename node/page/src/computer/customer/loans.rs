@@ -127,7 +127,7 @@ pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) 
         .take(LINES_PER_PAGE);
     let waiting = html! {
         @if !waits_for.is_empty() {
-            (footnote(msg!("page-serve-waits", peer = &petname_text(&peer.peer), systems = join_all_names(waits_for))))
+            (footnote(msg!("page-serve-waits", peer = &petname_text(peer), systems = join_all_names(waits_for))))
         }
     };
 
@@ -240,9 +240,9 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     };
     let only_for = msg!("page-serve-values-only", purpose = render_purpose(wanted));
 
-    context.screen(Tab::Customers, petname_text(&peer.peer)).show(html! {
+    context.screen(Tab::Customers, petname_text(&peer)).show(html! {
         (back_to_customer(&peer))
-        (heading(bdi(&petname_text(&peer.peer)), only_for))
+        (heading(bdi(&petname_text(&peer)), only_for))
         div.stack data-refresh=(refresh.as_str()) { (values_card(&peer, &contact, &lent).padded(remarks)) }
     })
 }
@@ -266,6 +266,6 @@ fn values_card(peer: &PeerJson, contact: &[FieldJson], lent: &[FieldJson]) -> Ca
     };
     card.part(values).footer(footnote(say_about(
         "page-serve-values-counted",
-        &petname_text(&peer.peer),
+        &petname_text(peer),
     )))
 }

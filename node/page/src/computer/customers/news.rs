@@ -15,7 +15,10 @@ use maud::{Markup, html};
 use super::link;
 use crate::framework::{
     NEAR_DEADLINE, NewsContext, NewsItem, PageContext, Rank, address_on_shard, bdi,
-    customer_names::CustomerNames, customer_path, parts::*, timestamp_of,
+    customer_names::{CustomerNames, shared_number_tag},
+    customer_path,
+    parts::*,
+    timestamp_of,
 };
 
 /// A running system confirms within seconds. After this long it is worth a notification.
@@ -145,8 +148,8 @@ fn held_item(held: &HeldPurgesJson) -> NewsItem {
 /// Renders what customers did, as rows for a card.
 pub fn deeds(deeds: &[CustomerDeedJson], names: &CustomerNames) -> Markup {
     rows(deeds.iter().map(|CustomerDeedJson { who, did }| {
-        Row::new(link_to(customer_path(&who.person), names.render_who(who)))
-            .badge(names.badge(&who.person, &who.name))
+        Row::new(html! { (link_to(customer_path(&who.person), names.render_who(who))) (shared_number_tag(who)) })
+            .badge(names.badge(who))
             .line(html! { (describe_deed(&locale(), did)) " · " (time_element(&locale(), did.at)) })
     }))
 }

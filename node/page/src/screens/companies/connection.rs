@@ -125,10 +125,11 @@ pub(super) async fn resume(context: PageContext, name: String) -> PageResult {
     }
 
     context.call(ResumePeer::new(&name)).await?;
-    Ok(if context.load_peer(&name).await?.is_paused() {
+    let peer = context.load_peer(&name).await?;
+    Ok(if peer.is_paused() {
         context.redirect_with_message(here, say_about("resume-still-paused", &name))
     } else {
-        context.redirect_with_success(here, say_about("page-resumed", &petname_text(&name)))
+        context.redirect_with_success(here, say_about("page-resumed", &petname_text(&peer)))
     })
 }
 
