@@ -104,6 +104,8 @@ json_structs! {
         /// `delivered` if it has signed a receipt, `kept` (waiting at a market), or `queued`: it was
         /// not sent, and won't be.
         delivery: Word<Delivery> as String,
+        /// The markets that were offered it, if none of them took it.
+        failing_markets?: Vec<String>,
     }
 }
 

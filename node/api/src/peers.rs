@@ -336,8 +336,8 @@ json_structs! {
         /// `queued` (not sent yet) or `kept` (waiting at a market), for the one that has come least
         /// far.
         delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
-        /// No market took the last post.
-        market_failing?: bool = untold.is_market_failing,
+        /// The markets that were offered the last post, if none of them took it.
+        failing_markets?: Vec<String> = crate::to_texts(untold.failing_markets),
         /// It says that it restored a backup, and its answer counts only after the pause.
         paused?: bool = untold.is_paused,
         /// It follows another copy of this home, which may get its answer.

@@ -76,6 +76,8 @@ json_structs! {
         /// `unrecognised`, `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
         because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
+        /// With `market`: the markets that did not take it.
+        failing_markets?: Vec<String> = crate::to_texts(told.failing_markets),
     }
 }
 

@@ -90,6 +90,9 @@ async fn end_lost_loans(
         .await?;
     for company in &revocation.companies {
         print_message(msg!(company.message_id(), peer = &company.peer))?;
+        if let Some(cause) = delivery::failing_markets_message(company) {
+            print_message(cause)?;
+        }
     }
     print_message(msg!("devices-lost-backup", at = revocation.backup_at))?;
     if revocation.is_sent() {

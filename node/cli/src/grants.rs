@@ -690,7 +690,7 @@ pub fn print_revocation_status(statuses: &[ToldJson], revoked: Option<&RevokedJs
         return print_with_hint(msg!("unrecognised-revoked", peer = &status.peer, until));
     }
 
-    print_message(progress.revocation_message(&status.peer, &[]))?;
+    print_message(progress.revocation_message(&status.peer))?;
     if progress.delivery < Delivery::Delivered && !until.is_empty() {
         print_message(msg!("revoke-readable", peer = &status.peer, until))?;
     }

@@ -525,8 +525,15 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
         .filter(may_read)
         .map(|peer| &peer.peer)
         .join(", ");
-    Some(
+    let failing_markets = &first.undelivered_revocations.as_ref()?.failing_markets;
+    let check = if failing_markets.is_empty() {
         Check::problem("peers", "doctor-peers-untold")
+    } else {
+        Check::problem("peers", "doctor-peers-untold-market")
+            .with_text("market", failing_markets.iter().join(", "))
+    };
+    Some(
+        check
             .with_text("peers", names)
             .with_text("peer", &first.peer),
     )
@@ -652,7 +659,7 @@ mod tests {
             since: at(0),
             readable_until: at(10),
             delivery: Delivery::Queued,
-            is_market_failing: false,
+            failing_markets: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,

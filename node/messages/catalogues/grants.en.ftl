@@ -133,10 +133,10 @@ revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has remov
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
 revoke-kept = { told-word-kept }. A market can lose a message, so open Allod and look again until { $peer } has confirmed.
-revoke-kept-failing = { told-word-kept }, but { $market_count ->
-    [1] { $market }
-   *[other] the market
- } isn’t working now. { $peer } may not get it from there.
+revoke-kept-failing = { told-word-kept }, but { $market } { $market_count ->
+    [1] isn’t
+   *[other] aren’t
+ } working now. { $peer } may not get it from there.
 revoke-kept-copy = { told-word-kept }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
 revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts after the pause.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.

@@ -133,10 +133,10 @@ revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir sup
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
 revoke-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
-revoke-kept-failing = { told-word-kept }, mais { $market_count ->
-    [1] { $market }
-   *[other] le marché
- } ne fonctionne plus. { $peer } risque de ne pas le recevoir par là.
+revoke-kept-failing = { told-word-kept }, mais { $market } { $market_count ->
+    [1] ne fonctionne
+   *[other] ne fonctionnent
+ } plus. { $peer } risque de ne pas le recevoir par là.
 revoke-kept-copy = { told-word-kept }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
 revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’après la pause.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.

@@ -42,6 +42,7 @@ told-market = { told-keep-open } { $market_count ->
    *[other] You reach { $peer } through { $market }, which aren’t working.
  }
     .try = allod peers show { $peer }
+told-failing-markets = Allod can’t reach { $peer } through { $market }.
 peer-state-paused = paused: it restored a backup
 peer-state-contested = stopped: two computers using one name
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peers show

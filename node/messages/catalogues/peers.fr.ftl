@@ -42,6 +42,7 @@ told-market = { told-keep-open } { $market_count ->
    *[other] Vous joignez { $peer } par { $market }, qui ne fonctionnent pas.
  }
     .try = allod peers show { $peer }
+told-failing-markets = Allod ne peut pas joindre { $peer } par { $market }.
 peer-state-paused = en pause : une sauvegarde a été restaurée
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus

@@ -5,7 +5,9 @@
 //! confirmed. The engine derives them (`docs/protocol/core.md` §15.5), and a word that this release
 //! does not know counts as not sent.
 
-use allod_api::{DeviceLoanJson, GrantJson, OptionalWord, PeerJson, ToldJson, UntoldJson, Word};
+use allod_api::{
+    DeviceLoanJson, GrantJson, OptionalWord, PeerJson, SweptCompanyJson, ToldJson, UntoldJson, Word,
+};
 use allod_protocol::step::command::{
     Delivery, DeliveryObstacle, GrantState, PurgeState, UnconfirmedPurge,
 };
@@ -21,10 +23,12 @@ pub const GROUPED: [&str; 4] = [
 ];
 
 /// The delivery status of a grant, a change or a revocation, and what delays it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub delivery: Delivery,
     pub because: Option<DeliveryObstacle>,
+    /// The markets that are at fault, if any are.
+    failing_markets: Vec<String>,
 }
 
 impl Progress {
@@ -34,6 +38,7 @@ impl Progress {
         Self {
             delivery: told.state.known().unwrap_or(Delivery::Queued),
             because: told.because.as_ref().and_then(Word::known),
+            failing_markets: told.failing_markets.clone(),
         }
     }
 
@@ -42,7 +47,7 @@ impl Progress {
     pub fn from_undelivered(untold: &UntoldJson) -> Self {
         let because = if untold.paused {
             Some(DeliveryObstacle::Paused)
-        } else if untold.market_failing {
+        } else if !untold.failing_markets.is_empty() {
             Some(DeliveryObstacle::Market)
         } else if untold.superseded {
             Some(DeliveryObstacle::OlderCopy)
@@ -52,6 +57,7 @@ impl Progress {
         Self {
             delivery: known_or_queued(untold.delivery.as_ref()),
             because,
+            failing_markets: untold.failing_markets.clone(),
         }
     }
 
@@ -70,6 +76,7 @@ impl Progress {
             Some(Self {
                 delivery,
                 because: None,
+                failing_markets: Vec::new(),
             })
         } else {
             None
@@ -92,8 +99,15 @@ impl Progress {
             .min()
             .unwrap_or(Delivery::Delivered);
 
-        let because = untold.and_then(|untold| Self::from_undelivered(untold).because);
-        Self { delivery, because }.with_peer_state(peer)
+        let progress = match untold.map(Self::from_undelivered) {
+            Some(cause) => Self { delivery, ..cause },
+            None => Self {
+                delivery,
+                because: None,
+                failing_markets: Vec::new(),
+            },
+        };
+        progress.with_peer_state(peer)
     }
 
     /// Replaces the cause of the delay if the peer's present state shows one: it is paused, it is
@@ -114,7 +128,7 @@ impl Progress {
 
     /// Whether nothing more is known than that the peer was not reached.
     #[must_use]
-    pub fn is_unreached(self) -> bool {
+    pub fn is_unreached(&self) -> bool {
         self.delivery == Delivery::Queued
             && matches!(self.because, None | Some(DeliveryObstacle::Offline))
     }
@@ -122,14 +136,14 @@ impl Progress {
     /// Whether another copy of this home may collect the answer to a revocation that waits at a
     /// market.
     #[must_use]
-    pub fn may_go_to_copy(self) -> bool {
+    pub fn may_go_to_copy(&self) -> bool {
         self.delivery == Delivery::Kept && self.because == Some(DeliveryObstacle::OlderCopy)
     }
 
     /// The id of the message about revocations that have not arrived. Its advice fits what holds
     /// them up.
     #[must_use]
-    pub fn undelivered_id(self) -> &'static str {
+    pub fn undelivered_id(&self) -> &'static str {
         match self.because {
             _ if self.may_go_to_copy() => "peer-untold-copy",
             Some(DeliveryObstacle::Market) => "peer-untold-market",
@@ -142,7 +156,7 @@ impl Progress {
     /// The id of the sentence about a loan or a change. It takes the facts that
     /// [`Self::change_message`] gives.
     #[must_use]
-    pub fn change_id(self) -> &'static str {
+    pub fn change_id(&self) -> &'static str {
         match (self.delivery, self.because) {
             (Delivery::Delivered | Delivery::Confirmed, _) => "told-delivered",
             (Delivery::Kept, _) => "told-kept",
@@ -161,14 +175,13 @@ impl Progress {
 
     /// The sentence about a loan, a change or a request to one peer.
     #[must_use]
-    pub fn change_message(self, peer: &str) -> Message {
-        message_about_peer(self.change_id(), peer, &[])
+    pub fn change_message(&self, peer: &str) -> Message {
+        message_about_peer(self.change_id(), peer, &self.failing_markets)
     }
 
-    /// The sentence about a revocation, which no state of the relationship stops. `markets` are
-    /// those that we share with the peer, as far as the caller knows them.
+    /// The sentence about a revocation, which no state of the relationship stops.
     #[must_use]
-    pub fn revocation_message(self, peer: &str, markets: &[String]) -> Message {
+    pub fn revocation_message(&self, peer: &str) -> Message {
         let id = match (self.delivery, self.because) {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
@@ -186,7 +199,7 @@ impl Progress {
             ) => self.change_id(),
             (Delivery::Queued, _) => "revoke-away",
         };
-        message_about_peer(id, peer, markets)
+        message_about_peer(id, peer, &self.failing_markets)
     }
 }
 
@@ -200,6 +213,14 @@ pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
         Delivery::Kept => Some("devices-loan-kept"),
         Delivery::Delivered | Delivery::Confirmed => None,
     }
+}
+
+/// The sentence that names the markets which did not take a lost device's revocation, if any.
+#[must_use]
+pub fn failing_markets_message(company: &SweptCompanyJson) -> Option<Message> {
+    let markets = &company.failing_markets;
+    (!markets.is_empty())
+        .then(|| message_about_peer("told-failing-markets", &company.peer, markets))
 }
 
 /// The delivery status of this grant's revocation. It is `Delivered` if the holder has no copy to
@@ -236,10 +257,23 @@ fn message_about_peer(id: &str, peer: &str, markets: &[String]) -> Message {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
     use strum::IntoEnumIterator;
 
     use super::*;
     use crate::{Lang, Messages};
+
+    fn progress(
+        delivery: Delivery,
+        because: Option<DeliveryObstacle>,
+        markets: &[&str],
+    ) -> Progress {
+        Progress {
+            delivery,
+            because,
+            failing_markets: allod_api::to_texts(markets),
+        }
+    }
 
     #[test]
     fn a_revocation_begins_with_its_status_whatever_holds_it_up() {
@@ -247,8 +281,8 @@ mod tests {
             for delivery in Delivery::iter() {
                 let status = messages.text(format!("told-word-{}", delivery.as_str()));
                 for because in DeliveryObstacle::iter().map(Some).chain([None]) {
-                    let said = messages
-                        .text(Progress { delivery, because }.revocation_message("shop", &[]));
+                    let said =
+                        messages.text(progress(delivery, because, &[]).revocation_message("shop"));
                     assert!(
                         said.starts_with(&status) && !said.contains('{'),
                         "{because:?}: {said}"
@@ -260,12 +294,12 @@ mod tests {
 
     #[test]
     fn a_market_that_takes_nothing_is_named_as_the_cause() {
-        let progress = Progress {
-            delivery: Delivery::Queued,
-            because: Some(DeliveryObstacle::Market),
-        };
-        let said = Messages::of(Lang::English)
-            .text(progress.revocation_message("shop", &["https://one.example".to_owned()]));
+        let progress = progress(
+            Delivery::Queued,
+            Some(DeliveryObstacle::Market),
+            &["https://one.example"],
+        );
+        let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(
             said.contains("https://one.example, which isn’t working"),
             "{said}"
@@ -274,12 +308,12 @@ mod tests {
 
     #[test]
     fn a_market_that_fails_while_a_revocation_waits_there_is_named() {
-        let progress = Progress {
-            delivery: Delivery::Kept,
-            because: Some(DeliveryObstacle::Market),
-        };
-        let said = Messages::of(Lang::English)
-            .text(progress.revocation_message("shop", &["https://one.example".to_owned()]));
+        let progress = progress(
+            Delivery::Kept,
+            Some(DeliveryObstacle::Market),
+            &["https://one.example"],
+        );
+        let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(
             said.contains("but https://one.example isn’t working now"),
             "{said}"
@@ -288,34 +322,38 @@ mod tests {
 
     #[test]
     fn several_markets_are_named_in_the_plural() {
-        let progress = Progress {
-            delivery: Delivery::Queued,
-            because: Some(DeliveryObstacle::Market),
-        };
-        let markets = ["one".to_owned(), "two".to_owned()];
+        let progress = progress(
+            Delivery::Queued,
+            Some(DeliveryObstacle::Market),
+            &["one", "two"],
+        );
         for (lang, words) in [
             (Lang::English, "one, two, which aren’t"),
             (Lang::French, "ne fonctionnent pas"),
         ] {
-            let said = Messages::of(lang).text(progress.revocation_message("shop", &markets));
+            let said = Messages::of(lang).text(progress.revocation_message("shop"));
             assert!(said.contains(words), "{said}");
         }
     }
 
     #[test]
     fn the_advice_about_a_revocation_that_has_not_arrived_fits_its_cause() {
-        for (cause, wanted) in [
-            ("everything", "allod accept --moved shop"),
-            ("market_failing", "allod market follow shop"),
-            ("paused", "allod resume shop"),
-            ("superseded", "allod stop"),
+        for (cause, value, wanted) in [
+            ("everything", json!(true), "allod accept --moved shop"),
+            (
+                "failing_markets",
+                json!(["one"]),
+                "allod market follow shop",
+            ),
+            ("paused", json!(true), "allod resume shop"),
+            ("superseded", json!(true), "allod stop"),
         ] {
-            let untold = serde_json::json!({
+            let untold = json!({
                 "selectors": [],
                 "delivery": "kept",
                 "since": "2027-01-01T00:00:00Z",
                 "readable_until": null,
-                (cause): true,
+                (cause): value,
             });
             let id = Progress::from_undelivered(&serde_json::from_value(untold).unwrap())
                 .undelivered_id();
@@ -339,11 +377,8 @@ mod tests {
 
     #[test]
     fn an_older_copy_is_told_that_the_newer_one_may_get_its_confirmation() {
-        let progress = Progress {
-            delivery: Delivery::Kept,
-            because: Some(DeliveryObstacle::OlderCopy),
-        };
-        let said = Messages::of(Lang::English).text(progress.revocation_message("shop", &[]));
+        let progress = progress(Delivery::Kept, Some(DeliveryObstacle::OlderCopy), &[]);
+        let said = Messages::of(Lang::English).text(progress.revocation_message("shop"));
         assert!(said.contains("another copy"), "{said}");
     }
 }

@@ -255,9 +255,7 @@ impl Revocation<'_> {
         let reason = if self.company.unrecognised.is_some() {
             say_about("unrecognised-taken", peer)
         } else {
-            say(self
-                .progress
-                .revocation_message(peer, &self.company.markets))
+            say(self.progress.revocation_message(peer))
         };
         let tone = if self.progress.delivery == Delivery::Queued {
             Tone::Bad

@@ -9,6 +9,7 @@ use crate::{
     link::post_scheduler::PostOutcome,
     model::{
         id::{GrantId, Pseudonym, RelationshipId},
+        market::MarketUrl,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -36,6 +37,8 @@ pub struct PendingDelivery {
     /// The reason to report if the entry is not acknowledged in time.
     pub hindrance: DeliveryObstacle,
     pub post_stage: PostStage,
+    /// The markets to name if its post is refused.
+    pub markets: Vec<MarketUrl>,
     /// Set if a recall carries the same revocations.
     pub recall: Option<RecallProgress>,
 }
@@ -433,10 +436,16 @@ impl PendingDelivery {
             Delivery::Queued | Delivery::Kept => Some(self.hindrance),
             Delivery::Delivered | Delivery::Confirmed => None,
         };
+        let failing_markets = if because == Some(DeliveryObstacle::Market) {
+            self.markets
+        } else {
+            Vec::new()
+        };
         DeliveryStatus {
             peer: self.petname,
             state,
             obstacle: because,
+            failing_markets,
         }
     }
 }
@@ -476,6 +485,7 @@ mod tests {
             sequence: Some(sequence),
             hindrance: DeliveryObstacle::Unanswered,
             post_stage: PostStage::Skipped,
+            markets: Vec::new(),
             recall: None,
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);

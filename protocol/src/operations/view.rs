@@ -201,11 +201,7 @@ pub fn peer_view(
         via: sessions
             .newest(relationship.id)
             .map(|session| via(session.link)),
-        markets: relationship
-            .boxes
-            .shared_boxes()
-            .map(|(market, _)| market.url)
-            .collect(),
+        markets: relationship.boxes.shared_markets(),
         other_markets: relationship.unaccepted_markets(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their_log.last_seen,
@@ -310,8 +306,13 @@ pub fn undelivered_ends(
         summary.is_everything = true;
     }
 
+    let failing_markets = if evidence.recalls.is_refused {
+        relationship.recall_markets(tx.wall())
+    } else {
+        Vec::new()
+    };
     Ok(summary.map(|summary| UndeliveredRevocations {
-        is_market_failing: evidence.recalls.is_refused,
+        failing_markets,
         is_paused: relationship.doubts.paused_until.is_some(),
         is_superseded: relationship.is_superseded(),
         ..summary
@@ -379,7 +380,7 @@ impl UndeliveredRevocations {
             since,
             readable_until: Timestamp::default(),
             delivery: Delivery::Kept,
-            is_market_failing: false,
+            failing_markets: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,

@@ -125,6 +125,11 @@ impl RelationshipBoxes {
         })
     }
 
+    /// The markets at which both sides have a box.
+    pub(crate) fn shared_markets(&self) -> Vec<MarketUrl> {
+        self.shared_boxes().map(|(market, _)| market.url).collect()
+    }
+
     /// Whether the peer can be called through a market.
     #[must_use]
     pub fn has_shared_market(&self) -> bool {

@@ -132,6 +132,15 @@ impl Relationship {
         boxes
     }
 
+    /// The markets of [`Self::recall_boxes`], each once and in ascending order.
+    pub(crate) fn recall_markets(&self, now: Timestamp) -> Vec<MarketUrl> {
+        let boxes = self.recall_boxes(now);
+        let mut markets = Vec::from_iter(boxes.into_iter().map(|(market, _)| market.url));
+        markets.sort();
+        markets.dedup();
+        markets
+    }
+
     /// The markets at which the peer has a box, by its profile or its domain's file, and at which
     /// we have none. Our person has to accept them before we contact them.
     pub(crate) fn unaccepted_markets(&self) -> Vec<MarketUrl> {

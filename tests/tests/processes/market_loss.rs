@@ -87,6 +87,44 @@ fn removing_a_market_that_has_ended_names_the_customers_who_lend_through_it() {
 }
 
 #[test]
+fn all_that_reports_a_revocation_as_waiting_names_the_market_that_is_down() {
+    let world = World::new(Engine::Sled);
+    let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
+    let (market, url) = market_of(&world, &shop);
+    ana.run(&format!("market add {url} --yes"));
+    until("they share it", 60, || {
+        ana.run("peers show shop")["markets"][0] == url
+    });
+    shop.stop();
+    drop(market);
+    until("she has called the shop in vain", 60, || {
+        ana.run("peers show shop")["last_problem"].is_object()
+    });
+
+    let sentence = format!("{url}, which isn’t working");
+    let says = |line: &str, wanted: &str| {
+        let said = ana.run_text(line).stdout_text();
+        assert!(said.contains(wanted), "{line}: {said}");
+    };
+    for line in [
+        "take-back shop --yes",
+        "peers",
+        "peers show shop",
+        "access shop",
+    ] {
+        says(line, &sentence);
+    }
+    says("doctor", &format!("can’t reach shop through {url}"));
+
+    let mut page = enter(&ana);
+    for screen in ["/", "/companies/shop"] {
+        let shown = read(&mut page, screen);
+        assert!(shown.contains(&sentence), "{screen}: {shown}");
+    }
+    says("forget shop --yes", &sentence);
+}
+
+#[test]
 fn a_new_market_that_she_has_added_herself_takes_one_tap() {
     let world = World::new(Engine::Sled);
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");

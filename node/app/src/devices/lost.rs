@@ -115,6 +115,11 @@ async fn revoke(api: &Api, sheet: &RecoverySheet) -> Reply<SheetRevocationJson> 
     let companies = peers.iter().map(|peer| SweptCompanyJson {
         peer: peer.peer.clone(),
         delivery: sweep_delivery(peer).into(),
+        failing_markets: allod_api::to_texts(
+            peer.undelivered_revocations
+                .iter()
+                .flat_map(|waiting| &waiting.failing_markets),
+        ),
     });
     Ok(SheetRevocationJson {
         backup_at: Time(backup_at),

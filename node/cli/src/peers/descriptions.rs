@@ -165,15 +165,13 @@ pub fn print_undelivered_revocation(
     let Some(untold) = untold else { return Ok(()) };
 
     let mut progress = Progress::from_undelivered(untold);
-    let mut markets: &[String] = &[];
     if let Some(details) = details {
         progress = progress.with_peer_state(details);
-        markets = &details.markets;
     }
     let status = if progress.is_unreached() {
         msg!("peer-untold-away", since = untold.since)
     } else {
-        progress.revocation_message(peer, markets)
+        progress.revocation_message(peer)
     };
 
     let things = if untold.everything {

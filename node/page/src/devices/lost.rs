@@ -91,5 +91,8 @@ fn company_row(company: &SweptCompanyJson) -> Row {
     };
     Row::new(bdi(&company.peer))
         .badge(icon_badge(tone, Icon::TakeBack))
-        .line(say_about(company.message_id(), &company.peer))
+        .line(html! {
+            (say_about(company.message_id(), &company.peer))
+            @if let Some(cause) = allod_messages::delivery::failing_markets_message(company) { " " (cause) }
+        })
 }

@@ -133,7 +133,7 @@ fn describe_delivery(peer: &PeerJson, untold: &UntoldJson) -> Markup {
         let since = locale().since(untold.since.0);
         say(msg!("page-untold-away", peer = &peer.peer, since))
     } else {
-        say(progress.revocation_message(&peer.peer, &peer.markets))
+        say(progress.revocation_message(&peer.peer))
     }
 }
 

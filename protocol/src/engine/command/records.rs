@@ -248,6 +248,7 @@ impl EngineState {
                 sequence,
                 hindrance: because,
                 post_stage: posting,
+                markets: relationship.boxes.shared_markets(),
                 recall: None,
             };
 

@@ -354,7 +354,8 @@ impl EngineState {
         );
         // Without an entry to wait for, the recall is the only carrier of the revocation.
         let relies_on_recall = delivery.sequence.is_none();
-        let should_post_recall = relies_on_recall && !peer.recall_boxes(tx.wall()).is_empty();
+        delivery.markets = peer.recall_markets(tx.wall());
+        let should_post_recall = relies_on_recall && !delivery.markets.is_empty();
         delivery.recall = Some(RecallProgress {
             post_stage: if should_post_recall {
                 PostStage::Scheduled

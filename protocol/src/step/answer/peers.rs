@@ -64,6 +64,8 @@ pub struct DeliveryStatus {
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.
     pub obstacle: Option<DeliveryObstacle>,
+    /// The markets that did not take it, if they are the obstacle.
+    pub failing_markets: Vec<MarketUrl>,
 }
 
 /// Why an entry has not reached a peer.
@@ -430,8 +432,8 @@ pub struct UndeliveredRevocations {
     pub readable_until: Timestamp,
     /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Kept`].
     pub delivery: Delivery,
-    /// Whether no market took their last post.
-    pub is_market_failing: bool,
+    /// The markets that were offered the last post, if none of them took it.
+    pub failing_markets: Vec<MarketUrl>,
     /// Whether the peer is paused after a restore, so that its answer does not count yet.
     pub is_paused: bool,
     /// Whether the peer takes the log of another copy of this home, which may get the answer in our

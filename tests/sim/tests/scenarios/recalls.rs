@@ -480,7 +480,7 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
         (Delivery::Queued, Some(DeliveryObstacle::Market))
     );
     let untold = world.peer(alice, shop).undelivered_revocations.unwrap();
-    assert!(untold.is_market_failing && untold.delivery == Delivery::Queued);
+    assert!(untold.failing_markets.len() == 1 && untold.delivery == Delivery::Queued);
 
     world.set_market_down("one", false);
     world.run_for(2 * A_WHILE);
