@@ -33,6 +33,20 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
+/// Refuses an account that an invitation could not show as it is. A stranger may have chosen it, and
+/// would otherwise make it look like somebody else's, or close the quotation marks around it.
+pub(crate) fn check_shown_account(account: &str) -> Result<(), Refusal> {
+    let is_misleading = |character: char| {
+        character.is_control()
+            || super::petname::is_invisible(character)
+            || "\"“”„«»".contains(character)
+    };
+    if account.contains(is_misleading) {
+        return Err(Refusal::AccountCannotBeShown {});
+    }
+    Ok(())
+}
+
 /// Makes a label available in a company's home. If a peer has it as its petname only because it
 /// called itself so, a number is appended to that petname. Returns the renamed peer, if any.
 pub(crate) fn free_label(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Relationship>> {

@@ -88,6 +88,9 @@ impl Pairings {
             .map(normalise_label)
             .filter(|customer| !customer.is_empty());
         let account = account.filter(|account| !normalise_label(account).is_empty());
+        if let Some(account) = &account {
+            naming::check_shown_account(account)?;
+        }
         if customer.is_some() && account.is_none() {
             return Err(Refusal::CustomerNeedsAccount {}.into());
         }

@@ -908,6 +908,15 @@ fn an_invitation_that_a_stranger_passes_on_links_her_only_to_an_account_that_she
             let refused = world.try_run(shop, invite(hidden));
             assert_eq!(refused.err(), Some(Refusal::CustomerNeedsAccount {}));
         }
+        for disguised in [
+            "alice@exa\u{200b}mple.org",
+            "\u{200b}",
+            "alice\n",
+            "alice” or “eve",
+        ] {
+            let refused = world.try_run(shop, invite(Some(disguised)));
+            assert_eq!(refused.err(), Some(Refusal::AccountCannotBeShown {}));
+        }
 
         let (id, text, _) = world.run_ok(shop, invite(Some("eve@example.org")));
         let seen = preview(&mut world, alice, &text);
