@@ -149,9 +149,10 @@ pub(crate) fn find_overlapping(
             continue;
         }
         for index in grant.live_indexes() {
-            let lent = grant.selector(index);
-            if selectors.iter().any(|selector| overlap(lent, selector)) {
-                found.push((grant.id.to_string(), lent.clone()));
+            // Two grants of the same line may lend different addresses.
+            let source = grant.followed_selector(index);
+            if selectors.iter().any(|selector| overlap(&source, selector)) {
+                found.push((grant.id.to_string(), grant.selector(index).clone()));
             }
         }
     }

@@ -171,10 +171,17 @@ impl EngineState {
         let is_sweep_queued = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
         let with_lines = with_other_lines(tx, &relationship, selectors)?;
-        let is_selected = |lent: &Selector| selectors.is_empty() || with_lines.contains(lent);
         let mut revoked = Vec::new();
         let mut not_lent: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::load_all_with(tx, relationship.id)? {
+            let filled = lines_filled_from(tx, &grant, selectors)?;
+            for line in &filled {
+                not_lent.retain(|selector| **selector != grant.source_selector(line));
+            }
+            let is_selected = |lent: &Selector| {
+                selectors.is_empty() || with_lines.contains(lent) || filled.contains(lent)
+            };
+
             if let Some(revocation) = suspended::revoke_for_good(tx, &grant, is_selected)? {
                 not_lent.retain(|selector| !revocation.selectors.contains(selector));
                 revoked.push((grant, revocation));
@@ -244,11 +251,16 @@ impl EngineState {
         relationship: &Relationship,
         mut revoked: Vec<(Grant, RevokedGrant)>,
     ) -> StepResult<()> {
-        let selectors: Vec<Selector> = revoked
-            .iter()
-            .flat_map(|(_, revocation)| revocation.selectors.clone())
-            .collect();
-        let still_lent = find_overlapping(tx, relationship.id, &selectors)?;
+        let mut sources = Vec::new();
+        for (grant, revocation) in &revoked {
+            sources.extend(
+                revocation
+                    .selectors
+                    .iter()
+                    .map(|lent| grant.source_selector(lent)),
+            );
+        }
+        let still_lent = find_overlapping(tx, relationship.id, &sources)?;
 
         // Another copy of this home may have lent for longer, or may renew the lease.
         let may_hold_unlisted = recalls::may_lack_grants(tx, relationship)?;
@@ -448,6 +460,26 @@ fn with_other_lines(
         }
     }
     Ok(all)
+}
+
+/// The lines of the home address that a grant fills from another record, if `selectors` name them in
+/// that record. One line of an address brings the others.
+fn lines_filled_from(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    selectors: &[Selector],
+) -> StepResult<Vec<Selector>> {
+    let mut lines = revocable_selectors(tx, grant)?;
+    lines.retain(|lent| grant.source_selector(lent) != *lent);
+
+    let is_named = |line: &Selector| selectors.contains(&grant.source_selector(line));
+    let names_address = lines
+        .iter()
+        .any(|line| is_named(line) && postal::is_in_named_address(line, &lines));
+    if !names_address {
+        lines.retain(is_named);
+    }
+    Ok(lines)
 }
 
 /// Replaces [`postal::WHOLE`] with the lines of the home address, unless the peer is lent a field

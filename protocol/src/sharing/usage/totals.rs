@@ -77,12 +77,12 @@ impl TotalsUpdate {
     /// Adds one line of a report to this update. The line's selector must exist in `grant`.
     pub(super) fn push(&mut self, grant: &Grant, report: &ReportRow, is_download: bool) {
         let line = &report.line;
-        let path = grant.selector(line.selector).text();
         if report.note.kept {
             self.kept.push((grant.id, line.selector));
         }
         if is_download {
-            self.downloads.push((path.clone(), line.to));
+            let path = grant.selector(line.selector).text();
+            self.downloads.push((path, line.to));
         }
 
         if line.count > 0 {
@@ -91,8 +91,9 @@ impl TotalsUpdate {
             } else {
                 report.note.reason.clone()
             };
+            // A use counts for the address that the grant lends.
             self.tallies.push(NewTally {
-                path,
+                path: grant.followed_selector(line.selector).text(),
                 purpose: line.purpose.clone(),
                 reason,
                 grant_purpose: grant.purpose.clone(),

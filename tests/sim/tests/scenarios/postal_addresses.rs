@@ -16,6 +16,7 @@ use allod_protocol::{
         feed::{ActivityKind, RecentActivity},
         reading::{self, ReadOutcome},
         recipients::RecipientsTask,
+        usage::totals::ReadUseTotals,
     },
     step::command::{
         self, AnswerAsk, CompleteAddress, Get, Mode, NodeKind, ReadPeople, Recipient, Remove,
@@ -387,6 +388,32 @@ fn one_shop_gets_her_office_and_never_her_home() {
     );
     world.run_ok(alice, replace(&loan, HOME));
     assert_eq!(settled(&mut world, shop), RENO);
+}
+
+#[test]
+fn taking_back_and_counting_uses_go_by_the_address_that_a_loan_lends() {
+    let (mut world, alice, shop) = in_lyon(78_040);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let home = lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+    world.settle();
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Bristol");
+    world.run_for(Duration::from_secs(600));
+
+    let peer = world.name_at(alice, shop);
+    let totals = world.run_ok(alice, ReadUseTotals(peer.clone()));
+    let used = Vec::from_iter(totals.tallies.keys().map(|(path, ..)| path.as_str()));
+    assert_eq!(used, ["address/office/city"]);
+
+    let selectors = vec!["address/office/street".parse().unwrap()];
+    let ended = world.run_ok(alice, RevokePeer { peer, selectors });
+    assert_eq!(ended.revoked.len(), 1);
+    assert_eq!(ended.revoked[0].selectors.len(), Line::ALL.len());
+    assert!(ended.still_lent.is_empty());
+    assert_eq!(settled(&mut world, shop), LYON);
+
+    lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+    assert!(world.revoke(alice, &home).still_lent.is_empty());
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub(super) async fn load_card(
                 _ => revoke_path(name, &group.selectors),
             };
 
-            let mut row = value_row(take_back, group, totals);
+            let mut row = value_row(take_back, group, part.address_records().pop(), totals);
             if !context.is_company() && fields::is_own_address(&group.selectors) {
                 row = with_address_links(row, part);
             }
@@ -174,7 +174,13 @@ fn with_address_links(mut row: Row, lent: &OpenGrants) -> Row {
     row
 }
 
-fn value_row(take_back: String, group: &FieldGroup, totals: &UseTotalsJson) -> Row {
+/// `address` is the record that fills the lines of the home address, if the loans have any.
+fn value_row(
+    take_back: String,
+    group: &FieldGroup,
+    address: Option<&str>,
+    totals: &UseTotalsJson,
+) -> Row {
     let mut row = Row::labelled(bdi(&group.label), marked_value(&group.value));
 
     let is_covered = |path: &String| {
@@ -186,7 +192,7 @@ fn value_row(take_back: String, group: &FieldGroup, totals: &UseTotalsJson) -> R
     if totals.kept.iter().any(is_covered) {
         row = row.line("page-used-kept");
     }
-    let count = count_uses_this_month(group, totals);
+    let count = count_uses_this_month(group, address, totals);
     if count > 0 {
         row = row.end(html! { span.hint { (msg!("page-used-month", count)) } });
     }
@@ -194,7 +200,7 @@ fn value_row(take_back: String, group: &FieldGroup, totals: &UseTotalsJson) -> R
 }
 
 /// The lines of an address are used together, and count once.
-fn count_uses_this_month(group: &FieldGroup, totals: &UseTotalsJson) -> u64 {
+fn count_uses_this_month(group: &FieldGroup, address: Option<&str>, totals: &UseTotalsJson) -> u64 {
     let now = Time(allod_formats::time_text::now()).to_string();
     if !totals
         .months
@@ -205,10 +211,17 @@ fn count_uses_this_month(group: &FieldGroup, totals: &UseTotalsJson) -> u64 {
     }
 
     let count_uses = |selector: &String| {
+        let source = match address {
+            Some(record) if fields::is_home_line(selector) => {
+                let (_, _, line) = fields::split_path(selector);
+                format!("{record}/{line}")
+            }
+            _ => selector.clone(),
+        };
         totals
             .tallies
             .iter()
-            .filter(|tally| selector_covers(selector, &tally.path))
+            .filter(|tally| selector_covers(&source, &tally.path))
             .map(|tally| tally.count)
             .fold(0, u64::saturating_add)
     };
