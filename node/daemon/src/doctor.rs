@@ -16,6 +16,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     operations::view,
+    peer::markets::ManageMarkets,
     step::{
         command::{self, Concern, Delivery, NodeKind, PeerState, PeerView},
         store::StoreFault,
@@ -110,6 +111,17 @@ async fn examine_serving(
     // and the metrics, so they are left out here.
     if node.settings.kind == ConfiguredKind::Company {
         silent_markets.clear();
+    }
+    // A market is not called while its proxy's login is missing, which has a check of its own.
+    for market in node
+        .engine
+        .output(ManageMarkets::List)
+        .await
+        .unwrap_or_default()
+    {
+        if market.proxy.is_some_and(|proxy| proxy.url().is_none()) {
+            silent_markets.retain(|url| *url != market.url);
+        }
     }
 
     let mut checks = vec![check_home(&node.home)];
