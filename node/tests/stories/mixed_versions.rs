@@ -14,13 +14,7 @@ fn two_programs_ask_lend_and_take_back() {
     let alice = start(&world, "alice", "person", "ALLOD_ALICE");
     let mut shop = start(&world, "shop", "vendor", "ALLOD_SHOP");
     alice.run(&format!("set {CITY}=Paris '{STREET}=3 rue des Lilas'"));
-    // The commit in `tests/older` is from before 0.1. It refuses the preview of its
-    // invitations, so as the shop it scans hers.
-    let from = if shop.program.is_some() {
-        pair(&alice, &shop).inviter
-    } else {
-        pair(&shop, &alice).scanner
-    };
+    let from = pair(&shop, &alice).scanner;
 
     // She lends a part of what is asked, and the shop follows a change.
     shop.run(&format!(
