@@ -22,7 +22,7 @@ from functools import partial
 
 # A party is found by this identifier, never by an e-mail address, which is lent and can be taken back.
 MARK = "allod:"
-LINES = ("street", "address_extra", "post_office_box", "postcode", "city", "region", "country")
+NO_ADDRESS = dict.fromkeys(("street", "address_extra", "post_office_box", "postcode", "city", "region", "country"))
 WAIT = 20  # Seconds. It is also how late a copy may be dropped after its time has run out.
 FAILURES = (OSError, http.client.HTTPException)  # The other side refuses, is away, or stops in the middle of an answer.
 
@@ -44,8 +44,6 @@ def search(model, domain, fields):
     encoded, rows = base64.urlsafe_b64encode(json.dumps(domain).encode()).decode(), []
     while page := tryton("GET", "/" + model, d=encoded, f=["id", *fields], s=500, p=len(rows)):
         rows += page
-        if len(page) < 500:
-            break
     return rows
 
 
@@ -125,12 +123,10 @@ def follow(state, person):
         state.execute("INSERT OR IGNORE INTO parked VALUES (?)", [person])
         return set_active(person, False)
     loans = [loan for loan in answer["lent"] if loan["record"] == "contact/me"]
-    lent = {name: value for loan in loans for name, value in loan["fields"].items() if isinstance(value, str)}
-    # Two loans may lend different addresses, whose lines must not be mixed. The latest comes last.
-    if addresses := [loan["fields"] for loan in loans if "address" in loan]:
-        lent = {name: value for name, value in lent.items() if name not in LINES}
-        lent |= {name: value for name, value in addresses[-1].items() if name in LINES and isinstance(value, str)}
-    contact = {name: " ".join(value.replace("\0", " ").split())[:250] for name, value in lent.items()}
+    lent = {}
+    for loan in loans:  # A later loan's address replaces an earlier one whole, so that their lines are never mixed.
+        lent |= (NO_ADDRESS if "address" in loan else {}) | loan["fields"]
+    contact = {key: " ".join(text.replace("\0", " ").split())[:250] for key, text in lent.items() if type(text) is str}
     times = [loan.get(name) for loan in loans for name in ("ends", "readable_until")]
     ends = [datetime.fromisoformat(at.replace("Z", "+00:00")).timestamp() for at in times if at]
     # The end is noted before the copy is made, so that no copy is ever without one.
@@ -176,9 +172,8 @@ def read_feed(state):
     page = allod("GET", "/v1/feed", **({"after": cursor[0], "wait": WAIT} if cursor else {}))
     if not cursor or page.get("restarted"):
         # One side was restored, or this is the first run. Tryton may hold people whom the feed does not list.
-        for party in search("party.party", [["identifiers.code", "like", MARK + "%"]], ["identifiers.code"]):
-            for code in (one["code"] for one in party["identifiers"] if one["code"].startswith(MARK)):
-                follow_or_postpone(state, code.removeprefix(MARK))
+        for identifier in search("party.identifier", [["code", "like", MARK + "%"]], ["code"]):
+            follow_or_postpone(state, identifier["code"].removeprefix(MARK))
     for item in page["items"]:
         follow(state, item["person"])
     # Only now may customers read that their copies are gone. An empty page is confirmed too, for a shard that was down.
