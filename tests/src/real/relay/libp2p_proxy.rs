@@ -222,8 +222,8 @@ struct Asked {
     exchange: Option<Exchange>,
     channel: Channel,
     what: What,
-    /// The honest frame, kept for replay once it has arrived. Resending one that never arrived
-    /// would be no replay.
+    /// The frame that was sent, against which its answer is judged. An honest one is kept for
+    /// replay once it has arrived. Resending one that never arrived would be no replay.
     said: Vec<u8>,
 }
 
@@ -362,11 +362,7 @@ impl Between {
         for (number, (what, bytes)) in self.made_of(channel, bytes).into_iter().enumerate() {
             let outbound_id = self.outbound_id();
             let exchange = (number == 0).then_some(exchange);
-            let said = if what == What::Made {
-                Vec::new()
-            } else {
-                bytes.clone()
-            };
+            let said = bytes.clone();
             self.asked.insert(
                 outbound_id,
                 Asked {
