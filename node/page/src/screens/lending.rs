@@ -131,7 +131,7 @@ async fn show_form(
                 (hidden_field("shown_address", choice.record()))
                 (render_details(&lendable, ticked))
                 (render_conditions(sent, &lent))
-                (older.render(Some(sent).filter(|_| !ticked.is_empty())))
+                (older.render(if ticked.is_empty() { None } else { Some(sent) }))
                 (terms::going_with(&under, name, &[]))
                 @if under.state == TermsState::Countered {
                     @if let Some(proposal) = &under.proposal {

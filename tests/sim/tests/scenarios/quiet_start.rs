@@ -94,7 +94,8 @@ impl Street {
 fn a_regular_who_looks_at_a_code_and_says_no_is_heard_by_neither_shop() {
     let mut street = Street::new(31_000);
     // An ask waits in her box, and an answer to it would give her away too.
-    let (grocer, alice) = (street.grocer, street.alice);
+    let grocer = street.grocer;
+    let alice = street.alice;
     street.world.ask(grocer, alice, &["contact/me/phone"], &[]);
 
     let heard = street.who_hears_of(|street| {
@@ -145,7 +146,8 @@ fn all_shops_are_called_when_she_asks_for_news_or_half_an_hour_has_passed() {
 fn a_revocation_does_not_wait_whether_it_was_made_before_the_scan_or_after() {
     for is_before in [true, false] {
         let mut street = Street::new(31_004);
-        let (grocer, alice) = (street.grocer, street.alice);
+        let grocer = street.grocer;
+        let alice = street.alice;
         let loan = street.grocers_loan();
         if is_before {
             street.world.set_market_down("one", true);
@@ -167,7 +169,8 @@ fn a_revocation_does_not_wait_whether_it_was_made_before_the_scan_or_after() {
 #[test]
 fn the_site_of_a_company_that_is_left_alone_is_not_fetched() {
     let mut street = Street::new(31_005);
-    let (grocer, alice) = (street.grocer, street.alice);
+    let grocer = street.grocer;
+    let alice = street.alice;
     let prove = ManageDomain::Prove("grocer.example".to_owned());
     street.world.run_ok(grocer, prove);
     street.open_app(StartCause::Owner);
