@@ -4,6 +4,7 @@ pub mod address;
 pub mod answer;
 pub mod audit;
 pub mod codec;
+pub(crate) mod confusable;
 pub mod id;
 pub mod limit;
 pub mod limits;

@@ -204,6 +204,8 @@ refusals! {
     AboutSeveral { name: Text, fits: Text, id: Text } = "about-several", Usage;
     /// The account's label would be read as "everybody" or "nobody".
     BadAccount { account: Text } = "bad-account", Usage;
+    /// An account or a customer number has letters that can pass for others.
+    LookAlikeLabel { label: Text } = "look-alike-label", Usage;
     /// A person's peers have no accounts.
     OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
     /// A person has no customers, feed or systems.

@@ -4,7 +4,10 @@
 //! for another peer. So the company's label means the same customer in every command.
 
 use crate::{
-    model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, refusal::Refusal, value::Value},
+    model::{
+        confusable::has_disguised_word, id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES,
+        refusal::Refusal, value::Value,
+    },
     peer::{
         chosen_labels::{ChosenLabels, normalise_label},
         company_key,
@@ -21,13 +24,19 @@ use crate::{
     },
 };
 
-/// Refuses an account that is too long, or that `--about` would read as all customers or none.
+/// Refuses an account or a customer number that is too long, that `--about` would read as all
+/// customers or none, or that could pass for another.
 pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Refusal::check_length("account", account, SHORT_TEXT_MAX_BYTES)?;
     let label = account.trim();
     if label.eq_ignore_ascii_case(EVERYBODY) || label.eq_ignore_ascii_case(NOBODY) {
         return Err(Refusal::BadAccount {
             account: account.to_owned(),
+        });
+    }
+    if has_disguised_word(label) {
+        return Err(Refusal::LookAlikeLabel {
+            label: label.to_owned(),
         });
     }
     Ok(())

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
     model::{codec::Coded, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose, refusal::Refusal},
+    peer::naming::{SetAccount, SetCustomer},
     step::{
         command::{self, Invite, Mode, PairingAsk, PairingStage, WordsComparison},
         effect::Channel,
@@ -227,4 +228,35 @@ fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_i
     });
     assert!(for_junk < 2 * COMPANY_INVITATIONS_MAX, "{for_junk} rows");
     assert!(is_begun(&mut world, &newest));
+}
+
+#[test]
+fn no_account_or_customer_number_has_look_alike_letters() {
+    const DISGUISED: &str = "\u{41a}-7";
+
+    let mut world = World::seeded(30_190);
+    let (alice, shop) = world.paired("alice", "shop");
+    let peer = world.name_at(shop, alice);
+    let disguised = || Some(DISGUISED.to_owned());
+    let with_account = Invite {
+        account: disguised(),
+        ..invite("K-7", None)
+    };
+    let set_account = SetAccount {
+        peer: peer.clone(),
+        account: disguised(),
+    };
+    let set_number = SetCustomer {
+        peer,
+        customer: disguised(),
+    };
+
+    for refusal in [
+        world.try_run(shop, with_account).err(),
+        world.try_run(shop, invite(DISGUISED, None)).err(),
+        world.try_run(shop, set_account).err(),
+        world.try_run(shop, set_number).err(),
+    ] {
+        assert!(matches!(refusal, Some(Refusal::LookAlikeLabel { .. })));
+    }
 }
