@@ -1,9 +1,10 @@
 //! Validation of petnames, and their derivation from a peer's own name.
 
-use unicode_normalization::{UnicodeNormalization, is_nfc};
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark, is_nfc};
+use unicode_security::skeleton;
 
 use crate::{
-    model::limits::PETNAME_MAX_BYTES,
+    model::{confusable::ascii_twin, limits::PETNAME_MAX_BYTES},
     peer::{chosen_labels::ChosenLabels, home_kind},
     step::{store::StoreResult, table::Key, tx::Tx},
 };
@@ -157,27 +158,75 @@ pub(crate) fn shown_number(petname: &str, tag: &[u8; 32]) -> Option<String> {
     is_own.then(|| rest.to_owned())
 }
 
-/// Whether a name could be read as a short number, as `customer-9135`, `No. 9 135` or `Ana 9l35`
-/// could.
+/// Whether a name could be read as a short number. It can if it is four digits and no more, or has
+/// them after a word for a number, as `customer-9135`, `No. 9 135` and `Ana n° 9l35` do. A name such
+/// as `Atelier 2000` can't.
 #[must_use]
 pub fn imitates_short_number(name: &str) -> bool {
     const DIGITS: usize = 4;
-    /// The Latin, Cyrillic and Greek letters that can pass for a digit.
-    const LIKE_DIGITS: &str = "lIOoSBZ\u{406}\u{41e}\u{43e}\u{417}\u{431}\u{399}\u{39f}\u{3bf}";
+    /// The most characters of a word for a number, where `rn` stands for its `m`.
+    const WORD_MAX_CHARS: usize = 9;
 
-    let plain: String = name.nfkc().filter(|c| !is_invisible(*c)).collect();
-    let reads_as_number = |word: &str| {
-        word.chars().count() == DIGITS
-            && word.contains(char::is_numeric)
-            && word
-                .chars()
-                .all(|c| c.is_numeric() || LIKE_DIGITS.contains(c))
+    let words = words_as_they_look(name);
+    let whole = words.concat();
+    if whole.len() == DIGITS && reads_as_digits(&whole) {
+        return true;
+    }
+
+    let mut rest = whole.as_slice();
+    for word in &words {
+        for length in 1..=WORD_MAX_CHARS {
+            if let Some(digits) = rest.get(length..length + DIGITS)
+                && reads_as_digits(digits)
+                && reads_as_word_for_number(&rest[..length])
+            {
+                return true;
+            }
+        }
+        rest = &rest[word.len()..];
+    }
+    false
+}
+
+/// The words of a name without accents, and with ASCII for each character that can pass for it.
+fn words_as_they_look(name: &str) -> Vec<Vec<char>> {
+    let plain: Vec<char> = name
+        .replace(['#', '＃'], " no ")
+        .nfkd()
+        .filter(|c| !is_invisible(*c) && !is_combining_mark(*c))
+        .map(|c| match ascii_twin(c) {
+            Some(twin) if !c.is_numeric() => twin,
+            _ => c,
+        })
+        .collect();
+    plain
+        .split(|c| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(<[char]>::to_vec)
+        .collect()
+}
+
+fn reads_as_digits(characters: &[char]) -> bool {
+    const LIKE_DIGITS: &str = "lIOoSBZ";
+    characters.iter().any(|c| c.is_numeric())
+        && characters
+            .iter()
+            .all(|c| c.is_numeric() || LIKE_DIGITS.contains(*c))
+}
+
+/// Whether these letters look like a word that screens and people put before a customer's number.
+fn reads_as_word_for_number(letters: &[char]) -> bool {
+    const WORDS: [&str; 9] = [
+        "n", "no", "nr", "num", "number", "numero", "customer", "client", "cliente",
+    ];
+
+    // A capital `I` looks like an `l`.
+    let shape = |word: &str| {
+        let shape: String = skeleton(&word.to_lowercase()).collect();
+        shape.to_lowercase().replace('i', "l")
     };
-    let digits = plain.chars().filter(|c| c.is_numeric()).count();
-    digits >= DIGITS
-        || plain
-            .split(|c: char| !c.is_alphanumeric())
-            .any(reads_as_number)
+    let seen = shape(&String::from_iter(letters));
+    WORDS.iter().any(|word| shape(word) == seen)
 }
 
 /// What a peer calls itself, cleaned as for a petname.

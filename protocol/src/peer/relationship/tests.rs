@@ -178,11 +178,23 @@ fn a_name_that_a_stranger_chose_never_reads_as_a_short_number() {
         "Ana No. 9135",
         "No. 9l35",
         "No. ９１３５",
+        "Ana #9135",
+        "cust0mer9135",
+        "\u{441}ustomer-91\u{417}5",
+        "Client nº 9135",
     ] {
         let given = ours.sees(|tx| petname_from_own_name(tx, wished).unwrap());
         assert_eq!(given, format!("peer-{wished}"));
     }
-    for ordinary in ["Studio 54", "Bob", "Solo 3"] {
+    for ordinary in [
+        "Studio 54",
+        "Bob",
+        "Solo 3",
+        "Atelier 2000",
+        "Bruno 1985",
+        "ana1990",
+        "No Boss",
+    ] {
         let given = ours.sees(|tx| petname_from_own_name(tx, ordinary).unwrap());
         assert_eq!(given, ordinary);
     }
