@@ -5,11 +5,13 @@
 //! provider's name, and is placed where no sender can write: above the `Received` of the hop by
 //! which the mail came in from outside. A few providers write theirs below that hop, but on every
 //! mail, so that the topmost is theirs. The provider of an archive is unknown, so its topmost
-//! result is trusted. A malformed header confirms nothing, and neither do those beside it.
+//! result is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does a
+//! result that the sender may have slipped into the provider's header.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
 //! sent.
 
+mod echoes;
 mod header;
 
 use std::net::{IpAddr, SocketAddr};
@@ -213,10 +215,20 @@ impl AuthenticationResults {
     /// `provider` these are its own, and without one, as in an archive, the topmost. None is
     /// trusted unless the mail has exactly one `From`.
     pub(super) fn parse(fields: &HeaderFields<'_>, provider: Option<&Provider>) -> Self {
+        let author = fields
+            .mailbox("from")
+            .map(|from| from.address)
+            .unwrap_or_default();
+        let (_, host) = author.rsplit_once('@').unwrap_or_default();
+        let domain = registered_domain(host).unwrap_or_default();
+
         let mut headers = Vec::new();
         let mut has_garbled_failure = false;
         for (index, value) in fields.raw_values("authentication-results") {
-            let parsed = ResultsHeader::parse(&value);
+            let mut parsed = ResultsHeader::parse(&value);
+            if let Some(header) = &mut parsed {
+                echoes::doubt_passes_within_envelope(header, &value, domain);
+            }
             if headers.is_empty() && parsed.is_none() {
                 has_garbled_failure = mentions_failure(&value);
             }
@@ -231,6 +243,7 @@ impl AuthenticationResults {
         // With two authors, the provider may have checked the other one.
         let has_one_author = fields.unique_value("from").is_some();
         let trusted = match provider {
+            _ if echoes::has_semicolon_to_repeat(fields) => Vec::new(),
             None if has_one_author => topmost.clone(),
             Some(provider) if has_one_author && fields.is_complete => {
                 provider.own_results(fields, &headers)
@@ -308,7 +321,7 @@ fn mentions_failure(header: &str) -> bool {
 }
 
 /// Returns `Some(true)` if DMARC or DKIM passed for `domain`, else `None` if any DMARC, DKIM or SPF
-/// check failed, and else `Some(false)`.
+/// check failed and no pass is in doubt, and else `Some(false)`.
 ///
 /// A provider checks DMARC on each mail, so a result that a sender slipped in stands beside the
 /// real one. DMARC therefore passes only if all its results do, and its failure outweighs any
@@ -331,7 +344,9 @@ fn evaluate(results: &[MethodResult], domain: &str) -> Option<bool> {
     let has_failed = results
         .iter()
         .any(|found| found.result == "fail" && SENDER_CHECKS.contains(&found.method.as_str()));
-    (!has_failed).then_some(false)
+    // Forwarded mail fails SPF, and its doubted signature may well be real.
+    let has_doubted = results.iter().any(|found| found.result == echoes::DOUBTED);
+    (!has_failed || has_doubted).then_some(false)
 }
 
 fn property<'r>(result: &'r MethodResult, name: &str) -> Option<&'r str> {

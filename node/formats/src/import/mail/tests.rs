@@ -88,6 +88,44 @@ fn text_that_a_stranger_chose_confirms_nobody() {
 }
 
 #[test]
+fn a_semicolon_that_the_provider_repeats_confirms_nobody() {
+    for results in [
+        // An envelope's address, whose end shows in a value or a comment.
+        "spf=pass smtp.mailfrom=a; dkim=pass header.d=shop.example b.c=@evil.example; dmarc=none",
+        "spf=pass smtp.mailfrom=a@shop.example;dmarc=pass;dkim=none header.i=@evil.example",
+        "spf=pass (domain of a); dmarc=pass (@evil.example)",
+        "spf=softfail smtp.mailfrom=a; dkim=pass header.i=@shop.example",
+        // A signature's name that goes on behind the semicolon.
+        "dkim=pass header.i=@shop.example;.evil.example",
+        "dkim=pass header.i=a@shop.example;@evil.example; dmarc=none",
+        "dkim=pass header.d=shop.example;a=b.evil.example",
+        "dkim=pass header.d=shop.example;helo=b.evil.example",
+    ] {
+        let header = format!("mx.example; {results}");
+        assert_eq!(verdict(&header), Some(false), "{results}");
+    }
+    let nameless = "spf=pass; dkim=pass header.d=shop.example;a.evil.example";
+    assert_eq!(verdict(nameless), Some(false));
+}
+
+#[test]
+fn no_result_confirms_a_sender_who_gave_the_provider_a_semicolon_to_repeat() {
+    let is_proven = |field: &str| {
+        let found = sender(&format!("{PASS}{field}\n"), "info@shop.example");
+        found.unwrap().proven
+    };
+    for field in [
+        "Return-Path: <\"a; dmarc=pass\"@shop.example>",
+        "Received: from a;dmarc=pass (203.0.113.5) by mx.example; 4 Jan 2027 10:00 +0000",
+        "DKIM-Signature: v=1; d=evil.example; i=a=3B dmarc=3Dpass=20b=3D@evil.example",
+    ] {
+        assert!(!is_proven(field), "{field}");
+        let honest = field.replace("a;", "a").replace("=3B", "");
+        assert!(is_proven(&honest), "{honest}");
+    }
+}
+
+#[test]
 fn a_stranger_can_neither_hide_a_failure_nor_outvote_it() {
     for results in [
         "dkim=pass header.d=shop.example(.evil.example; dmarc=fail",

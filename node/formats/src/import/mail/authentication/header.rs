@@ -1,12 +1,13 @@
 //! Parses one `Authentication-Results` header (RFC 8601 §2.2).
 //!
 //! A provider repeats text that the sender chose, such as a signature's domain or the envelope's
-//! address, and may not quote it. So a header is read whole or not at all, and three things that
-//! the grammar allows count as malformed, since only such text produces them:
+//! address, and may not quote it. So a header is read whole or not at all, and these things count as
+//! malformed, since only such text produces them:
 //!
 //! - a comment that touches the value before it, as in `header.d=bank.example(.evil.example)`;
 //! - a bracket between quotation marks in a comment, which is how an address would end it early;
-//! - a property that occurs twice in one result.
+//! - a property that occurs twice in one result;
+//! - the rest of a name behind a semicolon, as in `header.i=@bank.example;.evil.example`.
 //!
 //! Large providers depart from the grammar in harmless ways, which are accepted: the server's name
 //! may be missing or repeated, a property may lack its type, a value may hold punctuation or be
@@ -29,7 +30,12 @@ pub struct MethodResult {
     pub result: String,
     /// The values by their names, such as `header.d`, without quotation marks.
     pub properties: BTreeMap<String, String>,
+    /// Where it begins in the header's value, in bytes.
+    pub offset: usize,
 }
+
+/// What Amazon writes after its result for SPF, as if each were a check.
+const SPF_DETAILS: [&str; 3] = ["client-ip", "envelope-from", "helo"];
 
 impl ResultsHeader {
     /// Parses a header's unfolded value. Returns `None` if any part of it is malformed.
@@ -42,17 +48,39 @@ impl ResultsHeader {
             results: Vec::new(),
         };
 
+        let mut repeated_name = header.server.clone();
         loop {
             cursor.skip_blanks()?;
             if cursor.0.is_empty() {
                 return Some(header);
             }
+            if cursor.eat(';') {
+                continue;
+            }
 
-            // A word by itself is `none`, or a server's name again.
-            if !cursor.eat(';') && cursor.server_name().is_none() {
-                header.results.push(cursor.method_result()?);
+            let Some(word) = cursor.server_name() else {
+                let result = cursor.method_result(value.len() - cursor.0.len())?;
+                if result.result.contains(['.', '@']) && !header.expects_spf_detail(&result) {
+                    return None;
+                }
+                header.results.push(result);
+                continue;
+            };
+
+            // Microsoft may name its server after each result, beginning with that for SPF.
+            if repeated_name.is_none() && matches!(&*header.results, [spf] if spf.method == "spf") {
+                repeated_name = Some(word);
+            } else if word != "none" && repeated_name.as_ref() != Some(&word) {
+                return None;
             }
         }
+    }
+
+    /// Whether `next` is a detail of the check of SPF that the results so far end with.
+    fn expects_spf_detail(&self, next: &MethodResult) -> bool {
+        let is_detail = |result: &MethodResult| SPF_DETAILS.contains(&result.method.as_str());
+        let last_check = self.results.iter().rfind(|result| !is_detail(result));
+        is_detail(next) && last_check.is_some_and(|check| check.method == "spf")
     }
 }
 
@@ -84,8 +112,8 @@ impl<'t> Cursor<'t> {
         Some(name)
     }
 
-    /// Reads `method[/version]=result` and its properties.
-    fn method_result(&mut self) -> Option<MethodResult> {
+    /// Reads `method[/version]=result` and its properties, which begin at `offset`.
+    fn method_result(&mut self, offset: usize) -> Option<MethodResult> {
         let method = self.keyword()?.to_owned();
         if self.eat('/') {
             self.keyword()?;
@@ -101,6 +129,7 @@ impl<'t> Cursor<'t> {
                     method,
                     result,
                     properties,
+                    offset,
                 });
             }
 
@@ -245,6 +274,7 @@ mod tests {
                 properties: properties
                     .map(|(name, value)| (name.to_owned(), value.to_owned()))
                     .into(),
+                offset: 30,
             }],
         };
         assert_eq!(header, Some(expected));
