@@ -161,6 +161,9 @@ json_structs! {
     pub struct ConfirmRequest {
         /// Whether both screens show the same words.
         same: bool,
+        /// For the side that accepted an invitation with an `account`: that account. It says that
+        /// the person has recognised it as their own, and `same` is refused without it.
+        account?: Option<String>,
     }
 
     /// How far a pairing is.
@@ -220,4 +223,12 @@ json_structs! {
 #[must_use]
 pub fn invitation_markets(scanned: &Scanned, platform: Platform) -> Vec<String> {
     to_texts(scanned.markets_for(platform))
+}
+
+impl ConfirmRequest {
+    /// The answer that the words differ.
+    pub const DIFFERENT: Self = Self {
+        same: false,
+        account: None,
+    };
 }

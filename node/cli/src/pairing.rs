@@ -214,7 +214,7 @@ async fn invite(session: &Session, args: InviteArgs) -> CliResult {
     reject_on_error(session, printed).await?;
 
     let pairing = wait_past_stage(session, &invitation.id, PairingState::Open, None).await?;
-    complete_pairing(session, &invitation.id, pairing, consent).await
+    complete_pairing(session, &invitation.id, pairing, Side::Inviter, consent).await
 }
 
 /// Links another device: shows a code, or takes the one that it shows.
@@ -262,7 +262,7 @@ async fn choose_role() -> CliResult<PairingRole> {
 
 /// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
 fn reject_on_interrupt(session: &Session, id: &str) {
-    let rejection = ConfirmPairing::new(id, ConfirmRequest { same: false });
+    let rejection = ConfirmPairing::new(id, ConfirmRequest::DIFFERENT);
     session
         .on_interrupt
         .replace(Some(rejection.to_call().untyped()));
@@ -404,7 +404,10 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     if !is_json() && !args.is_device {
         mention_unreachable_peers(session).await;
     }
-    complete_pairing(session, &id, pairing, consent).await
+    let side = Side::Invited {
+        account: args.lending.account.as_deref(),
+    };
+    complete_pairing(session, &id, pairing, side, consent).await
 }
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
@@ -585,15 +588,26 @@ struct PairedJson<'a> {
     by_code: Option<bool>,
 }
 
+/// Our side of a pairing.
+#[derive(Clone, Copy)]
+enum Side<'a> {
+    Inviter,
+    /// `account` is the one that `--account` names.
+    Invited {
+        account: Option<&'a str>,
+    },
+}
+
 /// Shows the words, asks for confirmation, and waits until the pairing completes.
 async fn complete_pairing(
     session: &Session,
     id: &str,
     mut pairing: PairingJson,
+    side: Side<'_>,
     consent: Consent,
 ) -> CliResult {
     if pairing.stage == PairingState::Comparing {
-        pairing = confirm_pairing(session, id, &pairing, consent).await?;
+        pairing = confirm_pairing(session, id, &pairing, side, consent).await?;
     }
 
     if pairing.stage == PairingState::Waiting && !pairing.by_code {
@@ -610,6 +624,7 @@ async fn confirm_pairing(
     session: &Session,
     id: &str,
     pairing: &PairingJson,
+    side: Side<'_>,
     consent: Consent,
 ) -> CliResult<PairingJson> {
     if !pairing.by_code {
@@ -632,12 +647,26 @@ async fn confirm_pairing(
         ("pairing-ask", Refusal::WordsDiffer {})
     };
     let same = consent.yes || reject_on_error(session, ask_yes_no(question).await).await?;
-    let answer = session
-        .call(ConfirmPairing::new(id, ConfirmRequest { same }))
-        .await;
+    if !same {
+        // The refusal is reported whatever the node answers.
+        let _ = session
+            .call(ConfirmPairing::new(id, ConfirmRequest::DIFFERENT))
+            .await;
+        return Err(refusal.into());
+    }
 
-    // After a no, the refusal is reported whatever the node answers.
-    if same { answer } else { Err(refusal.into()) }
+    let account = match side {
+        Side::Inviter => None,
+        Side::Invited { account: typed } => {
+            let named = pairing.account.as_deref();
+            let agreed = check_in::agree_to_account(named, typed, pairing.peer.as_text(), consent);
+            reject_on_error(session, agreed.await).await?
+        }
+    };
+    let answer = session
+        .call(ConfirmPairing::new(id, ConfirmRequest { same, account }))
+        .await;
+    reject_on_error(session, answer).await
 }
 
 /// Prints the result of a completed pairing, and what to do next.

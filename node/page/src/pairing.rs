@@ -440,7 +440,7 @@ async fn invite(context: PageContext, sent: FormData) -> PageResult {
 /// Cancels an invitation, so that its code stops working once it is no longer shown.
 async fn stop(context: PageContext, id: String) -> PageResult {
     let view = context
-        .call(ConfirmPairing::new(&id, ConfirmRequest { same: false }))
+        .call(ConfirmPairing::new(&id, ConfirmRequest::DIFFERENT))
         .await?;
     locked(&context.page.screen_state::<Codes>().0).retain(|code| code.id != id);
     Ok(redirect(beginning(view.device).1))
@@ -676,22 +676,39 @@ fn render_comparison(
         ("page-words-differ", "page-words-same")
     };
     let may_rename = view.device || (context.is_owner() && !context.is_phone() && !view.by_code);
+    let no = html! { button.second name="same" value="no" formnovalidate { (say(no)) } };
     let yes = html! { button name="same" value="yes" { (say(yes)) } };
 
     html! {
         (header)
         @if !view.by_code {
             (render_words(&view.words))
-            @if let Some(account) = &view.account { (Notice::new(Icon::Person, msg!("page-words-account", account))) }
+            @if let (Some(account), Some(_)) = (&view.account, &view.customer) {
+                (Notice::new(Icon::Person, msg!("page-words-account", account)))
+            }
         }
         @if view.others_tried > 0 { (render_failure(msg!("page-words-others", count = view.others_tried))) }
         (context.form(format!("/connect/{id}/words"), html! {
             (no_default_button())
             (hidden_field("peer", peer))
+            (render_account_choice(view))
             @if may_rename { (Field::text("name", "page-company-call", suggested_name)) }
-            (decision(line, value_button("same", "no", no), yes))
+            (decision(line, no, yes))
         }))
     }
+}
+
+/// Renders the box with which she says that the account of an invitation is hers. Only the side that
+/// invited has a `customer`, and is not asked.
+fn render_account_choice(view: &PairingJson) -> Markup {
+    let (Some(account), None) = (&view.account, &view.customer) else {
+        return Markup::default();
+    };
+    let title = msg!("page-words-own-account", account);
+    let risk = msg!("check-in-link-risk", peer = view.peer.as_text());
+    Choice::checkbox("account", "account", account)
+        .required(true)
+        .label_with_title(title, risk)
 }
 
 /// What to call the known customer who has used an invitation. One of another shard keeps the
@@ -725,8 +742,9 @@ fn render_words(words: &[String]) -> Markup {
 
 async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageResult {
     let same = sent.value("same") == "yes";
+    let account = sent.non_empty("account").map(str::to_owned);
     let answer = context
-        .try_call(ConfirmPairing::new(&id, ConfirmRequest { same }))
+        .try_call(ConfirmPairing::new(&id, ConfirmRequest { same, account }))
         .await;
     if !same {
         let view = answer.unwrap_or_default();

@@ -252,13 +252,23 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let shop = world.company("shop");
-    let mut inviting = shop.spawn("invite --yes --json --account ana@example.org");
-    let invitation = inviting.next_json()["invitation"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let invite = || {
+        let mut inviting = shop.spawn("invite --yes --json --account ana@example.org");
+        let invited = inviting.next_json();
+        (inviting, invited["invitation"].as_str().unwrap().to_owned())
+    };
+
+    let (mut inviting, invitation) = invite();
+    let refused = alice.expect_refusal(&format!("accept {invitation} --name other --yes"));
+    assert!(refused.message.contains("ana@example.org"), "{refused:?}");
+    assert_ne!(inviting.wait_for_exit().0, 0);
+    assert!(alice.items("peers").is_empty());
+
+    let (mut inviting, invitation) = invite();
     assert_eq!(
-        alice.run(&format!("accept {invitation} --yes"))["account"],
+        alice.run(&format!(
+            "accept {invitation} --account ana@example.org --yes"
+        ))["account"],
         "ana@example.org"
     );
 

@@ -258,6 +258,10 @@ impl EngineState {
             AnyCommand::AwaitPairing { id, seen } => {
                 return self.pairings.watch(tx, id, seen, ticket);
             }
+            AnyCommand::AgreeToAccount { id, account } => {
+                self.pairings.agree_to_account(tx, id, account)?;
+                command::AgreeToAccount::box_output(())
+            }
             AnyCommand::Confirm { id, words } => {
                 return self.confirm_pairing(tx, ticket, id, words);
             }

@@ -671,6 +671,8 @@ refusals! {
     CheckInFailed { peer: Text } = "check-in-failed", Conflict;
     /// The invitation links her to an account, and her check-in does not name that one.
     AccountNotAgreed { peer: Text, account: Text } = "check-in-account-not-agreed", Conflict;
+    /// The invitation connects her to an account, and she has not said that it is hers.
+    PairingAccountNotAgreed { account: Text } = "pairing-account-not-agreed", Conflict;
     /// An invitation's account has an invisible character or a quotation mark.
     AccountCannotBeShown { } = "account-cannot-be-shown", Usage;
     /// An invitation with a customer number names no account, so she could not see whose it is.

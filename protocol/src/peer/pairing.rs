@@ -539,6 +539,41 @@ impl Pairings {
         Ok(())
     }
 
+    /// Records which account our person has recognised as her own.
+    pub(crate) fn agree_to_account(
+        &mut self,
+        tx: &Tx<'_>,
+        id: InvitationId,
+        account: String,
+    ) -> StepResult<()> {
+        self.get_or_load(tx, id)?.agreed_account = Some(account);
+        Ok(())
+    }
+
+    /// Refuses to confirm an accepted invitation whose account she has not recognised. Whoever asked
+    /// the company for it can pass it on, and confirms its words without her. A check-in has had her
+    /// answer at its tap.
+    pub(crate) fn require_agreed_account(
+        &mut self,
+        tx: &Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<()> {
+        let pairing = self.get_or_load(tx, id)?;
+        let is_hers_to_confirm = pairing.role == Role::Scanner
+            && pairing.stage == PairingStage::Comparing
+            && matches!(pairing.purpose, ScanPurpose::Pair);
+        if is_hers_to_confirm
+            && let Some(account) = &pairing.account
+            && pairing.agreed_account.as_ref() != Some(&account.0)
+        {
+            return Err(Refusal::PairingAccountNotAgreed {
+                account: account.0.clone(),
+            }
+            .into());
+        }
+        Ok(())
+    }
+
     /// Records that our person confirmed the words. Returns the pending relationship and the
     /// pairing's link, or `None` if the pairing is not at the stage of comparing words.
     pub fn confirm(

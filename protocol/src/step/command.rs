@@ -550,6 +550,14 @@ commands! {
         /// The last stage that the caller knows of.
         seen: PairingStage,
     } -> PairingView;
+    /// Says that the account which an accepted invitation names is our person's own. Until then its
+    /// words can't be confirmed. Any other account changes nothing.
+    AgreeToAccount {
+        /// The pairing.
+        id: InvitationId,
+        /// The account that she has recognised.
+        account: String,
+    } -> ();
     /// Confirms or declines a pairing, after our person has compared its words.
     Confirm {
         /// The pairing.

@@ -131,7 +131,7 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
         "invite --customer K-7 --account ben7 --ask contact/me/email --purpose care --yes --json",
     );
     ben.run(&format!(
-        "accept {} --yes",
+        "accept {} --account ben7 --yes",
         inviting.next_json()["invitation"].as_str().unwrap()
     ));
     until("the request arrives", 60, || !ben.items("asks").is_empty());

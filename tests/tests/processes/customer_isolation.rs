@@ -7,8 +7,9 @@ use super::rights_answers::{Tab, asks, awaits};
 /// The shop invites somebody, and types no name for them.
 pub fn invites(shop: &Node, customer: &Node, options: &str) {
     let mut waiting = shop.spawn(&format!("invite --yes --json {options}"));
+    // The options name the account in the same way for both sides.
     customer.run(&format!(
-        "accept {} --yes",
+        "accept {} --yes {options}",
         waiting.next_json()["invitation"].as_str().unwrap()
     ));
     assert_eq!(waiting.wait_for_exit().0, 0);

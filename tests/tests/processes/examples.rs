@@ -92,7 +92,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
         "{code}"
     );
     let mut accepting = ana.spawn(&format!(
-        "accept '{}' --yes --json",
+        "accept '{}' --account ana@example.org --yes --json",
         between(&code, "<code>", "</code>")
     ));
     let words = hers.sees("/connect?seen=open");

@@ -276,6 +276,9 @@ async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply
         WordsComparison::Different
     };
     let id = parse_invitation_id(&id)?;
+    if let Some(account) = body.account {
+        api.output(command::AgreeToAccount { id, account }).await?;
+    }
 
     if body.same && devices::is_device_pairing(&api, id) {
         // Words that nobody has fetched can't have been compared. The id holds even if the peer was

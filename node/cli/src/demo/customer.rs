@@ -71,7 +71,11 @@ async fn pair_with_company(
         .await
         .explain_error(session)?;
     if pairing.stage == PairingState::Comparing {
-        let confirm = ConfirmPairing::new(pairing.id, ConfirmRequest { same: true });
+        let answer = ConfirmRequest {
+            same: true,
+            account: pairing.account,
+        };
+        let confirm = ConfirmPairing::new(pairing.id, answer);
         pairing = client.call(confirm).await.explain_error(session)?;
     }
     if pairing.stage == PairingState::Ended {

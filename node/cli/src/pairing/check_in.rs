@@ -39,8 +39,8 @@ pub struct LendArgs {
     pub lend: bool,
     #[arg(long, requires = "lend")]
     their_terms: bool,
-    #[arg(long, value_name = "LABEL", conflicts_with_all = ["name", "moved"])]
-    account: Option<String>,
+    #[arg(long, value_name = "LABEL", conflicts_with = "moved")]
+    pub account: Option<String>,
 }
 
 /// Fetches the request of a code. Returns `None` for the invitation of a person or a device.
@@ -68,7 +68,11 @@ pub async fn check_in(
     let identity = describe_stranger(peer, preview.domain.as_ref());
     let lacking = lacking_selectors(preview);
 
-    let account = agree_to_account(preview, args, &identity, consent).await?;
+    if preview.account.is_some() && consent.will_prompt() {
+        eprint_line(&identity);
+    }
+    let named = preview.account.as_deref();
+    let account = agree_to_account(named, args.account.as_deref(), peer, consent).await?;
     let mut request = CheckIn::new(&preview.id).account(account);
     if let Some(detail) = &preview.request
         && args.lend
@@ -109,30 +113,29 @@ pub async fn check_in(
     Ok(())
 }
 
-/// Returns the account to which the person agrees to be linked: the one that `--account` names, or
-/// else the invitation's if they say yes to it. `--yes` agrees to none, so the node refuses.
-async fn agree_to_account(
-    preview: &PreviewJson,
-    args: &LendArgs,
-    identity: &str,
+/// Returns the account to which the person agrees to be linked, if the invitation has `named` one:
+/// the one that she has `typed` after `--account`, or else the invitation's if she says yes to it.
+/// `--yes` agrees to none, so the node refuses.
+pub async fn agree_to_account(
+    named: Option<&str>,
+    typed: Option<&str>,
+    peer: &str,
     consent: Consent,
 ) -> CliResult<Option<String>> {
-    let Some(account) = &preview.account else {
+    let Some(account) = named else {
         return Ok(None);
     };
-    if args.account.is_some() || consent.yes {
-        return Ok(args.account.clone());
+    if typed.is_some() || consent.yes {
+        return Ok(typed.map(str::to_owned));
     }
 
-    let peer = &preview.name;
     if consent.will_prompt() {
-        eprint_line(identity);
         eprint_message(msg!("check-in-link-risk", peer));
     }
     consent
         .confirm(msg!("check-in-link-ask", account, peer))
         .await?;
-    Ok(Some(account.clone()))
+    Ok(Some(account.to_owned()))
 }
 
 /// The required selectors that the company does not have. A sensitive one is never among them,

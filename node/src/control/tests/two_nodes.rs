@@ -152,11 +152,11 @@ async fn a_customer_is_never_listed_beside_his_own_card_even_if_the_shop_restart
     let same = json!({ "same": true });
     shop.done("GET", &format!("{at_shop}?seen=open"), Value::Null)
         .await;
-    shop.done("POST", &format!("{at_shop}/confirm"), same.clone())
-        .await;
+    shop.done("POST", &format!("{at_shop}/confirm"), same).await;
 
     let shop = shop.restarted().await;
-    ben.done("POST", &format!("{at_ben}/confirm"), same).await;
+    let his = json!({ "same": true, "account": "0042" });
+    ben.done("POST", &format!("{at_ben}/confirm"), his).await;
     let table = shop
         .until("/v1/customers", |table| {
             table["items"][0]["connected"] == true

@@ -153,7 +153,10 @@ impl EngineState {
         words: WordsComparison,
     ) -> StepResult<()> {
         match words {
-            WordsComparison::Same => self.confirm_same_words(tx, id)?,
+            WordsComparison::Same => {
+                self.pairings.require_agreed_account(tx, id)?;
+                self.confirm_same_words(tx, id)?;
+            }
             WordsComparison::Different => {
                 if let Some((link, request)) = self.pairings.decline(tx, id)? {
                     self.decline_pairing(tx, link, &request);

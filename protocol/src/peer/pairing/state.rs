@@ -114,6 +114,8 @@ pub(super) struct Pairing {
     /// Our name for the inviter, if we are already connected with it.
     pub(super) connected_as: Option<String>,
     pub(super) account: Option<Account>,
+    /// The account that our person has recognised as her own.
+    pub(super) agreed_account: Option<String>,
     pub(super) customer: Option<String>,
     /// Our invitation's ask, until the relationship's row holds it.
     pub(super) ask: Option<Box<PlannedAsk>>,
@@ -176,6 +178,7 @@ impl Pairing {
             requested_petname: None,
             connected_as: None,
             account: None,
+            agreed_account: None,
             customer: None,
             ask: None,
             code: None,

@@ -4,7 +4,10 @@ use std::time::Duration;
 
 use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
-    model::{codec::Coded, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose, refusal::Refusal},
+    model::{
+        codec::Coded, id::InvitationId, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose,
+        refusal::Refusal,
+    },
     peer::naming::{SetAccount, SetCustomer},
     step::{
         command::{self, Invite, Mode, PairingAsk, PairingStage, WordsComparison},
@@ -37,6 +40,40 @@ fn invite(customer: &str, ask: Option<Box<PairingAsk>>) -> Invite {
         customer: Some(customer.to_owned()),
         ask,
     }
+}
+
+fn agree(id: InvitationId, account: &str) -> command::AgreeToAccount {
+    command::AgreeToAccount {
+        id,
+        account: account.to_owned(),
+    }
+}
+
+#[test]
+fn no_connection_is_made_to_an_account_that_she_has_not_called_hers() {
+    let mut world = World::seeded(30_191);
+    let (alice, shop) = world.paired("alice", "shop");
+    let (_, text, _) = world.run_ok(shop, invite("K-7", None));
+    let petname = Some("shop again".to_owned());
+    let id = world.run_ok(alice, command::Accept { text, petname }).id;
+    let confirm = || command::Confirm {
+        id,
+        words: WordsComparison::Same,
+    };
+
+    for agreed in [None, Some("eve@example.org")] {
+        if let Some(account) = agreed {
+            world.run_ok(alice, agree(id, account));
+        }
+        let refused = world.try_run(alice, confirm());
+        assert!(matches!(
+            refused,
+            Err(Refusal::PairingAccountNotAgreed { .. })
+        ));
+    }
+
+    world.run_ok(alice, agree(id, "alice@example.org"));
+    assert_eq!(world.run_ok(alice, confirm()).stage, PairingStage::Waiting);
 }
 
 #[test]
@@ -86,6 +123,7 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
     world.settle();
     assert!(world.asks(shop).is_empty(), "she has not confirmed");
     restart(&mut world);
+    world.run_ok(alice, agree(scanned.id, "alice@example.org"));
     world.run_ok(
         alice,
         command::Confirm {

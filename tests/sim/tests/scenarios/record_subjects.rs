@@ -61,6 +61,15 @@ impl Shop {
         };
         let scanned = world.run_ok(scanner, accept);
         world.pairing(inviter, id, PairingStage::Open);
+        if let Some(account) = scanned.account {
+            world.run_ok(
+                scanner,
+                command::AgreeToAccount {
+                    id: scanned.id,
+                    account,
+                },
+            );
+        }
         let sides = [(inviter, id), (scanner, scanned.id)];
 
         for (node, id) in sides {

@@ -122,6 +122,33 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
     }
 }
 
+#[test]
+fn a_new_customer_is_connected_to_an_account_only_if_she_ticks_it() {
+    let world = World::new(Engine::Sled);
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(super::RUNS[0]));
+    browser.audits = true;
+    let ana = world.person("Ana");
+    let shop = world.company(SHOP);
+    let mut inviting = shop.spawn("invite --account ana@example.org --yes --json");
+    let invitation = inviting.next_json()["invitation"].clone();
+
+    browser.go(ana.run("open --print")["url"].as_str().unwrap());
+    browser.go(&format!("/connect?text={}", invitation.as_str().unwrap()));
+    browser.follow(BUTTON);
+    browser.wait_for_text("form", "ana@example.org");
+    browser.with_phone_size(|browser| browser.audit_screen("connect-account"));
+    let words = browser.run_script("return location.href");
+
+    browser.run_script("document.querySelector('#account').required = false");
+    browser.follow("[name=same][value=yes]");
+    browser.wait_for_text("main", "haven’t said");
+
+    browser.go(words.as_str().unwrap());
+    browser.click("#account");
+    browser.follow("[name=same][value=yes]");
+    assert_eq!(inviting.wait_for_exit().0, 0);
+}
+
 /// Opens an invitation to an account in her browser. Its button alone links nothing, also in a
 /// browser that ignores `required`.
 fn link_an_account(browser: &Browser, shop: &Node, customer: &str) {

@@ -56,8 +56,9 @@ fn away(gateway: &Gateway, key: &str, path: &str) -> String {
 }
 
 /// Lets a person accept an invitation, follows the pairing through a gateway, and returns her id.
-fn accepts(person: &Node, invited: &Value, gateway: &Gateway, key: &str) -> String {
-    let _accepting = person.spawn(&format!("accept {} --yes", text(&invited["invitation"])));
+fn accepts(person: &Node, account: &str, invited: &Value, gateway: &Gateway, key: &str) -> String {
+    let invitation = text(&invited["invitation"]);
+    let _accepting = person.spawn(&format!("accept {invitation} --account {account} --yes"));
     let path = format!("/v1/pairings/{}", text(&invited["id"]));
     until("the words", 90, || {
         gateway.get(key, &format!("{path}?seen=open"))["stage"] != "open"
@@ -145,7 +146,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
             text(&without(Value::Null, gateway, key, "/v1/feed")["cursor"]).contains("01-")
         });
     }
-    let b = accepts(&ben, &old, gateways[1], key);
+    let b = accepts(&ben, "b", &old, gateways[1], key);
 
     // The emptiest shard invites, and a burst is spread.
     let invite = |gateway: &Gateway| {
@@ -158,7 +159,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     let new = eventually("the counts", 60, || {
         Some(invite(gateways[2])).filter(|one| shard_of(&text(&one["id"])) == 1)
     });
-    let c = accepts(&cleo, &new, gateways[0], key);
+    let c = accepts(&cleo, "c", &new, gateways[0], key);
     assert_eq!([shard_of(&b), shard_of(&c)], [0, 1]);
     assert_eq!(
         BTreeSet::from_iter((0..12).map(|_| shard_of(&text(&invite(gateways[0])["id"])))).len(),
