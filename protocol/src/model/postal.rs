@@ -120,6 +120,25 @@ pub fn home() -> RecordPath {
     "contact/me".parse().expect("a plain path")
 }
 
+/// What the id of a [`removed`] address begins with.
+const REMOVED_PREFIX: &str = "removed-";
+
+/// The record that takes the place of a removed address in its grants. It never has a value, and
+/// `number` tells it from other removed ones.
+#[must_use]
+pub(crate) fn removed(number: u64) -> RecordPath {
+    let path = format!("{ADDRESS_KIND}/{REMOVED_PREFIX}{number:016x}");
+    path.parse().expect("a plain path")
+}
+
+/// Whether this record stands for an address that was removed.
+#[must_use]
+pub fn is_removed(record: &RecordPath) -> bool {
+    let number = record.id.as_str().strip_prefix(REMOVED_PREFIX);
+    record.kind.as_str() == ADDRESS_KIND
+        && number.is_some_and(|hex| hex.len() == 16 && u64::from_str_radix(hex, 16).is_ok())
+}
+
 /// Whether this is a line of the home address.
 #[must_use]
 pub fn is_home_line(path: &FieldPath) -> bool {

@@ -474,6 +474,8 @@ refusals! {
     SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
     /// The parts of an address were lent at different times, so they may not belong together.
     MixedAddress { peer: Text, record: Text } = "mixed-address", Conflict;
+    /// The address that a new grant would lend by default has been removed.
+    AddressRemoved { } = "address-removed", NotFound;
     /// The peer lends a whole address, in which this line is empty.
     EmptyLine { peer: Text, path: Text, record: Text } = "empty-line", NotFound;
     /// The record holds no address of the person's own, or can't hold one.

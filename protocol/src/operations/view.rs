@@ -49,7 +49,7 @@ use crate::{
         delivery, gift,
         grant::{Ended, Grant, hex},
         lending::is_in_lendable_address,
-        recalls,
+        lent_address, recalls,
         status::DeliveryEvidence,
         suspended, sweeps, usage,
     },
@@ -751,6 +751,9 @@ pub fn preview(
     for selector in selectors {
         let values = match selector {
             Selector::Field(path) => {
+                if missing != OnMissingField::Skip {
+                    lent_address::reject_removed(address, selector)?;
+                }
                 let source = postal::source_of(address, path);
                 if is_in_lendable_address(tx, address, selector, selectors)?
                     && record::current_value(tx, &source)?.is_none()

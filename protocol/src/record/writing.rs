@@ -38,6 +38,10 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<WrittenField>> 
             let path = item.path.to_string();
             return Err(Refusal::IdIsBuiltIn { path }.into());
         }
+        if postal::is_removed(&item.path.record) {
+            let record = item.path.record.to_string();
+            return Err(Refusal::NotAnAddress { record }.into());
+        }
 
         let value = parse_input(tx, item)?;
         written.push(write_field(tx, &item.path, value, SOURCE_TYPED)?);
@@ -52,7 +56,10 @@ pub(crate) fn replace_address(
     record: &RecordPath,
     lines: &[(Line, String)],
 ) -> StepResult<(Vec<WrittenField>, Vec<RemovedField>)> {
-    if lines.is_empty() || !postal::has_addresses(record.kind.as_str()) {
+    if lines.is_empty()
+        || !postal::has_addresses(record.kind.as_str())
+        || postal::is_removed(record)
+    {
         let record = record.to_string();
         return Err(Refusal::NotAnAddress { record }.into());
     }

@@ -117,7 +117,7 @@ pub struct Grant {
     /// The position of its `Granted` entry in our log. The rows of earlier releases have none.
     pub granted_in: Option<(LogId, u64)>,
     /// For a grant of ours: the record that fills its lines of `contact/me`, if that is another
-    /// one. It never changes.
+    /// one. It changes only when that record is removed, to one that never has a value.
     pub address: Option<RecordPath>,
     /// Grants of one lender with the same number fill those lines from the same record.
     pub address_number: u32,

@@ -253,6 +253,7 @@ pub(crate) fn check_lendable(
     let Selector::Field(path) = selector else {
         return Ok(());
     };
+    lent_address::reject_removed(address, selector)?;
     let source = postal::source_of(address, path);
     if source != *path && all.contains(&Selector::Field(source.clone())) {
         return Err(Refusal::BadSelection {

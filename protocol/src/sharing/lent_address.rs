@@ -2,7 +2,9 @@
 //!
 //! The holder always reads `contact/me`. Each grant fills those lines from one record, which is
 //! fixed when the grant is made: another address takes another grant. If the record is removed, the
-//! grant has no address. It never falls back to her home.
+//! grant has no address for good. It gets neither her home, nor a new record of the same name.
+
+use std::collections::BTreeMap;
 
 use crate::{
     model::{
@@ -18,6 +20,7 @@ use crate::{
     step::{
         command::Mode,
         store::StoreResult,
+        table::Key,
         tx::{StepResult, Tx},
     },
 };
@@ -88,6 +91,44 @@ pub(crate) fn number_for(
         next = next.max(grant.address_number + 1);
     }
     Ok(next)
+}
+
+/// Parts all grants, ended or not, from those of these saved addresses that have no line left. The
+/// removal of their lines must have been queued already.
+pub(crate) fn detach_removed(tx: &mut Tx<'_>, records: &[RecordPath]) -> StoreResult<()> {
+    let mut stand_ins = BTreeMap::new();
+    for record in records {
+        if !has_any_line(tx, record)? {
+            let number = u64::from_le_bytes(tx.random_bytes());
+            stand_ins.insert(record, postal::removed(number));
+        }
+    }
+    if stand_ins.is_empty() || subject::is_company(tx)? {
+        return Ok(());
+    }
+
+    for mut grant in Grant::load_all(tx)? {
+        let Some(stand_in) = stand_ins.get(&grant.address_record()).cloned() else {
+            continue;
+        };
+        for lent in &grant.selectors {
+            if postal::selects_home_line(&lent.selector) {
+                let followed = grant.source_selector(&lent.selector);
+                tx.delete(&Key::follower(tx.selector_tag(&followed), grant.id));
+            }
+        }
+        grant.address = Some(stand_in);
+        grant.save(tx);
+    }
+    Ok(())
+}
+
+/// Refuses to lend a line of `contact/me` from an address that was removed.
+pub(crate) fn reject_removed(address: &RecordPath, selector: &Selector) -> Result<(), Refusal> {
+    if postal::is_removed(address) && postal::selects_home_line(selector) {
+        return Err(Refusal::AddressRemoved {});
+    }
+    Ok(())
 }
 
 /// Our grants to a peer, ended or not, that name a line of the home address.

@@ -216,6 +216,13 @@ impl World {
         })
     }
 
+    /// Whether a node's own grant lends an address that she has removed since.
+    pub fn has_lost_address(&self, id: NodeId, grant: GrantId) -> bool {
+        let grants = self.stored_grants(id, Direction::Given);
+        let row = grants.iter().find(|row| row.id == grant);
+        row.is_some_and(|row| allod_protocol::model::postal::is_removed(&row.address_record()))
+    }
+
     /// The id under which a node stores the keys and cells of a grant, if it knows the grant.
     #[must_use]
     pub fn scoped_grant_id(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {

@@ -875,7 +875,10 @@ impl Life {
         match selector {
             Selector::Field(path) => {
                 let source = facts.source_of(path);
-                let own = value(&source).map(|(text, _)| text);
+                let mut own = value(&source).map(|(text, _)| text);
+                if source != *path && self.world.has_lost_address(owner, facts.id) {
+                    own = None;
+                }
                 assert_eq!(
                     cells,
                     usize::from(own.is_some()),
@@ -893,7 +896,8 @@ impl Life {
                 // A read of the path alone gives the latest of the addresses that are lent.
                 let has_other_address = self.model.grants.values().any(|other| {
                     (other.owner, other.tag) == (owner, facts.tag)
-                        && other.source_of(path) != source
+                        && (other.source_of(path) != source
+                            || self.world.has_lost_address(owner, other.id))
                         && other.taken.contains(&None)
                 });
                 // A value that was lent once stays readable after its owner removes it.

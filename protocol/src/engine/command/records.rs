@@ -16,7 +16,7 @@ use crate::{
         subject,
     },
     record,
-    sharing::{delivery, flight, grant::Grant, reassign},
+    sharing::{delivery, flight, grant::Grant, lent_address, reassign},
     step::{
         command::{
             self, Command, Consent, DeliveryObstacle, Direction, ImportPage, ImportedView,
@@ -352,6 +352,7 @@ impl EngineState {
         let mut marked = BTreeSet::new();
         let mut paths = BTreeSet::new();
         let mut columns = BTreeSet::new();
+        let mut addresses = Vec::new();
         for RecordRemoval {
             record,
             subject: whose,
@@ -393,8 +394,12 @@ impl EngineState {
             // The deleted rows become permanently unreadable once their bucket has a new key. The
             // first byte of a tag or an id is the number of its bucket.
             Job::schedule_reseal(tx, tx.record_tag(&record)[0])?;
+            if record.kind.as_str() == postal::ADDRESS_KIND {
+                addresses.push(record);
+            }
         }
 
+        lent_address::detach_removed(tx, &addresses)?;
         self.expedite_marked(tx, &marked)?;
         let deliveries = self.deliver_marked(tx, marked)?;
 

@@ -41,7 +41,9 @@ impl Actors<'_> {
                             "{name} lacks a key"
                         );
 
+                        let is_lost = field != path && self.world.has_lost_address(owner, facts.id);
                         let text = match text {
+                            _ if is_lost => None,
                             Some(text) if self.world.may_have(owner, &tag, selector, path) => {
                                 Some(text)
                             }

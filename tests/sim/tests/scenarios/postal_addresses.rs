@@ -391,6 +391,58 @@ fn one_shop_gets_her_office_and_never_her_home() {
 }
 
 #[test]
+fn an_address_that_is_removed_and_saved_again_reaches_none_of_its_old_loans() {
+    for is_removed_by_line in [false, true] {
+        let (mut world, alice, shop) = in_lyon(94_020);
+        world.run_ok(alice, set_address(OFFICE, DOHA));
+        let early = backup(&world, shop);
+        lend_whole(&mut world, alice, shop, Mode::Once, OFFICE);
+        let loan = lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
+        world.settle();
+
+        if is_removed_by_line {
+            for line in ["street", "city", "country"] {
+                world.remove(alice, &format!("{OFFICE}/{line}"));
+            }
+        } else {
+            world.remove(alice, OFFICE);
+        }
+        let (_, told) = world
+            .run_with_delivery(alice, set_address(OFFICE, RENO))
+            .unwrap();
+        assert!(told.is_empty());
+        let unchosen = lending(&world, alice, shop, Mode::Follow, &[]);
+        assert_eq!(
+            world.try_run(alice, unchosen).err(),
+            Some(Refusal::AddressRemoved {})
+        );
+
+        // A restored shop is sent all its values again.
+        world.settle();
+        world.stop_and_restore(shop, early);
+        world.run_for(Duration::from_secs(800));
+        world.confirm_restore(alice, shop);
+        assert_eq!(by_loan(&mut world, shop), [""; 0]);
+
+        world.run_ok(alice, replace(&loan, OFFICE));
+        assert_eq!(by_loan(&mut world, shop), [RENO]);
+    }
+}
+
+#[test]
+fn a_live_read_gets_nothing_of_an_address_that_took_the_name_of_a_removed_one() {
+    let (mut world, alice, shop) = in_lyon(94_021);
+    world.run_ok(alice, set_address(OFFICE, DOHA));
+    lend_whole(&mut world, alice, shop, Mode::Reference, OFFICE);
+    world.settle();
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Doha");
+
+    world.remove(alice, OFFICE);
+    world.run_ok(alice, set_address(OFFICE, RENO));
+    assert!(world.read(shop, alice, "contact/me/city").is_err());
+}
+
+#[test]
 fn taking_back_and_counting_uses_go_by_the_address_that_a_loan_lends() {
     let (mut world, alice, shop) = in_lyon(78_040);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
