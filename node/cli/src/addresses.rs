@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_formats::address::Address;
 use allod_messages::{
-    fields::{is_home_line, loans_following_address, loans_to_complete},
+    fields::{ME, is_home_line, loans_following_address, loans_to_complete},
     plain,
 };
 use allod_protocol::model::refusal::Refusal;
@@ -89,6 +89,40 @@ pub async fn put_into_values(
     let request = PreviewGrant::new(&lines).address(record).skip_missing(true);
     values.retain(|value| !is_home_line(&value.path));
     values.extend(session.call(request).await?.items);
+    Ok(())
+}
+
+/// Fails if lines of her home are `missing` from a new loan only because it would lend another
+/// address: the `chosen` one, or else the one that is proposed for this ask.
+pub async fn explain_missing_lines(
+    session: &Session,
+    ask: &AskJson,
+    chosen: Option<&str>,
+    missing: &[impl AsRef<str>],
+) -> CliResult {
+    let lines = Vec::from_iter(
+        missing
+            .iter()
+            .map(AsRef::as_ref)
+            .filter(|it| is_home_line(it)),
+    );
+    if lines.is_empty() {
+        return Ok(());
+    }
+
+    let record = match chosen {
+        Some(record) => record.to_owned(),
+        None => {
+            let request = ListAddresses::new().peer(&ask.peer).purpose(&ask.purpose);
+            session.call(request).await?.proposed
+        }
+    };
+    if record != ME {
+        // The node's refusal names what is wrong with that address.
+        session
+            .call(PreviewGrant::new(&lines).address(record))
+            .await?;
+    }
     Ok(())
 }
 

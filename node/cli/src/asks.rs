@@ -514,6 +514,11 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     }
 
     check_answer_mode(args.mode.as_deref(), &chosen)?;
+    let missing = unset
+        .iter()
+        .filter(|it| chosen.iter().any(|chosen| chosen == *it))
+        .collect_vec();
+    addresses::explain_missing_lines(session, &ask, args.address.as_deref(), &missing).await?;
     require_values(session, &ask, &chosen, &unset).await?;
 
     if consent.has_human_reader() {

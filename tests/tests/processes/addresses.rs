@@ -264,3 +264,29 @@ fn her_home_for_one_check_stays_out_of_an_older_loan_which_ends_only_if_she_says
     });
     assert_eq!(street("--purpose delivery"), "Siam");
 }
+
+#[test]
+fn after_she_removes_her_office_an_answer_asks_her_to_choose_an_address() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/street=Haute contact/me/city=Lyon");
+    ana.run("set address/office/street=Siam address/office/city=Brest");
+    ana.run("lend shop contact/me/address --address address/office --purpose delivery --yes");
+    ana.run("remove address/office --yes");
+
+    shop.run("ask ana contact/me/address --purpose delivery");
+    let ask = eventually("the request", 60, || ana.items("asks --in").pop());
+    let answer = format!("answer {} --yes", ask["ask"].as_str().unwrap());
+    for line in [
+        &answer,
+        "lend shop contact/me/address --purpose delivery --yes",
+    ] {
+        let said = ana.expect_refusal(line).message;
+        assert!(said.contains("removed the address"), "{said}");
+    }
+
+    ana.run(&format!("{answer} --address contact/me"));
+    shop.wait_for_value(STREET, "ana", "Haute");
+}

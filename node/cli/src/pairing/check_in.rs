@@ -7,7 +7,7 @@ use allod_api::{
     OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, TermsState, Text,
 };
 use allod_messages::{
-    fields::{groups_of_selectors, is_own_address},
+    fields::{groups_of_selectors, is_home_line, is_own_address},
     locale::Locale,
 };
 use allod_protocol::{model::refusal::Code, step::command::Delivery};
@@ -16,6 +16,7 @@ use itertools::Itertools;
 
 use super::join_numbered;
 use crate::{
+    addresses,
     grants::{PreviewedHolder, preview_grant},
     peers::descriptions::describe_stranger,
     recipients::describe_for_ask,
@@ -81,6 +82,9 @@ pub async fn check_in(
         if consent.yes && detail.may_be_impostor() {
             let message = msg!("check-in-may-be-impostor", peer);
             return Err(CliError::failed(Code::Conflict, message));
+        }
+        if preview.known && !detail.values.iter().any(|it| is_home_line(&it.path)) {
+            addresses::explain_missing_lines(session, &detail.ask, None, &lacking).await?;
         }
         require_lendable(detail, &lacking, args)?;
         if consent.has_human_reader() {
