@@ -8,6 +8,9 @@ import { TakenOver, open } from "./storage.js";
 const SCAN_WITHIN = 30000;
 // A failed commit reloads the app at most this often, so that a full phone does not reload for ever.
 const RELOAD_EVERY = 60000;
+// A link wakes a hidden app before it arrives, and the browser tells of the two in any order. So a request waits this
+// long while the app is hidden or has just come back.
+const LINK_WITHIN = 1000;
 // No code is longer. The rest of a longer link is dropped.
 const LINK_MAX = 4096;
 
@@ -17,6 +20,7 @@ let [page, isLasting, reader] = [null, false, null];
 const phone = device(() => page?.look());
 // A reload and the history keep what led to this tab. An address that is typed, or the app's icon, begins anew.
 const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
+let [isAway, shownAt] = [document.hidden, -Infinity];
 let isOpenedByCode = rememberCode(isNewVisit ? false : undefined);
 
 // Stores whether a code has led to this tab, unless `value` is left out, and returns that. A browser may deny this
@@ -58,6 +62,7 @@ async function http([method, url], headers, body, most, signal) {
     cause.addEventListener("abort", () => stop.abort(), { signal: stop.signal });
   }
   try {
+    if (isAway || performance.now() - shownAt < LINK_WITHIN) await new Promise((done) => setTimeout(done, LINK_WITHIN));
     ended.signal.throwIfAborted();
     // A browser may keep a file for weeks, and would then miss a company's new key.
     const cache = url.endsWith("/.well-known/allod.json") ? "no-store" : "default";
@@ -109,7 +114,23 @@ function linked() {
   return `/scanned?${new URLSearchParams({ text: code.replace(/%3A/i, ":") })}`;
 }
 
+// A link in a running app starts it again, since only a start by a code leaves her companies alone. Nothing more is
+// sent meanwhile.
+function restartForLink() {
+  if (!location.hash) return;
+  ended.abort();
+  page?.close();
+  location.reload();
+}
+
+function noteVisibility() {
+  isAway = document.hidden;
+  shownAt = performance.now();
+}
+
 async function main() {
+  addEventListener("hashchange", restartForLink);
+  document.addEventListener("visibilitychange", noteVisibility);
   document.documentElement.lang = navigator.language.startsWith("fr") ? "fr" : "en";
   notes.querySelector("#again").onclick = () => location.reload();
   // Every page of an origin can read its storage, and a frame can be covered by another site's buttons.
@@ -163,10 +184,8 @@ async function main() {
   if (ended.signal.aborted) return;
   page = screens(request);
   const resume = () => document.hidden || (home.measure(), wake(), page.look());
-  const onLink = () => location.hash && page.open(linked());
   document.addEventListener("visibilitychange", resume, { signal: ended.signal });
   addEventListener("online", resume, { signal: ended.signal });
-  addEventListener("hashchange", onLink, { signal: ended.signal });
   await page.open(linked() ?? history.state?.path ?? "/");
   // Without it the app works all the same, as long as its host does.
   navigator.serviceWorker.register("/sw.js").catch(() => {});

@@ -127,6 +127,23 @@ fn a_regular_who_says_no_stays_unseen_until_she_checks_for_messages() {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
+fn a_link_quietens_an_app_that_is_running() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.lend(&phone);
+    phone.go(&counter.site.url);
+    phone.wait_for_text("main", SHOP);
+    assert!(!has(&phone, "#quiet"));
+
+    // Only the part after `#` differs, so the browser loads nothing by itself.
+    phone.go(&counter.link());
+    phone.wait_for_text("h1", "you’re here");
+    phone.follow(".decide .second");
+    phone.wait_for_text("main", "hasn’t checked for messages");
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_company_that_copies_a_known_name_is_a_stranger_for_whom_nothing_is_ticked() {
     let counter = Counter::new();
     let mut phone = counter.phone(0);
