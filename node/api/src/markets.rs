@@ -17,8 +17,10 @@ operations! {
         /// Where it sells, such as `FR` or `FR-69`.
         areas: Vec<String>,
         /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this
-        /// market.
+        /// market. Without it, a known market keeps its proxy.
         proxy: Option<String>,
+        /// Contacts a known market directly from now on. It counts only without `proxy`.
+        no_proxy: bool,
     } -> Items<MarketJson>;
 
     /// Stops using a market. Our boxes there are still read for each peer whose loans to us run.
@@ -73,6 +75,7 @@ impl MarketJson {
             sells: self.sells,
             areas: self.areas,
             proxy: Some(proxy),
+            no_proxy: false,
         })
     }
 }

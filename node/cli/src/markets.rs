@@ -75,6 +75,8 @@ struct AddArgs {
     area: Vec<String>,
     #[arg(long, value_name = "URL")]
     proxy: Option<String>,
+    #[arg(long, conflicts_with = "proxy")]
+    no_proxy: bool,
     #[command(flatten)]
     consent: Consent,
 }
@@ -241,6 +243,7 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
         sell,
         area,
         proxy,
+        no_proxy,
         consent,
     } = args;
     let market = parse_market_url(&url)?.to_string();
@@ -263,13 +266,27 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
     } else {
         "markets-added-selling"
     };
+    let names_proxy = proxy.is_some();
     let request = AddMarket {
         market: market.clone(),
         sells: sell,
         areas: area,
         proxy,
+        no_proxy,
     };
-    session.call_and_report(request, msg!(done, market)).await
+    let ours = session.call_or_print_json(request).await?.items;
+    print_message(msg!(done, market = &market))?;
+
+    let Some(added) = ours.iter().find(|added| added.market == market) else {
+        return Ok(());
+    };
+    if !names_proxy && let Some(proxy) = &added.proxy {
+        print_message(msg!("markets-proxy-kept", proxy))?;
+    }
+    if added.needs_login {
+        print_with_hint(msg!("secret-missing-proxy", name = market))?;
+    }
+    Ok(())
 }
 
 async fn markets(session: &Session, page: PagingArgs) -> CliResult {

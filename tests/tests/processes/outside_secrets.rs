@@ -327,6 +327,49 @@ fn a_shops_backup_opens_no_mirror_webhook_or_proxy_and_moving_its_store_keeps_th
     assert_eq!(market.stray_calls(), 0);
 }
 
+/// A person who has lent her city through this market to a shop that is away, and was then restored.
+fn restored_behind_proxy(world: &World, market: &ProxiedMarket) -> Node {
+    let mut ana = world.person("ana");
+    let mut shop = world.company("shop");
+    market.add_to(&shop);
+    market.add_to(&ana);
+    pair(&shop, &ana);
+    ana.run("set contact/me/city=Arles");
+    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    until("they share the market", 60, || {
+        ana.run("peers show shop")["markets"][0] == market.url
+    });
+    shop.stop();
+
+    let backup = back_up(world, &ana, "backup");
+    ana.kill();
+    restore(world, &backup, &ana.phrase).0
+}
+
+#[test]
+fn adding_a_market_again_keeps_its_proxy_with_or_without_its_login() {
+    let world = World::new(Engine::Sled);
+    let market = ProxiedMarket::start(&world);
+    let back = restored_behind_proxy(&world, &market);
+    let add = format!("market add {} --yes", market.url);
+
+    let said = back.run_text(&add).expect_success().stdout_text();
+    assert!(
+        said.contains("keeps its proxy") && said.contains("allod market login"),
+        "{said}"
+    );
+    assert_eq!(back.items("markets")[0]["needs_login"], true);
+
+    market.add_to(&back);
+    back.run(&add);
+    assert_eq!(back.items("markets")[0]["online"], true);
+    assert_eq!(market.stray_calls(), 0);
+
+    // This market answers nobody at its own address.
+    back.expect_refusal(&format!("{add} --no-proxy"));
+    assert!(market.stray_calls() > 0);
+}
+
 #[track_caller]
 fn assert_works(shop: &Node) {
     until("the mirror is current", 60, || {

@@ -62,8 +62,13 @@ async fn probe_market(api: &Api, market: Market, client: MarketClient) -> Market
 /// Handles `POST /v1/markets`.
 async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     let environment = api.system().environment();
-    let market = parse_market(environment, request)?;
+    let keeps_proxy = request.proxy.is_none() && !request.no_proxy;
+    let mut market = parse_market(environment, request)?;
     let ours = api.output(ManageMarkets::List).await?;
+    // Without its proxy, the market would learn her IP address.
+    if keeps_proxy && let Some(known) = ours.iter().find(|known| known.url == market.url) {
+        market.proxy.clone_from(&known.proxy);
+    }
     if !market.sells.is_empty() {
         require_proven_domain(&api).await?;
     }
