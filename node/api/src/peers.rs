@@ -338,6 +338,8 @@ json_structs! {
         delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
         /// The markets that were offered the last post, if none of them took it.
         failing_markets?: Vec<String> = crate::to_texts(untold.failing_markets),
+        /// The markets through which it can't leave until their proxy has its login again.
+        needs_login?: Vec<String> = crate::to_texts(untold.markets_lacking_login),
         /// It says that it restored a backup, and its answer counts only after the pause.
         paused?: bool = untold.is_paused,
         /// It follows another copy of this home, which may get its answer.

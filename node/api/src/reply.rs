@@ -76,8 +76,10 @@ json_structs! {
         /// `unrecognised`, `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
         because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
-        /// With `market`: the markets that did not take it.
+        /// The markets that were offered it, if none took it.
         failing_markets?: Vec<String> = crate::to_texts(told.failing_markets),
+        /// The markets through which it can't leave until their proxy has its login again.
+        needs_login?: Vec<String> = crate::to_texts(told.markets_lacking_login),
     }
 }
 

@@ -119,7 +119,7 @@ async fn examine_serving(
         .await
         .unwrap_or_default()
     {
-        if market.proxy.is_some_and(|proxy| proxy.url().is_none()) {
+        if market.needs_login() {
             silent_markets.retain(|url| *url != market.url);
         }
     }
@@ -537,8 +537,11 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
         .filter(may_read)
         .map(|peer| &peer.peer)
         .join(", ");
-    let failing_markets = &first.undelivered_revocations.as_ref()?.failing_markets;
-    let check = if failing_markets.is_empty() {
+    let waiting = first.undelivered_revocations.as_ref()?;
+    let failing_markets = &waiting.failing_markets;
+    let check = if let Some(market) = waiting.markets_lacking_login.first() {
+        Check::problem("peers", "doctor-peers-untold-login").with_text("market", market.as_str())
+    } else if failing_markets.is_empty() {
         Check::problem("peers", "doctor-peers-untold")
     } else {
         Check::problem("peers", "doctor-peers-untold-market")
@@ -672,6 +675,7 @@ mod tests {
             readable_until: at(10),
             delivery: Delivery::Queued,
             failing_markets: Vec::new(),
+            markets_lacking_login: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,

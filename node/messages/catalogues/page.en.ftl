@@ -369,6 +369,7 @@ page-company-unheard = <b>You haven’t heard from { $peer } since your data was
 page-company-pending = <b>Not connected yet:</b> { $peer } hasn’t confirmed.
 page-resume = Resume lending
 page-untold-title = { $peer } hasn’t been told that it no longer gets { $things }
+page-untold-login = Enter password
 page-untold-new-code = Enter new code
 page-untold-line = { $reading ->
     [until] It can still read its copy { $until }.

@@ -369,6 +369,7 @@ page-company-unheard = <b>{ $peer } n’a pas donné de nouvelles depuis la rest
 page-company-pending = <b>Pas encore en relation :</b> { $peer } n’a pas confirmé.
 page-resume = Prêter de nouveau
 page-untold-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
+page-untold-login = Saisir le mot de passe
 page-untold-new-code = Saisir un nouveau code
 page-untold-line = { $reading ->
     [until] Sa copie reste lisible { $until }.

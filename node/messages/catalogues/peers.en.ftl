@@ -42,6 +42,8 @@ told-market = { told-keep-open } { $market_count ->
    *[other] You reach { $peer } through { $market }, which aren’t working.
  }
     .try = allod peers show { $peer }
+told-login = { told-word-queued }. You reach { $peer } through { $market }, whose proxy needs its password again.
+    .try = allod market login { $market }
 told-failing-markets = Allod can’t reach { $peer } through { $market }.
 peer-state-paused = paused: it restored a backup
 peer-state-contested = stopped: two computers using one name
@@ -135,6 +137,8 @@ peer-untold = { $peer } hasn’t been told that it no longer gets { $things }. {
     .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
 peer-untold-market = { peer-untold }
     .try = leave Allod running in case the market comes back; if { $peer } has a new one: allod market follow { $peer }
+peer-untold-login = { peer-untold }
+    .try = enter that password; allod markets shows the command
 peer-untold-paused = { peer-untold }
     .try = leave Allod running until the pause ends, or ask { $peer } whether it restored a backup, then: allod resume { $peer }
 peer-untold-online = { peer-untold }

@@ -42,6 +42,8 @@ told-market = { told-keep-open } { $market_count ->
    *[other] Vous joignez { $peer } par { $market }, qui ne fonctionnent pas.
  }
     .try = allod peers show { $peer }
+told-login = { told-word-queued }. Vous joignez { $peer } par { $market }, dont le proxy a de nouveau besoin de son mot de passe.
+    .try = allod market login { $market }
 told-failing-markets = Allod ne peut pas joindre { $peer } par { $market }.
 peer-state-paused = en pause : une sauvegarde a été restaurée
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
@@ -135,6 +137,8 @@ peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing
     .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
 peer-untold-market = { peer-untold }
     .try = laissez Allod tourner, le marché peut revenir ; si { $peer } en a un nouveau : allod market follow { $peer }
+peer-untold-login = { peer-untold }
+    .try = saisir ce mot de passe ; allod markets indique la commande
 peer-untold-paused = { peer-untold }
     .try = laissez Allod tourner jusqu’à la fin de la pause, ou vérifiez la restauration auprès de { $peer }, puis : allod resume { $peer }
 peer-untold-online = { peer-untold }

@@ -22,6 +22,9 @@ pub const GROUPED: [&str; 4] = [
     "told-offline",
 ];
 
+/// The sentence about what waits for the login of a market's proxy.
+const LOGIN_ID: &str = "told-login";
+
 /// The delivery status of a grant, a change or a revocation, and what delays it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
@@ -29,6 +32,8 @@ pub struct Progress {
     pub because: Option<DeliveryObstacle>,
     /// The markets that are at fault, if any are.
     failing_markets: Vec<String>,
+    /// The markets whose proxy lacks its login.
+    needs_login: Vec<String>,
 }
 
 impl Progress {
@@ -39,6 +44,7 @@ impl Progress {
             delivery: told.state.known().unwrap_or(Delivery::Queued),
             because: told.because.as_ref().and_then(Word::known),
             failing_markets: told.failing_markets.clone(),
+            needs_login: told.needs_login.clone(),
         }
     }
 
@@ -58,6 +64,7 @@ impl Progress {
             delivery: known_or_queued(untold.delivery.as_ref()),
             because,
             failing_markets: untold.failing_markets.clone(),
+            needs_login: untold.needs_login.clone(),
         }
     }
 
@@ -77,6 +84,7 @@ impl Progress {
                 delivery,
                 because: None,
                 failing_markets: Vec::new(),
+                needs_login: Vec::new(),
             })
         } else {
             None
@@ -105,6 +113,7 @@ impl Progress {
                 delivery,
                 because: None,
                 failing_markets: Vec::new(),
+                needs_login: Vec::new(),
             },
         };
         progress.with_peer_state(peer)
@@ -131,6 +140,24 @@ impl Progress {
     pub fn is_unreached(&self) -> bool {
         self.delivery == Delivery::Queued
             && matches!(self.because, None | Some(DeliveryObstacle::Offline))
+            && !self.waits_for_login()
+    }
+
+    /// Whether it can't leave until she enters the login of a market's proxy.
+    #[must_use]
+    pub fn waits_for_login(&self) -> bool {
+        !self.needs_login.is_empty() && self.lacks_route()
+    }
+
+    /// Whether it has not left, and no connection to the peer could carry it. No pause stops a
+    /// revocation, so the state of the markets then matters most.
+    fn lacks_route(&self) -> bool {
+        self.delivery == Delivery::Queued && self.because != Some(DeliveryObstacle::Unanswered)
+    }
+
+    /// Whether no market has taken it, and nothing else can carry it.
+    fn waits_for_market(&self) -> bool {
+        !self.failing_markets.is_empty() && self.lacks_route()
     }
 
     /// Whether another copy of this home may collect the answer to a revocation that waits at a
@@ -146,6 +173,8 @@ impl Progress {
     pub fn undelivered_id(&self) -> &'static str {
         match self.because {
             _ if self.may_go_to_copy() => "peer-untold-copy",
+            _ if self.waits_for_login() => "peer-untold-login",
+            _ if self.waits_for_market() => "peer-untold-market",
             Some(DeliveryObstacle::Market) => "peer-untold-market",
             Some(DeliveryObstacle::Paused) => "peer-untold-paused",
             Some(DeliveryObstacle::Unanswered) => "peer-untold-online",
@@ -160,6 +189,10 @@ impl Progress {
         match (self.delivery, self.because) {
             (Delivery::Delivered | Delivery::Confirmed, _) => "told-delivered",
             (Delivery::Kept, _) => "told-kept",
+            (
+                Delivery::Queued,
+                None | Some(DeliveryObstacle::Offline | DeliveryObstacle::Market),
+            ) if self.waits_for_login() => LOGIN_ID,
             (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "told-offline",
             (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "told-unanswered",
             (Delivery::Queued, Some(DeliveryObstacle::Market)) => "told-market",
@@ -176,7 +209,7 @@ impl Progress {
     /// The sentence about a loan, a change or a request to one peer.
     #[must_use]
     pub fn change_message(&self, peer: &str) -> Message {
-        message_about_peer(self.change_id(), peer, &self.failing_markets)
+        self.message(self.change_id(), peer)
     }
 
     /// The sentence about a revocation, which no state of the relationship stops.
@@ -188,6 +221,8 @@ impl Progress {
             _ if self.may_go_to_copy() => "revoke-kept-copy",
             (Delivery::Kept, Some(DeliveryObstacle::Market)) => "revoke-kept-failing",
             (Delivery::Kept, _) => "revoke-kept",
+            _ if self.waits_for_login() => LOGIN_ID,
+            _ if self.waits_for_market() => "told-market",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "revoke-doubted",
             (
                 Delivery::Queued,
@@ -199,7 +234,16 @@ impl Progress {
             ) => self.change_id(),
             (Delivery::Queued, _) => "revoke-away",
         };
-        message_about_peer(id, peer, &self.failing_markets)
+        self.message(id, peer)
+    }
+
+    /// The message `id`, with the markets that it is about.
+    fn message(&self, id: &str, peer: &str) -> Message {
+        if id == LOGIN_ID {
+            message_about_peer(id, peer, &self.needs_login[..1])
+        } else {
+            message_about_peer(id, peer, &self.failing_markets)
+        }
     }
 }
 
@@ -272,6 +316,7 @@ mod tests {
             delivery,
             because,
             failing_markets: allod_api::to_texts(markets),
+            needs_login: Vec::new(),
         }
     }
 
@@ -318,6 +363,28 @@ mod tests {
             said.contains("but https://one.example isn’t working now"),
             "{said}"
         );
+    }
+
+    #[test]
+    fn no_pause_hides_a_market_that_is_down_or_lacks_its_login() {
+        let say = |progress: &Progress| {
+            Messages::of(Lang::English).text(progress.revocation_message("shop"))
+        };
+        for because in DeliveryObstacle::iter().filter(|it| *it != DeliveryObstacle::Unanswered) {
+            let mut progress = progress(Delivery::Queued, Some(because), &["one"]);
+            assert!(
+                say(&progress).contains("one, which isn’t working"),
+                "{because:?}"
+            );
+
+            progress.needs_login = vec!["one".to_owned()];
+            let said = say(&progress);
+            assert!(
+                said.contains("password") && !said.contains("open"),
+                "{said}"
+            );
+            assert_eq!(progress.undelivered_id(), "peer-untold-login");
+        }
     }
 
     #[test]

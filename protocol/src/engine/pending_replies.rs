@@ -13,6 +13,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
+    peer::markets,
     step::{
         command::{
             self, AnyOutput, Command, Delivery, DeliveryObstacle, DeliveryStatus, FieldView, Ticket,
@@ -424,7 +425,7 @@ impl PendingDelivery {
 
     /// The status to report for this delivery, which has reached `state`. It includes the obstacle
     /// unless the entry has arrived.
-    fn into_status(self, state: Delivery) -> DeliveryStatus {
+    fn into_status(self, tx: &Tx<'_>, state: Delivery) -> DeliveryStatus {
         let post_stage = match self.recall {
             Some(recall) => recall.post_stage,
             None => self.post_stage,
@@ -436,16 +437,21 @@ impl PendingDelivery {
             Delivery::Queued | Delivery::Kept => Some(self.hindrance),
             Delivery::Delivered | Delivery::Confirmed => None,
         };
-        let failing_markets = if because == Some(DeliveryObstacle::Market) {
-            self.markets
-        } else {
-            Vec::new()
-        };
+        let mut failing_markets = Vec::new();
+        let mut markets_lacking_login = Vec::new();
+        if state == Delivery::Queued {
+            // What was done is durable, so a fault in reading this hint must not fail its reply.
+            markets_lacking_login = markets::lacking_login(tx, &self.markets).unwrap_or_default();
+            if post_stage == PostStage::Refused {
+                failing_markets = self.markets;
+            }
+        }
         DeliveryStatus {
             peer: self.petname,
             state,
             obstacle: because,
             failing_markets,
+            markets_lacking_login,
         }
     }
 }
@@ -462,7 +468,7 @@ impl PendingReply {
         let statuses = self
             .deliveries
             .into_iter()
-            .map(|(pending, state)| pending.into_status(state))
+            .map(|(pending, state)| pending.into_status(tx, state))
             .collect();
         tx.push_effect(Effect::Reply {
             ticket: self.ticket,

@@ -37,7 +37,7 @@ use crate::{
         chosen_labels::ChosenLabels,
         concern, domain,
         entry_handler::{LogContext, LogLine, LogMessages},
-        incarnation, log,
+        incarnation, log, markets,
         postings::Postings,
         relationship::{Freeze, Relationship},
         restore_key,
@@ -306,13 +306,23 @@ pub fn undelivered_ends(
         summary.is_everything = true;
     }
 
-    let failing_markets = if evidence.recalls.is_refused {
-        relationship.recall_markets(tx.wall())
+    let Some(summary) = summary else {
+        return Ok(None);
+    };
+    let offered = relationship.recall_markets(tx.wall());
+    let markets_lacking_login = if summary.delivery == Delivery::Queued {
+        markets::lacking_login(tx, &offered)?
     } else {
         Vec::new()
     };
-    Ok(summary.map(|summary| UndeliveredRevocations {
+    let failing_markets = if evidence.recalls.is_refused {
+        offered
+    } else {
+        Vec::new()
+    };
+    Ok(Some(UndeliveredRevocations {
         failing_markets,
+        markets_lacking_login,
         is_paused: relationship.doubts.paused_until.is_some(),
         is_superseded: relationship.is_superseded(),
         ..summary
@@ -381,6 +391,7 @@ impl UndeliveredRevocations {
             readable_until: Timestamp::default(),
             delivery: Delivery::Kept,
             failing_markets: Vec::new(),
+            markets_lacking_login: Vec::new(),
             is_paused: false,
             is_superseded: false,
             is_everything: false,

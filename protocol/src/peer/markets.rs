@@ -33,6 +33,14 @@ pub struct Market {
 }
 
 impl Market {
+    /// Whether its proxy lacks the login that it needs.
+    #[must_use]
+    pub fn needs_login(&self) -> bool {
+        self.proxy
+            .as_ref()
+            .is_some_and(|proxy| proxy.url().is_none())
+    }
+
     /// How it may be contacted: at any address, and through its proxy.
     #[must_use]
     pub fn access(&self) -> MarketAccess {
@@ -162,6 +170,17 @@ pub(crate) fn load_with_logins(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
         }
     }
     Ok(markets)
+}
+
+/// Those of these markets that are not contacted, because a restore has left out their proxy's login.
+pub(crate) fn lacking_login(tx: &Tx<'_>, among: &[MarketUrl]) -> StoreResult<Vec<MarketUrl>> {
+    let mut lacking = Vec::new();
+    for market in load_with_logins(tx)? {
+        if market.needs_login() && among.contains(&market.url) {
+            lacking.push(market.url);
+        }
+    }
+    Ok(lacking)
 }
 
 /// Gives the proxy of a market its login, if it needs one and no restore has left that out.

@@ -18,6 +18,7 @@ use allod_harness::{
     BackgroundCommand, Company, Engine, Node, Postgres, World,
     browser::{Browser, BrowserSetup},
     canary, free_port,
+    http::Http,
     mail::MailServer,
     pair, until,
 };
@@ -344,6 +345,36 @@ fn restored_behind_proxy(world: &World, market: &ProxiedMarket) -> Node {
     let backup = back_up(world, &ana, "backup");
     ana.kill();
     restore(world, &backup, &ana.phrase).0
+}
+
+#[test]
+fn doctor_asks_for_a_proxys_login_and_does_not_call_its_market_silent() {
+    let world = World::new(Engine::Sled);
+    let market = ProxiedMarket::start(&world);
+    let back = restored_behind_proxy(&world, &market);
+
+    let said = back.run_text("doctor").stdout_text();
+    assert!(said.contains("allod market login"), "{said}");
+    assert!(!said.contains("isn’t responding"), "{said}");
+}
+
+#[test]
+fn a_revocation_that_waits_for_a_proxys_login_asks_for_that_login() {
+    let world = World::new(Engine::Sled);
+    let market = ProxiedMarket::start(&world);
+    let back = restored_behind_proxy(&world, &market);
+
+    let mut outputs = Vec::new();
+    for line in ["take-back shop --yes", "peers show shop", "doctor"] {
+        outputs.push(back.run_text(line).stdout_text());
+    }
+    let mut page = Http::from_login_link(back.run("open")["url"].as_str().unwrap());
+    outputs.extend(["/", "/companies/shop"].map(|path| page.get(path).body));
+
+    for said in outputs {
+        assert!(said.contains("needs its password again"), "{said}");
+        assert!(!said.contains("Keep Allod open"), "{said}");
+    }
 }
 
 #[test]

@@ -53,7 +53,7 @@ async fn probe_market(api: &Api, market: Market, client: MarketClient) -> Market
         sells: to_texts(market.sells.iter().map(|category| category.as_str())),
         areas: to_texts(&market.areas),
         proxy: proxy.map(|proxy| proxy.address().to_owned()),
-        needs_login: proxy.is_some_and(|proxy| proxy.url().is_none()),
+        needs_login: market.needs_login(),
         company_key: company_key.as_ref().map(domain_file::format_key),
         allowance: about.and_then(|about| about.allowance),
     }

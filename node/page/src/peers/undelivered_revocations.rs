@@ -16,6 +16,8 @@ use crate::framework::{
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
+/// The screen that asks for the login of a proxy.
+const MARKETS_PATH: &str = "/settings/markets";
 
 /// The screen that looks for a peer at the addresses of a new code.
 pub fn moved_path(peer: &str) -> Url {
@@ -56,7 +58,9 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
 
     let can_only_wait =
         progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
-    if !can_only_wait {
+    if progress.waits_for_login() {
+        notice = notice.link(MARKETS_PATH, "page-untold-login");
+    } else if !can_only_wait {
         notice = notice.link(moved_path(name), "page-untold-new-code");
     }
     Some(notice)
@@ -89,10 +93,11 @@ fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
     } else {
         Rank::Overdue
     };
+    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
     let line = html! {
         @if peer.unrecognised.is_some() {
             (say_about("unrecognised-taken", name))
-        } @else if Progress::from_undelivered(untold).with_peer_state(peer).is_unreached() {
+        } @else if progress.is_unreached() {
             (say("told-keep-open")) " " (describe_access(untold))
         } @else {
             (describe_delivery(peer, untold)) " " (describe_access(untold))
@@ -100,10 +105,15 @@ fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
     };
 
     let path = company_path(name);
+    let (action_path, action) = if progress.waits_for_login() {
+        (MARKETS_PATH, "page-untold-login")
+    } else {
+        (path.as_str(), "label-review")
+    };
     NewsItem::new(rank, bdi(name), &path, line)
         .icon(Icon::TakeBack)
         .tag(Tone::Ask, "label-taking-back")
-        .action(path, "label-review")
+        .action(action_path, action)
         .cause(format!("{} {:?}", untold.since, untold.selectors))
         .notification(
             msg!("page-untold-notice", peer = name),

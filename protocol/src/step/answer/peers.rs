@@ -64,8 +64,10 @@ pub struct DeliveryStatus {
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.
     pub obstacle: Option<DeliveryObstacle>,
-    /// The markets that did not take it, if they are the obstacle.
+    /// The markets that were offered it, if none took it. There may be another obstacle too.
     pub failing_markets: Vec<MarketUrl>,
+    /// The markets through which it can't leave until their proxy has its login again.
+    pub markets_lacking_login: Vec<MarketUrl>,
 }
 
 /// Why an entry has not reached a peer.
@@ -434,6 +436,8 @@ pub struct UndeliveredRevocations {
     pub delivery: Delivery,
     /// The markets that were offered the last post, if none of them took it.
     pub failing_markets: Vec<MarketUrl>,
+    /// The markets through which they can't leave until their proxy has its login again.
+    pub markets_lacking_login: Vec<MarketUrl>,
     /// Whether the peer is paused after a restore, so that its answer does not count yet.
     pub is_paused: bool,
     /// Whether the peer takes the log of another copy of this home, which may get the answer in our
