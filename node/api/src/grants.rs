@@ -243,6 +243,7 @@ json_structs! {
         peer: String,
         direction: Word<GrantDirection> as String,
         grant: String,
+        /// A line of an address that we lend is named in the record that fills it.
         path: String,
         purpose: String,
         count: u64,
@@ -311,6 +312,8 @@ json_structs! {
         mode: Word<Mode> as String,
         peer: String,
         selectors: Vec<String>,
+        /// The record that fills its lines of `contact/me`, if that is another one.
+        address?: Option<String>,
         until: Option<Time>,
         lease_until: Option<Time>,
         /// The id of its agreement, unless that is the built-in one.
@@ -410,6 +413,8 @@ json_structs! {
         grant: String,
         mode: Word<Mode> as String,
         selectors: Vec<String>,
+        /// The record that fills its lines of `contact/me`, if that is another one.
+        address?: Option<String>,
         at: Time,
         /// The newest version that was handed over; 0 if none was.
         delivered_through: u64,

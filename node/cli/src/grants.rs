@@ -15,7 +15,12 @@ use allod_api::{
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
-use allod_messages::{Facts, fields::with_address_lines, for_shell, terms::mode_id};
+use allod_messages::{
+    Facts,
+    fields::{sources_of, with_address_lines},
+    for_shell,
+    terms::mode_id,
+};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
@@ -306,7 +311,7 @@ pub fn print_granted(answer: GrantedJson) -> CliResult {
     let facts = facts!(
         peer = &answer.peer,
         grant = &answer.grant,
-        selectors = answer.selectors.join(", ")
+        selectors = sources_of(&answer.selectors, answer.address.as_deref()).join(", ")
     );
     let is_gift = answer.mode == Mode::Give;
 
@@ -350,8 +355,8 @@ fn detail_row(grant: &GrantJson) -> Row {
         "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
         "column-direction" => describe_direction(grant),
-        "column-selectors" => grant.selectors,
-        "column-taken-back" => grant.taken_back,
+        "column-selectors" => sources_of(&grant.selectors, grant.address.as_deref()),
+        "column-taken-back" => sources_of(&grant.taken_back, grant.address.as_deref()),
         "column-purpose" => purpose_name(&grant.purpose),
         "column-until" => format_end_time(&grant.until),
         "column-state" => describe_state(grant),
@@ -530,8 +535,8 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
         "column-direction" => describe_direction(&grant),
-        "column-selectors" => grant.selectors,
-        "column-taken-back" => grant.taken_back,
+        "column-selectors" => sources_of(&grant.selectors, grant.address.as_deref()),
+        "column-taken-back" => sources_of(&grant.taken_back, grant.address.as_deref()),
         "column-purpose" => purpose_name(&grant.purpose),
         "column-mode" => translate_word(&grant.mode, mode_id),
         "column-from" => grant.from,

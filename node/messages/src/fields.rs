@@ -760,6 +760,53 @@ pub fn is_home_line(selector: &str) -> bool {
     is_own_detail(selector) && is_of_address(selector)
 }
 
+/// Where the values come from that a loan delivers under a selector, if it lends the address in
+/// `record`.
+#[must_use]
+pub fn source_of(selector: &str, record: &str) -> String {
+    if is_home_line(selector) {
+        let (_, _, line) = split_path(selector);
+        format!("{record}/{line}")
+    } else {
+        selector.to_owned()
+    }
+}
+
+/// The [`source_of`] each selector. `address` is absent for a loan of the home address.
+#[must_use]
+pub fn sources_of(selectors: &[impl AsRef<str>], address: Option<&str>) -> Vec<String> {
+    let record = address.unwrap_or(ME);
+    selectors
+        .iter()
+        .map(|selector| source_of(selector.as_ref(), record))
+        .collect()
+}
+
+/// Words the saved address that these selectors are lines of for a sentence, such as "your address
+/// (Office)". Returns `None` for any other selectors, and for a single line.
+#[must_use]
+pub fn describe_saved_address(locale: &Locale, selectors: &[String]) -> Option<String> {
+    let [line, _, ..] = selectors else {
+        return None;
+    };
+    let (kind, id, _) = split_path(line);
+    if kind != postal::ADDRESS_KIND || !is_of_address(line) {
+        return None;
+    }
+
+    let record = format!("{kind}/{id}").parse().ok()?;
+    Some(if postal::is_removed(&record) {
+        locale.text("address-yours-removed")
+    } else if is_generated(id) {
+        locale.text("address-yours-other")
+    } else {
+        locale.text(msg!(
+            "address-yours-named",
+            name = record_name(locale, kind, id)
+        ))
+    })
+}
+
 /// The running loans among `given` that keep a line of the person's address up to date.
 pub fn loans_following_address<'g>(
     given: impl IntoIterator<Item = &'g GrantJson>,
@@ -893,5 +940,15 @@ mod tests {
         );
         assert_eq!(field_label(&locale, "stamp", "amount"), "Montant");
         assert_eq!(your_label(&locale, "Téléphone"), "votre téléphone");
+    }
+
+    #[test]
+    fn a_lent_line_comes_from_the_address_of_its_loan() {
+        let street = "contact/me/street";
+        assert_eq!(source_of(street, "contact/me"), street);
+        assert_eq!(source_of(street, "address/office"), "address/office/street");
+
+        let phone = "contact/me/phone";
+        assert_eq!(source_of(phone, "address/office"), phone);
     }
 }

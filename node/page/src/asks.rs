@@ -5,7 +5,10 @@ pub mod loan_form;
 pub mod older_loans;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
-use allod_messages::{delivery::Progress, fields::purpose};
+use allod_messages::{
+    delivery::Progress,
+    fields::{purpose, sources_of},
+};
 use allod_protocol::step::command::AskState;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
@@ -177,7 +180,10 @@ async fn report_loan(context: PageContext, id: &str) -> PageResult {
         grants.push(context.call(ShowGrant::new(grant).brief(true)).await?.grant);
     }
     let until = grants.last().and_then(|grant| timestamp_of(&grant.until));
-    let selectors = Vec::from_iter(grants.iter().flat_map(|grant| grant.selectors.clone()));
+    let mut selectors = Vec::new();
+    for grant in &grants {
+        selectors.extend(sources_of(&grant.selectors, grant.address.as_deref()));
+    }
 
     // A person's next screen shows the status as it is then.
     let undelivered = if context.is_company() {

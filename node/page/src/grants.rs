@@ -10,7 +10,7 @@ use allod_messages::{
     delivery::Progress,
     fields::{
         FieldGroup, ME, address_around, group_fields, is_column, is_of_address, selectors_of,
-        text_field,
+        sources_of, text_field,
     },
 };
 use allod_protocol::step::command::{Delivery, Mode, PurgeState};
@@ -41,6 +41,26 @@ pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
         .id("downloaded")
         .part(rows(download_row(peer, totals, only)))
         .render()
+}
+
+/// Where the values come from that these grants deliver under the `selectors`.
+fn sources_under<'g>(
+    grants: impl IntoIterator<Item = &'g GrantJson>,
+    selectors: &[&str],
+) -> Vec<String> {
+    let mut sources = Vec::new();
+    for grant in grants {
+        let mut lent = selectors.to_vec();
+        lent.retain(|it| {
+            grant
+                .selectors
+                .iter()
+                .chain(&grant.taken_back)
+                .any(|own| own == it)
+        });
+        sources.extend(sources_of(&lent, grant.address.as_deref()));
+    }
+    sources.into_iter().unique().collect()
 }
 
 /// Says what a company downloaded, if it did, and that the file may remain.
@@ -125,7 +145,8 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     if has_unlisted {
         consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
     }
-    consequences.extend(download_row(peer, &totals, &selectors));
+    let sources = sources_under(ending.iter().copied(), &selectors);
+    consequences.extend(download_row(peer, &totals, &as_strs(&sources)));
     consequences.extend(recipients::recipient_rows(
         &context, peer, &given, &selectors,
     ));
@@ -146,7 +167,7 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     } else {
         msg!(
             "page-take-back-title",
-            things = list_own_details(&selectors),
+            things = list_own_details(&sources),
             peer
         )
     };
@@ -318,14 +339,15 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
         revocation.deletion_step(query.value("until")),
     ];
     let mut leftovers = recipients::recipient_rows(&context, peer, &grants, &what);
-    leftovers.extend(download_row(peer, &totals, &what));
+    let sources = sources_under(&grants, &what);
+    leftovers.extend(download_row(peer, &totals, &as_strs(&sources)));
     let (title, badge) = if revocation.is_delivered() {
         ("page-taken-title", icon_badge(Tone::Good, Icon::Check))
     } else {
         ("label-taking-back", icon_badge(Tone::Ask, Icon::Clock))
     };
     let details =
-        html! { @if !what.is_empty() { span.hint.sentence { (list_own_details(&what)) } } };
+        html! { @if !sources.is_empty() { span.hint.sentence { (list_own_details(&sources)) } } };
 
     context.sheet(title).show(html! {
         (PageHeader::new(title).badge(badge).line(details))

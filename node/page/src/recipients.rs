@@ -2,7 +2,7 @@
 //! reach them.
 
 use allod_api::{GrantJson, RecipientJson};
-use allod_messages::fields::groups_of_selectors;
+use allod_messages::fields::{groups_of_selectors, sources_of};
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -55,10 +55,19 @@ pub fn recipient_rows<'g>(
     only: &[&str],
 ) -> Vec<Row> {
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
-    RecipientJson::merge_all(loans.into_iter().flat_map(|loan| &loan.recipients))
-        .into_iter()
-        .filter_map(|recipient| recipient.restricted_to(is_wanted))
-        .map(|recipient| recipient_row(context, peer, &recipient))
+    let mut named = Vec::new();
+    for loan in loans {
+        let recipients = loan.recipients.iter().cloned();
+        for mut recipient in recipients.filter_map(|it| it.restricted_to(is_wanted)) {
+            recipient.selectors = sources_of(&recipient.selectors, loan.address.as_deref());
+            recipient.passed = sources_of(&recipient.passed, loan.address.as_deref());
+            named.push(recipient);
+        }
+    }
+
+    RecipientJson::merge_all(&named)
+        .iter()
+        .map(|recipient| recipient_row(context, peer, recipient))
         .collect()
 }
 

@@ -857,6 +857,7 @@ impl EngineState {
             grant: grant.id.to_string(),
             peer: relationship.petname.clone(),
             selectors,
+            address: grant.address.as_ref().map(ToString::to_string),
             answers_grant: answers_grant.map(|grant| grant.id.to_string()),
             until: grant.not_after,
             lease_until,

@@ -353,7 +353,7 @@ fn list_undelivered(
             let has_ended = grant.ended.is_some() || lent.revoked_at.is_some();
             if has_ended && !lent.purged {
                 ends.push(UndeliveredEnd {
-                    selector: lent.selector.clone(),
+                    selector: grant.source_selector(&lent.selector),
                     at: lent.revoked_at.unwrap_or(now),
                     delivery: evidence.end_delivery(grant),
                 });
@@ -365,7 +365,7 @@ fn list_undelivered(
     if grant.is_active(now) && grant.delivered_through > 0 && !holder.is_superseded() {
         for selector in delivery::unacknowledged_removals(tx, holder, grant)? {
             ends.push(UndeliveredEnd {
-                selector,
+                selector: grant.source_selector(&selector),
                 at: Timestamp::default(),
                 delivery: DeliveryEvidence::load(tx, holder)?.grant_delivery(tx, grant)?,
             });

@@ -48,9 +48,12 @@ impl EntryHandler for Granted {
     }
 
     fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
-        let line = names
-            .grant_line("log-granted", self.grant, [])?
-            .selectors(&self.selectors);
+        let mut line =
+            names.grant_line("log-granted", self.grant, (0..).take(self.selectors.len()))?;
+        // A grant that was refused or erased has no row.
+        if line.selectors.is_empty() {
+            line = line.selectors(&self.selectors);
+        }
         Ok(line
             .fact("purpose", &self.purpose)
             .fact("mode", self.mode.as_str()))

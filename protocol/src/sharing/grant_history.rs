@@ -1,9 +1,11 @@
 //! Describes grants in watch events and in the lines of a relationship's history.
+//!
+//! A line of an address that we lend is named in the record that fills it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    model::{id::GrantId, time::Timestamp},
+    model::{id::GrantId, path::Selector, time::Timestamp},
     peer::{
         entry_handler::{LogContext, LogLine},
         relationship::Relationship,
@@ -39,7 +41,8 @@ pub(crate) fn emit_for_selectors(
 ) {
     let selectors = indexes
         .iter()
-        .filter_map(|index| Some(grant.selectors.get(*index)?.selector.text()))
+        .filter_map(|index| grant.selectors.get(*index))
+        .map(|lent| grant.source_selector(&lent.selector).text())
         .collect();
     let peer = Some(peer.petname.clone());
     let grant = Some(grant.shown_id.to_string());
@@ -61,12 +64,13 @@ impl LogContext<'_, '_> {
         indexes: impl IntoIterator<Item = u16>,
     ) -> StoreResult<LogLine> {
         let row = self.find_case::<Grant>(grant)?;
-        let selectors = indexes
+        let selectors: Vec<Selector> = indexes
             .into_iter()
-            .filter_map(|index| Some(&row.as_ref()?.lent_at(index)?.selector));
+            .filter_map(|index| source_at(row.as_ref()?, index))
+            .collect();
         let mut line = LogLine::new(id);
         line.grant = Some(grant);
-        Ok(line.selectors(selectors))
+        Ok(line.selectors(&selectors))
     }
 
     /// Builds a line of a relationship's history about selectors of several grants, each given as a
@@ -84,9 +88,8 @@ impl LogContext<'_, '_> {
             if !rows.contains_key(grant) {
                 rows.insert(grant, self.find_case::<Grant>(*grant)?);
             }
-            let lent = rows[grant].as_ref().and_then(|row| row.lent_at(*index));
-            line.selectors
-                .extend(lent.map(|lent| lent.selector.to_string()));
+            let source = rows[grant].as_ref().and_then(|row| source_at(row, *index));
+            line.selectors.extend(source.as_ref().map(Selector::text));
         }
 
         line.grant = selectors
@@ -95,6 +98,11 @@ impl LogContext<'_, '_> {
             .filter(|first| selectors.iter().all(|(grant, _)| grant == first));
         Ok(line)
     }
+}
+
+/// The source of a grant's selector at `index`, unless a peer has made up that index.
+fn source_at(grant: &Grant, index: u16) -> Option<Selector> {
+    Some(grant.source_selector(&grant.lent_at(index)?.selector))
 }
 
 /// Notifies watchers that the holder of a grant of ours has confirmed a purge. If the grant names

@@ -74,6 +74,7 @@ pub(crate) fn stop_lending(
         mode: grant.mode,
         grant: grant.id.to_string(),
         selectors: grant.selectors_at(indexes),
+        address: grant.address.as_ref().map(ToString::to_string),
         at,
         delivered_through: grant.delivered_through,
     })

@@ -165,6 +165,7 @@ pub(crate) fn revoke_for_good(
         mode: grant.mode,
         grant: grant.id.to_string(),
         selectors,
+        address: grant.address.as_ref().map(ToString::to_string),
         at,
         delivered_through,
     };

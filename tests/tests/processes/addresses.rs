@@ -290,3 +290,33 @@ fn after_she_removes_her_office_an_answer_asks_her_to_choose_an_address() {
     ana.run(&format!("{answer} --address contact/me"));
     shop.wait_for_value(STREET, "ana", "Haute");
 }
+
+#[test]
+fn her_loans_uses_and_notices_name_the_address_that_is_lent() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let mut shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/street=Haute address/office/street=Siam");
+    let said = |line: &str| ana.run_text(line).expect_success().stdout_text();
+    let lent =
+        said("lend shop contact/me/address --address address/office --purpose delivery --yes");
+    assert!(lent.contains("address/office/street"), "{lent}");
+
+    shop.wait_for_value(STREET, "ana", "Siam");
+    until("she hears of the use", 120, || {
+        !ana.items("used").is_empty()
+    });
+    assert_eq!(ana.items("used")[0]["path"], "address/office/street");
+    let mut page = page_of(&ana);
+    has(&page.get("/").body, &["your address (Office)"]);
+
+    shop.stop();
+    for line in ["loans", "take-back shop --yes", "peers show shop"] {
+        let said = said(line);
+        assert!(
+            said.contains("address/office/") && !said.contains("contact/me"),
+            "{said}"
+        );
+    }
+}

@@ -157,8 +157,8 @@ fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> CliResult {
             .selectors
             .iter()
             .filter(|selector| !is_still_lent(answer, selector))
-            .cloned()
             .collect_vec();
+        let ended = allod_messages::fields::sources_of(&ended, grant.address.as_deref());
         if ended.is_empty()
             || !printed.insert((ended.clone(), may_have_received(answer, grant), &grant.mode))
         {

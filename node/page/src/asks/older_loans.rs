@@ -5,7 +5,7 @@
 //! choice adds one, the sheet comes back with it before anything is lent.
 
 use allod_api::{GrantJson, ListOlderLoans};
-use allod_messages::fields::purpose;
+use allod_messages::fields::{purpose, sources_of};
 use maud::{Markup, html};
 
 use crate::framework::{
@@ -61,7 +61,7 @@ impl OlderLoans {
 fn describe(loan: &GrantJson) -> Markup {
     let goes_on = msg!(
         "older-loan-goes-on",
-        things = list_own_details(&loan.selectors),
+        things = list_own_details(&sources_of(&loan.selectors, loan.address.as_deref())),
         purpose = purpose(&locale(), &loan.purpose),
         until = locale().until(timestamp_of(&loan.until))
     );

@@ -495,6 +495,8 @@ fn name_as_yours(group: &FieldGroup) -> Markup {
     if let Some(answer) = computed {
         let label = allod_messages::answers::label(lang(), answer);
         say(msg!("answers-mention", label))
+    } else if let Some(address) = fields::describe_saved_address(&locale(), &group.selectors) {
+        bdi(&address)
     } else if is_about_owner(group) {
         fields::your_label(&locale(), &group.label).render()
     } else {

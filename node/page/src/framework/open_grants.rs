@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{GrantJson, Url};
 use allod_messages::{
-    fields::{is_home_line, is_only_for, split_path},
+    fields::{is_home_line, is_only_for, source_of, split_path},
     locale::timestamp_of,
 };
 use allod_protocol::{
@@ -340,17 +340,6 @@ fn selector_delivering<'g>(grant: &'g GrantJson, path: &str) -> Option<&'g Strin
         })
 }
 
-/// Where the values come from that a grant delivers under a selector, if it lends the address in
-/// `record`.
-fn source_of(selector: &str, record: &str) -> String {
-    if is_home_line(selector) {
-        let (_, _, line) = split_path(selector);
-        format!("{record}/{line}")
-    } else {
-        selector.to_owned()
-    }
-}
-
 /// The latest end of these grants, or `None` if one has no end.
 fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<Timestamp> {
     let mut latest = None;
@@ -381,19 +370,4 @@ pub fn selector_covers(selector: &str, path: &str) -> bool {
 
     let (kind, _, field) = split_path(path);
     split_path(selector) == (kind, "*", field)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::source_of;
-
-    #[test]
-    fn a_lent_line_comes_from_the_address_of_its_loan() {
-        let street = "contact/me/street";
-        assert_eq!(source_of(street, "contact/me"), street);
-        assert_eq!(source_of(street, "address/office"), "address/office/street");
-
-        let phone = "contact/me/phone";
-        assert_eq!(source_of(phone, "address/office"), phone);
-    }
 }

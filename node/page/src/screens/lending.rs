@@ -8,7 +8,7 @@ use allod_messages::{
     delivery::Progress,
     fields::{
         FieldGroup, ME, as_strs, groups_of_fields, in_schema_order, is_of_address,
-        own_address_selectors, selectors_of, shortened,
+        own_address_selectors, selectors_of, shortened, sources_of,
     },
     purpose_id,
 };
@@ -227,7 +227,8 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         match context.try_call(loan.terms(sent.non_empty("terms"))).await {
             Err(error) => warning_span(context.refusal_text(&error)?),
             Ok(lent) => {
-                let things = marked(list_own_details(&lent.selectors));
+                let sources = sources_of(&lent.selectors, lent.address.as_deref());
+                let things = marked(list_own_details(&sources));
                 let done = msg!(
                     "page-lent-done",
                     peer = &peer.peer,

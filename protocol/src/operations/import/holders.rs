@@ -106,11 +106,10 @@ fn collect_live_selectors(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipI
     let mut live = Vec::new();
     for grant in grants {
         if grant.mode == Mode::Reference && grant.is_lending(tx.wall()) {
-            let lent = grant
-                .selectors
-                .into_iter()
-                .filter(|lent| lent.revoked_at.is_none());
-            live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
+            let sources = grant
+                .live_selectors()
+                .map(|lent| grant.source_selector(lent));
+            live.extend(sources.map(|source| (grant.relationship, source)));
         }
     }
     live

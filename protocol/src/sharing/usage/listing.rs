@@ -131,7 +131,7 @@ fn to_views(tx: &Tx<'_>, rows: Vec<(Key, ReportRow)>) -> StoreResult<Vec<UsedVie
             peer: peer.petname.clone(),
             direction: report.direction,
             grant: grant.shown_id.to_string(),
-            path: grant.selector(report.line.selector).text(),
+            path: grant.followed_selector(report.line.selector).text(),
             purpose: report.line.purpose,
             count: report.line.count,
             from: report.line.from,

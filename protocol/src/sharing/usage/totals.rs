@@ -77,12 +77,13 @@ impl TotalsUpdate {
     /// Adds one line of a report to this update. The line's selector must exist in `grant`.
     pub(super) fn push(&mut self, grant: &Grant, report: &ReportRow, is_download: bool) {
         let line = &report.line;
+        // A use counts for the address that the grant lends.
+        let path = grant.followed_selector(line.selector).text();
         if report.note.kept {
             self.kept.push((grant.id, line.selector));
         }
         if is_download {
-            let path = grant.selector(line.selector).text();
-            self.downloads.push((path, line.to));
+            self.downloads.push((path.clone(), line.to));
         }
 
         if line.count > 0 {
@@ -91,9 +92,8 @@ impl TotalsUpdate {
             } else {
                 report.note.reason.clone()
             };
-            // A use counts for the address that the grant lends.
             self.tallies.push(NewTally {
-                path: grant.followed_selector(line.selector).text(),
+                path,
                 purpose: line.purpose.clone(),
                 reason,
                 grant_purpose: grant.purpose.clone(),
@@ -324,7 +324,7 @@ impl Task for ReadUseTotals {
         for grant in totals.retained_grants(tx, &peer)? {
             let indexes = totals.kept.remove(&grant.id).unwrap_or_default();
             for index in indexes {
-                kept.push(grant.selector(index).clone());
+                kept.push(grant.followed_selector(index));
             }
         }
         Ok(TotalsView {

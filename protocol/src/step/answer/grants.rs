@@ -173,6 +173,8 @@ pub struct GrantedView {
     pub peer: String,
     /// What is lent.
     pub selectors: Vec<Selector>,
+    /// The record that fills its lines of `contact/me`, if that is another one.
+    pub address: Option<String>,
     /// When it ends, if ever.
     pub until: Option<Timestamp>,
     /// Until when the holder may read without hearing from us.
@@ -331,6 +333,8 @@ pub struct RevokedGrant {
     pub mode: Mode,
     /// The revoked selectors.
     pub selectors: Vec<Selector>,
+    /// The record that fills its lines of `contact/me`, if that is another one.
+    pub address: Option<String>,
     /// When they were revoked.
     pub at: Timestamp,
     /// The newest version of any of its fields that was delivered, 0 if none was.

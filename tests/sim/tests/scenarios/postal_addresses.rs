@@ -457,6 +457,21 @@ fn taking_back_and_counting_uses_go_by_the_address_that_a_loan_lends() {
     let used = Vec::from_iter(totals.tallies.keys().map(|(path, ..)| path.as_str()));
     assert_eq!(used, ["address/office/city"]);
 
+    let latest = ListLatestEntries {
+        peer: None,
+        skip: 0,
+        limit: 100,
+    };
+    let entries = world.run_ok(alice, latest).items;
+    for id in ["log-granted", "log-used"] {
+        let newest = entries.iter().find(|entry| entry.summary.0 == id).unwrap();
+        let line = format!("{newest:?}");
+        assert!(
+            line.contains("address/office/city") && !line.contains("contact/me"),
+            "{line}"
+        );
+    }
+
     let selectors = vec!["address/office/street".parse().unwrap()];
     let ended = world.run_ok(alice, RevokePeer { peer, selectors });
     assert_eq!(ended.revoked.len(), 1);

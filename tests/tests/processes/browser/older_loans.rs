@@ -64,14 +64,17 @@ fn she_lends_her_home_once_and_ends_the_older_loan_only_by_ticking_it() {
         }
         browser.audit_screen("older-loan-company");
         assert_eq!(running(), 2);
+        browser.wait_for_text("main", "(Office)");
+
+        // The report of a handover redraws the screen, and would move this link under the pointer.
+        browser.follow("#lent a[href^='/address/for']");
+        browser.audit_screen("older-loan-other-address");
+
         let passed = shop.run_text("get --from ana --for Mailer").stdout_text();
         assert!(
             passed.contains("Brest") && !passed.contains("Lyon"),
             "{passed}"
         );
-
-        browser.follow("#lent a[href^='/address/for']");
-        browser.audit_screen("older-loan-other-address");
 
         browser.go(&format!(
             "/asks/{}",

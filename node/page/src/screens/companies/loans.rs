@@ -183,16 +183,12 @@ fn value_row(
 ) -> Row {
     let mut row = Row::labelled(bdi(&group.label), marked_value(&group.value));
 
-    let is_covered = |path: &String| {
-        group
-            .selectors
-            .iter()
-            .any(|selector| selector_covers(selector, path))
-    };
+    let sources = fields::sources_of(&group.selectors, address);
+    let is_covered = |path: &String| sources.iter().any(|source| selector_covers(source, path));
     if totals.kept.iter().any(is_covered) {
         row = row.line("page-used-kept");
     }
-    let count = count_uses_this_month(group, address, totals);
+    let count = count_uses_this_month(&sources, totals);
     if count > 0 {
         row = row.end(html! { span.hint { (msg!("page-used-month", count)) } });
     }
@@ -200,7 +196,7 @@ fn value_row(
 }
 
 /// The lines of an address are used together, and count once.
-fn count_uses_this_month(group: &FieldGroup, address: Option<&str>, totals: &UseTotalsJson) -> u64 {
+fn count_uses_this_month(sources: &[String], totals: &UseTotalsJson) -> u64 {
     let now = Time(allod_formats::time_text::now()).to_string();
     if !totals
         .months
@@ -210,22 +206,15 @@ fn count_uses_this_month(group: &FieldGroup, address: Option<&str>, totals: &Use
         return 0;
     }
 
-    let count_uses = |selector: &String| {
-        let source = match address {
-            Some(record) if fields::is_home_line(selector) => {
-                let (_, _, line) = fields::split_path(selector);
-                format!("{record}/{line}")
-            }
-            _ => selector.clone(),
-        };
+    let count_uses = |source: &String| {
         totals
             .tallies
             .iter()
-            .filter(|tally| selector_covers(&source, &tally.path))
+            .filter(|tally| selector_covers(source, &tally.path))
             .map(|tally| tally.count)
             .fold(0, u64::saturating_add)
     };
-    group.selectors.iter().map(count_uses).max().unwrap_or(0)
+    sources.iter().map(count_uses).max().unwrap_or(0)
 }
 
 /// Renders for what purposes and until when the company has this selector, with a line for each end.
@@ -284,9 +273,15 @@ fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Markup {
     for grant in given {
         if grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard) {
             if !is_grant_open(grant) {
-                taken_back.extend(&grant.selectors);
+                taken_back.extend(fields::sources_of(
+                    &grant.selectors,
+                    grant.address.as_deref(),
+                ));
             }
-            taken_back.extend(&grant.taken_back);
+            taken_back.extend(fields::sources_of(
+                &grant.taken_back,
+                grant.address.as_deref(),
+            ));
         }
     }
     let taken_back = taken_back.into_iter().unique().collect_vec();
