@@ -12,8 +12,13 @@ operations! {
     ) -> Items<KnownNameJson>;
 
     /// On a company's node: the name, address, phone and email that a customer lends, for the
-    /// purpose that has most of them. Each counts as one use for each employee and day.
-    POST "/v1/peers/{name}/label" ShowLabel[name] -> AddressLabelJson;
+    /// purpose that has most of them. Each counts as one use for each employee and day. Each address
+    /// is under its own grant.
+    POST "/v1/peers/{name}/label" ShowLabel[name] {
+        /// Only the loan with this id. Other loans for its purpose add the name, phone and email that
+        /// it lacks.
+        grant: Option<String>,
+    } -> AddressLabelJson;
 
     /// Between shards: says that a customer of another shard has used an invitation of this one.
     POST "/v1/pairings/{id}/claim" ClaimPairing[id](

@@ -87,6 +87,9 @@ operations! {
     GET "/v1/people/{person}" GatewayReadPerson[person] {
         /// A few words that the person reads with the use
         reason: Option<String>,
+        /// Only the loan with this id. Other loans for its purpose add the name, phone and email that
+        /// it lacks.
+        grant: Option<String>,
     } -> PersonJson, routing = Customer;
 
     /// Gives a person the company's own customer number. They never see it.
@@ -107,6 +110,9 @@ operations! {
     ) {
         /// A few words that the person reads.
         reason: String,
+        /// The id of the loan under which they were used. It is needed to count a use of any address
+        /// but the latest.
+        grant: Option<String>,
     } -> GivenJson, routing = Customer;
 
     /// What a person's running loans for the key's purposes allow a recipient to get. The person is
@@ -118,6 +124,8 @@ operations! {
     ) {
         /// A few words that the person reads.
         reason: String,
+        /// The id of the loan to read. It is needed if the loans lend the recipient different addresses.
+        grant: Option<String>,
     } -> PassedJson, routing = Customer;
 
     /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and

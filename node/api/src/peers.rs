@@ -64,8 +64,8 @@ operations! {
     /// The asks, requests, terms and records of one peer. No other peer's rows are read.
     GET "/v1/peers/{name}/dealings" ShowDealings[name] -> DealingsJson;
 
-    /// On a company's node: all that a customer lends for one purpose. It counts as one use of each
-    /// field.
+    /// On a company's node: all that a customer lends for one purpose, with each address under its
+    /// own grant. It counts as one use of each field.
     POST "/v1/peers/{name}/read" ReadLent[name](
         #[schema(value_type = String)]
         purpose: OrText<Purpose>,
@@ -75,6 +75,9 @@ operations! {
         /// It is for a screen. Without a reason, each field then counts once for each employee and
         /// day.
         shown: bool,
+        /// Only the loan with this id. Other loans for its purpose add the name, phone and email that
+        /// it lacks.
+        grant: Option<String>,
     } -> ReadLentJson;
 
     /// Closes the relationship: revokes everything, both ways.

@@ -35,6 +35,8 @@ operations! {
     POST "/v1/peers/{name}/passed" PassOn[name](to: String) {
         /// Only the loans for this purpose.
         purpose: Option<String>,
+        /// The id of the loan to read. It is needed if the loans lend the recipient different addresses.
+        grant: Option<String>,
         /// A few words for the lender, 128 bytes at most.
         reason: String,
     } -> ReadLentJson;

@@ -2,8 +2,7 @@
 //! the values of a grant.
 
 use allod_api::{
-    AddRecipient, AskJson, ListRecipients, OwnRecipientJson, PassOn, RecipientJson,
-    RemoveRecipient, value_text,
+    AddRecipient, AskJson, ListRecipients, OwnRecipientJson, RecipientJson, RemoveRecipient,
 };
 use allod_messages::plain;
 use clap::{Args, Subcommand};
@@ -14,7 +13,6 @@ use crate::terminal::{
     arguments::ListingArgs,
     formatting::{describe_selectors, parse_purpose},
     help_notes::HelpNotes,
-    row::print_table,
     screen::{purpose_name, translate},
 };
 
@@ -83,16 +81,6 @@ async fn recipients(session: &Session, args: ListingArgs<Action>) -> CliResult {
                 .await
         }
     }
-}
-
-/// Prints the values that a recipient may get. The node notifies the lender that they were passed
-/// on.
-pub async fn pass_on(session: &Session, request: PassOn) -> CliResult {
-    let values = session.call_or_print_json(request).await?.values;
-    print_table(
-        &values,
-        |field| row! { "column-path" => field.path, "column-value" => value_text(&field.value) },
-    )
 }
 
 pub fn join_names(recipients: &[RecipientJson]) -> String {

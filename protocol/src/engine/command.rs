@@ -411,13 +411,30 @@ impl EngineState {
                 let views = self.read_people(tx, &people, purposes.as_deref(), &usage)?;
                 command::ReadPeople::box_output(views)
             }
+            AnyCommand::ReadPerson {
+                person,
+                purposes,
+                grant,
+                usage,
+            } => {
+                let view = self.read_one_person(
+                    tx,
+                    person,
+                    purposes.as_deref(),
+                    grant.as_deref(),
+                    &usage,
+                )?;
+                command::ReadPerson::box_output(view)
+            }
             AnyCommand::ReportUse {
                 peer,
                 paths,
                 purpose,
+                grant,
                 reason,
             } => {
-                let delivery = self.report_use(tx, &peer, &paths, &purpose, &reason)?;
+                let delivery =
+                    self.report_use(tx, &peer, &paths, &purpose, grant.as_deref(), &reason)?;
                 self.replies.reply_when_delivered(
                     tx,
                     ticket,

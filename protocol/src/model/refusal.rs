@@ -270,6 +270,10 @@ refusals! {
     NoRecipient { name: Text } = "recipient-unknown", NotFound;
     /// No active grant of this customer names the recipient.
     RecipientNotNamed { name: Text } = "recipient-not-named", NoGrant;
+    /// The grants that name a recipient lend different addresses, and the read names none of them.
+    SeveralAddresses { grants: Text } = "several-addresses", Conflict;
+    /// No single grant that this read may take has an id that begins so.
+    NoReadableGrant { id: Text } = "no-readable-grant", NoGrant;
     /// The record of an age check is malformed.
     BadCheck { } = "checked-malformed", Usage;
     /// The text is no cursor of a feed.

@@ -108,6 +108,18 @@ pub fn read(
     purpose: Option<&Purpose>,
     peer_now: Option<Timestamp>,
 ) -> StepResult<ReadOutcome> {
+    read_under(tx, relationship, path, purpose, None, peer_now)
+}
+
+/// Like [`read`]. If `only` is set, no other grant is looked at.
+pub(crate) fn read_under(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    path: &FieldPath,
+    purpose: Option<&Purpose>,
+    only: Option<GrantId>,
+    peer_now: Option<Timestamp>,
+) -> StepResult<ReadOutcome> {
     let peer = &relationship.petname;
     match relationship.state {
         PeerState::Frozen => return Err(relationship.frozen_refusal().into()),
@@ -121,7 +133,8 @@ pub fn read(
 
     let their_log = log::load_peer(tx, relationship)?;
     let now = relationship_now(tx.wall(), their_log.head, peer_now);
-    let found = find_candidates(tx, relationship, path)?;
+    let mut found = find_candidates(tx, relationship, path)?;
+    found.retain(|(grant, ..)| only.is_none_or(|id| id == grant.id));
     let candidates = found.iter().map(|(grant, index, record)| Candidate {
         grant,
         scoped: grant.scoped(),

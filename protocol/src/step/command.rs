@@ -713,7 +713,8 @@ commands! {
         after: Option<RecordPath>,
     } -> (u64, Option<RecordPath>);
     /// A company's customers, each with what it lends. The output follows `people`, and ends early
-    /// once it is large, though never before the first.
+    /// once it is large, though never before the first. A list has room for one address of each
+    /// customer, so a screen or a download gets only the latest.
     ReadPeople {
         /// The customers. An unknown id is listed as closed.
         people: Vec<RelationshipId>,
@@ -722,6 +723,18 @@ commands! {
         /// What happens to the values.
         usage: Usage,
     } -> Vec<PersonView>;
+    /// One customer of a company, with each address that she lends under its own grant.
+    ReadPerson {
+        /// The customer. An unknown id is answered as closed.
+        person: RelationshipId,
+        /// Only the grants for these purposes, or `None` for all.
+        purposes: Option<Vec<Purpose>>,
+        /// Only the grant whose id begins so, with all its own values. Other grants for its purpose
+        /// add the name, phone and email that it lacks.
+        grant: Option<String>,
+        /// What happens to the values.
+        usage: Usage,
+    } -> PersonView;
     /// Who read, downloaded or answered what, newest first.
     ReadAudit {
         /// Only the lines about this customer.
@@ -742,6 +755,9 @@ commands! {
         paths: Vec<FieldPath>,
         /// What they were used for.
         purpose: Purpose,
+        /// The beginning of the id of the grant under which they were used. Without it, that is the
+        /// one from which they would be read now.
+        grant: Option<String>,
         /// A few words that the lender sees with the count.
         reason: String,
     } -> ();

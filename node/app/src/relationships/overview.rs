@@ -99,7 +99,7 @@ async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     } else {
         Usage::Counted { reason }
     };
-    read_lent_values(&api, request.name, purposes, usage).await
+    read_lent_values(&api, request.name, purposes, request.grant, usage).await
 }
 
 /// The use of values that a screen shows, on the current day of this computer's time zone. With
@@ -125,34 +125,36 @@ async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
         to: request.to,
         reason: request.reason,
     };
-    read_lent_values(&api, request.name, purposes, usage).await
+    read_lent_values(&api, request.name, purposes, request.grant, usage).await
 }
 
-/// Reads what the customer `name` lends for these purposes, or for any if there are none. `usage`
-/// is the kind of use that is reported to the customer. In the result, `live` lists the selectors
-/// that are lent by reference, and `is_cut` says that some values were left out.
+/// Reads what the customer `name` lends for these purposes, or for any if there are none. With
+/// a `grant`, it reads that loan. `usage` is the kind of use that is reported to the customer. In
+/// the result, `live` lists the selectors that are lent by reference, and `is_cut` says that some
+/// values were left out.
 pub async fn read_lent_values(
     api: &Api,
     name: String,
     purposes: Option<Vec<Purpose>>,
+    grant: Option<String>,
     usage: Usage,
 ) -> Reply<ReadLentJson> {
-    let people = vec![api.output(command::Peer { name }).await?.id];
+    let person = api.output(command::Peer { name }).await?.id;
     let read = api
-        .output(command::ReadPeople {
-            people,
+        .output(command::ReadPerson {
+            person,
             purposes,
+            grant,
             usage,
         })
         .await?;
-    let is_cut = read.iter().any(|person| person.is_truncated);
     let mut answer = ReadLentJson {
         values: Vec::new(),
         live: Vec::new(),
-        is_cut,
+        is_cut: read.is_truncated,
     };
 
-    for loan in read.into_iter().flat_map(|person| person.grants) {
+    for loan in read.grants {
         if loan.mode == Mode::Reference {
             answer.live.extend(to_texts(loan.selectors));
         }

@@ -6,7 +6,8 @@
 use std::io::{self, IsTerminal};
 
 use allod_api::{
-    FieldJson, ListRecords, PassOn, ReadFields, ReadHistory, RecordJson, claims_age, value_text,
+    FieldJson, ListRecords, PassOn, ReadFields, ReadHistory, ReadLent, ReadLentJson, RecordJson,
+    ShowGrant, claims_age, value_text,
 };
 use allod_messages::{plain, plain_lines};
 use allod_protocol::model::{
@@ -31,7 +32,7 @@ const FIELDS_SHOWN: usize = 6;
 
 #[derive(Args)]
 pub struct GetArgs {
-    #[arg(required_unless_present = "recipient", value_name = "PATH")]
+    #[arg(required_unless_present_any = ["recipient", "loan"], value_name = "PATH")]
     paths: Vec<String>,
     #[arg(long, value_name = "PEER")]
     from: Option<String>,
@@ -46,6 +47,8 @@ pub struct GetArgs {
         conflicts_with = "paths"
     )]
     recipient: Option<String>,
+    #[arg(long, value_name = "ID", requires = "from", conflicts_with = "paths")]
+    loan: Option<String>,
 }
 
 /// Prints values of our own, or those that a peer lends to us.
@@ -55,8 +58,27 @@ pub async fn get(session: &Session, args: GetArgs) -> CliResult {
     {
         let request = PassOn::new(lender, recipient)
             .purpose(args.purpose)
+            .grant(args.loan)
             .reason(args.reason.unwrap_or_default());
-        return crate::recipients::pass_on(session, request).await;
+        return print_lent(&session.call_or_print_json(request).await?);
+    }
+    if let Some(lender) = &args.from
+        && let Some(id) = args.loan
+    {
+        let purpose = match args.purpose {
+            Some(purpose) => purpose,
+            None => {
+                session
+                    .call(ShowGrant::new(&id).brief(true))
+                    .await?
+                    .grant
+                    .purpose
+            }
+        };
+        let request = ReadLent::new(lender, purpose.as_str())
+            .grant(id)
+            .reason(args.reason.unwrap_or_default());
+        return print_lent(&session.call_or_print_json(request).await?);
     }
 
     let request = ReadFields::new(&args.paths)
@@ -76,6 +98,13 @@ pub async fn get(session: &Session, args: GetArgs) -> CliResult {
         ([path], [item]) if path.parse::<FieldPath>().is_ok() => print_bare_value(item),
         _ => print_fields(&items, &args.paths),
     }
+}
+
+fn print_lent(read: &ReadLentJson) -> CliResult {
+    print_table(
+        &read.values,
+        |field| row! { "column-path" => field.path, "column-value" => value_text(&field.value) },
+    )
 }
 
 /// Whether the field states an age for which there is only the peer's word.

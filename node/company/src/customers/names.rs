@@ -97,11 +97,17 @@ pub(super) fn lent_name<'g>(grants: impl IntoIterator<Item = &'g HeldGrantView>)
     }
 }
 
-async fn show_label(api: Api, ShowLabel { name }: ShowLabel) -> Reply<AddressLabelJson> {
+async fn show_label(api: Api, ShowLabel { name, grant }: ShowLabel) -> Reply<AddressLabelJson> {
     let person = api.output(command::Peer { name }).await?.id;
-    let views = read_customers(&api, &[person], None, &Usage::NoValues).await?;
+    let loans = command::ReadPerson {
+        person,
+        purposes: None,
+        grant: grant.clone(),
+        usage: Usage::NoValues,
+    };
+    let view = api.output(loans).await?;
     let wanted = label_selectors();
-    let Some(purpose) = views.first().and_then(|view| choose_purpose(view, &wanted)) else {
+    let Some(purpose) = choose_purpose(&view, &wanted) else {
         return Ok(AddressLabelJson {
             purpose: None,
             lent: ReadLentJson::default(),
@@ -112,7 +118,7 @@ async fn show_label(api: Api, ShowLabel { name }: ShowLabel) -> Reply<AddressLab
     let purposes = Some(vec![purpose.clone()]);
     Ok(AddressLabelJson {
         purpose: Some(purpose.to_string()),
-        lent: read_lent_values(&api, person.to_full_string(), purposes, usage).await?,
+        lent: read_lent_values(&api, person.to_full_string(), purposes, grant, usage).await?,
     })
 }
 

@@ -11,7 +11,6 @@ use allod_app::{
     server::{
         Api, Reply, bad_parameter,
         input::{parse_field_path, parse_purpose, require_purpose},
-        internal_failure,
     },
 };
 use allod_core::failure::NodeRefusal;
@@ -33,20 +32,21 @@ use super::{
 };
 use crate::{give, lent_address};
 
-/// Reads what one customer lends for these purposes.
+/// Reads what one customer lends for these purposes, or under one `grant` for them.
 async fn read_one_customer(
     api: &Api,
     id: RelationshipId,
     purposes: Vec<Purpose>,
+    grant: Option<String>,
     usage: Usage,
 ) -> Reply<PersonView> {
-    let command = command::ReadPeople {
-        people: vec![id],
+    let command = command::ReadPerson {
+        person: id,
         purposes: Some(purposes),
+        grant,
         usage,
     };
-    let mut views = api.output(command).await?;
-    views.pop().ok_or_else(|| internal_failure("people"))
+    api.output(command).await
 }
 
 /// The records of the grants that one read returned, each with its grant's purpose and times.
@@ -93,7 +93,7 @@ pub async fn read_person(
         }
     };
     let id = find_customer(&api, request.person).await?;
-    let view = read_one_customer(&api, id, caller.key.purposes(), usage).await?;
+    let view = read_one_customer(&api, id, caller.key.purposes(), request.grant, usage).await?;
 
     let age_scope = Scope::Read(parse_purpose("AgeVerification")?);
     let checked = if caller.key.scopes.contains(&age_scope) {
@@ -145,7 +145,7 @@ pub async fn passed(
         Some(_) => Usage::PassedAgain { to: request.to },
     };
 
-    let view = read_one_customer(&api, id, caller.key.purposes(), usage).await?;
+    let view = read_one_customer(&api, id, caller.key.purposes(), request.grant, usage).await?;
 
     // The customer was notified once, about the values of that time, so a repetition must not
     // return newer ones. Checking after the read leaves no gap for a change.
@@ -166,7 +166,7 @@ pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<Change
     let peer = find_customer(&api, request.person).await?.to_full_string();
     let id = renumber(&api, peer, Label::Customer(request.customer)).await?;
 
-    let view = read_one_customer(&api, id, Vec::new(), Usage::NoValues).await?;
+    let view = read_one_customer(&api, id, Vec::new(), None, Usage::NoValues).await?;
     Ok(ChangedPersonJson {
         person: id.to_full_string(),
         customer: view.customer,
@@ -195,6 +195,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
             peer: id.to_full_string(),
             paths,
             purpose,
+            grant: request.grant,
             reason: request.reason,
         })
         .await?;

@@ -72,6 +72,8 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "terms-unknown" => "leave \"terms\" out, or name terms that the company has",
         "give-taken" => "another id for the record",
         "give-refused" => "send it to the customer in another way",
+        "several-addresses" => "name the loan of this order in \"grant\"",
+        "no-readable-grant" => "GET /v1/people/{person} lists the loans that can be read",
         "no-grant" | "taken-back" | "grant-expired" | "recipient-not-named" => {
             "ask for it with POST /v1/people/{person}/asks"
         }

@@ -194,7 +194,7 @@ impl<'d> LatestScan<'d> {
                     @if let Some(number) = &who.customer { span.hint { (msg!("customers-number", number)) } }
                 }
             }
-            (label.render_values())
+            (label.render_values(context, peer, "/"))
             (label.render_state(peer))
             @if let Some(since) = self.since {
                 p.hint.sentence { (describe_deed(&locale(), since)) " · " (locale().time_of_day(since.at.0)) }

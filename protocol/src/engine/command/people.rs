@@ -34,6 +34,16 @@ use crate::{
 /// Most people in one answer, so that the step stays short.
 const PEOPLE_MAX: usize = 250;
 
+/// Which of a customer's readable grants a read takes.
+#[derive(Clone, Copy)]
+enum Scope<'a> {
+    All,
+    /// All, without the lines of any address but the latest.
+    LatestAddress,
+    /// The one whose id begins so.
+    Grant(&'a str),
+}
+
 impl EngineState {
     /// Reads what each of these customers lends, in order. `usage` says what the values are read
     /// for, which decides what is audited and reported. It stops early if the answer would grow too
@@ -45,13 +55,11 @@ impl EngineState {
         purposes: Option<&[Purpose]>,
         usage: &Usage,
     ) -> StepResult<Vec<PersonView>> {
-        subject::require_company(tx)?;
-        if let Usage::Counted { reason }
-        | Usage::Shown { reason, .. }
-        | Usage::Passed { reason, .. } = usage
-        {
-            Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
-        }
+        check_read(tx, usage)?;
+        let scope = match usage {
+            Usage::Shown { .. } | Usage::Downloaded(_) => Scope::LatestAddress,
+            _ => Scope::All,
+        };
 
         let mut views = Vec::new();
         let mut spent_bytes = 0;
@@ -66,7 +74,7 @@ impl EngineState {
                 is_preview: *usage == Usage::Indexed,
                 ..ReadBudget::default()
             };
-            let view = self.read_person(tx, *id, purposes, usage, &mut budget)?;
+            let view = self.read_person(tx, *id, purposes, scope, usage, &mut budget)?;
             spent_bytes += budget.spent_bytes + selectors_size_bytes(&view);
             views.push(view);
             if spent_bytes > ReadBudget::MAX_BYTES / 8 {
@@ -74,6 +82,28 @@ impl EngineState {
             }
         }
         Ok(views)
+    }
+
+    /// Like [`Self::read_people`], for one customer with all her addresses, or for the one `grant`.
+    pub(super) fn read_one_person(
+        &mut self,
+        tx: &mut Tx<'_>,
+        person: RelationshipId,
+        purposes: Option<&[Purpose]>,
+        grant: Option<&str>,
+        usage: &Usage,
+    ) -> StepResult<PersonView> {
+        check_read(tx, usage)?;
+        whole_grants::prefetch(tx, &[person], usage)?;
+        let scope = grant.map_or(Scope::All, Scope::Grant);
+        self.read_person(
+            tx,
+            person,
+            purposes,
+            scope,
+            usage,
+            &mut ReadBudget::default(),
+        )
     }
 
     /// Counts one use of each of these fields that a peer lends to us. The report goes out at once
@@ -85,6 +115,7 @@ impl EngineState {
         peer: &str,
         paths: &[FieldPath],
         purpose: &Purpose,
+        grant: Option<&str>,
         reason: &str,
     ) -> StepResult<PendingDelivery> {
         Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
@@ -98,21 +129,32 @@ impl EngineState {
         let peer = Relationship::resolve(tx, peer)?;
         let mut uses = UseCounter::default();
         let peer_time = self.sessions.peer_time(peer.id, tx.now.running);
+        let mut only = None;
+        if let Some(id) = grant {
+            let purposes = Some(std::slice::from_ref(purpose));
+            let readable =
+                whole_grants::readable_grants(tx, &peer, purposes, peer_time, &mut Vec::new())?;
+            only = Some(whole_grants::find_by_id(&readable, id)?.id);
+        }
+
         for path in paths {
-            let (grant, selector) = match reading::read(tx, &peer, path, Some(purpose), peer_time) {
-                Ok(ReadOutcome::Value {
-                    grant, selector, ..
-                }) => (grant, selector),
-                Ok(ReadOutcome::Live {
-                    grant, selector, ..
-                }) => (grant.id, selector),
-                Err(StepError::Refused(Refusal::EmptyLine { .. })) if paths.len() > 1 => continue,
-                // The caller may have no right to know what else the field is lent for.
-                Err(StepError::Refused(Refusal::OtherPurpose { peer, path, .. })) => {
-                    return Err(Refusal::NoGrantFrom { peer, path }.into());
-                }
-                Err(other) => return Err(other),
-            };
+            let (grant, selector) =
+                match reading::read_under(tx, &peer, path, Some(purpose), only, peer_time) {
+                    Ok(ReadOutcome::Value {
+                        grant, selector, ..
+                    }) => (grant, selector),
+                    Ok(ReadOutcome::Live {
+                        grant, selector, ..
+                    }) => (grant.id, selector),
+                    Err(StepError::Refused(Refusal::EmptyLine { .. })) if paths.len() > 1 => {
+                        continue;
+                    }
+                    // The caller may have no right to know what else the field is lent for.
+                    Err(StepError::Refused(Refusal::OtherPurpose { peer, path, .. })) => {
+                        return Err(Refusal::NoGrantFrom { peer, path }.into());
+                    }
+                    Err(other) => return Err(other),
+                };
             uses.count_read(peer.id, grant, selector, reason, tx.now);
         }
 
@@ -138,6 +180,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         id: RelationshipId,
         purposes: Option<&[Purpose]>,
+        scope: Scope<'_>,
         usage: &Usage,
         budget: &mut ReadBudget,
     ) -> StepResult<PersonView> {
@@ -166,11 +209,20 @@ impl EngineState {
         let peer_time = self.sessions.peer_time(id, tx.now.running);
         let mut readable =
             whole_grants::readable_grants(tx, &peer, purposes, peer_time, &mut view.lapsed)?;
-        if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
-            readable = whole_grants::narrow_to_recipient(tx, readable, to)?;
+        let recipient = match usage {
+            Usage::Passed { to, .. } | Usage::PassedAgain { to } => Some(to.as_str()),
+            _ => None,
+        };
+        if let Some(name) = recipient {
+            readable = whole_grants::narrow_to_recipient(tx, readable, name)?;
         }
-        if usage.has_one_address() {
-            whole_grants::narrow_to_latest_address(&mut readable);
+        match scope {
+            Scope::All => {}
+            Scope::LatestAddress => whole_grants::narrow_to_latest_address(&mut readable),
+            Scope::Grant(id) => whole_grants::narrow_to_grant(&mut readable, id, recipient)?,
+        }
+        if recipient.is_some() {
+            whole_grants::require_single_address(&readable)?;
         }
 
         let mut unreported = UnreportedUses::default();
@@ -198,7 +250,7 @@ impl EngineState {
             view.grants.push(loan);
         }
 
-        if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage
+        if let Some(to) = recipient
             && view.grants.iter().all(|loan| loan.records.is_empty())
         {
             return Err(Refusal::RecipientNotNamed {
@@ -291,6 +343,17 @@ impl EngineState {
         }
         Ok(())
     }
+}
+
+/// Refuses a read by a person's node, or with a reason that is too long.
+fn check_read(tx: &Tx<'_>, usage: &Usage) -> StepResult<()> {
+    subject::require_company(tx)?;
+    if let Usage::Counted { reason } | Usage::Shown { reason, .. } | Usage::Passed { reason, .. } =
+        usage
+    {
+        Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
+    }
+    Ok(())
 }
 
 /// The uses of one customer's values of which she has yet to be notified.

@@ -1,14 +1,16 @@
 //! Reads whole grants, for a company's screens and systems. The checks are those of a single read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{is_listable, is_readable, open_held_cell, overlap, relationship_now};
 use crate::{
     model::{
-        id::{Pseudonym, RelationshipId},
+        id::{GrantId, Pseudonym, RelationshipId},
+        limits::NAME_MAX_BYTES,
         path::{RecordId, RecordPath, Selector},
         postal,
         purpose::Purpose,
+        refusal::Refusal,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -25,6 +27,15 @@ use crate::{
 const CELLS_AT_ONCE: usize = 64;
 /// People whose rows are fetched together.
 pub(crate) const PREFETCH_BATCH: usize = 50;
+/// The fields of `contact/me` that say whom a parcel is for. A later loan need not lend them again.
+const ADDRESSEE_FIELDS: [&str; 6] = [
+    "name",
+    "given_name",
+    "family_name",
+    "organisation",
+    "phone",
+    "email",
+];
 
 /// Limits how many bytes are read of one customer, since the customer alone decides how much is
 /// lent.
@@ -221,6 +232,86 @@ pub(crate) fn narrow_to_recipient(
         narrowed.push((grant, view, indexes));
     }
     Ok(narrowed)
+}
+
+/// The one of these grants whose id begins with `id`.
+pub(crate) fn find_by_id<'r>(
+    readable: &'r [(Grant, HeldGrantView, Vec<u16>)],
+    id: &str,
+) -> Result<&'r Grant, Refusal> {
+    let mut fitting = readable
+        .iter()
+        .filter(|(_, view, _)| view.grant.starts_with(id));
+    match (fitting.next(), fitting.next()) {
+        (Some((grant, ..)), None) if id.len() > GrantId::PREFIX.len() => Ok(grant),
+        _ => Err(Refusal::NoReadableGrant {
+            id: id.chars().take(NAME_MAX_BYTES).collect(),
+        }),
+    }
+}
+
+/// Leaves the grant whose id begins with `id`, with all that it lends or lets `recipient` have, even
+/// where a later grant overlaps it. Other grants for its purpose keep only the [`ADDRESSEE_FIELDS`]
+/// that it lacks.
+pub(crate) fn narrow_to_grant(
+    readable: &mut Vec<(Grant, HeldGrantView, Vec<u16>)>,
+    id: &str,
+    recipient: Option<&str>,
+) -> Result<(), Refusal> {
+    let chosen = find_by_id(readable, id)?.clone();
+    let mut own = chosen.live_indexes();
+    if let Some(named) = recipient.and_then(|name| chosen.recipient(name)) {
+        own.retain(|index| named.selectors.contains(chosen.selector(*index)));
+    }
+    let own_selectors = chosen.selectors_at(&own);
+
+    let home = postal::home();
+    let is_added = |selector: &Selector| {
+        matches!(selector, Selector::Field(path) if path.record == home)
+            && ADDRESSEE_FIELDS.contains(&selector.field().as_str())
+            && !own_selectors.contains(selector)
+    };
+    readable.retain_mut(|(grant, view, indexes)| {
+        if grant.id == chosen.id {
+            indexes.clone_from(&own);
+        } else {
+            indexes.retain(|index| {
+                grant.purpose == chosen.purpose && is_added(grant.selector(*index))
+            });
+        }
+        view.selectors = grant.selectors_at(indexes);
+        grant.id == chosen.id || !indexes.is_empty()
+    });
+    Ok(())
+}
+
+/// Refuses if the selectors that are to be read have lines of different addresses. A recipient gets
+/// one address, and only the company knows for which order.
+pub(crate) fn require_single_address(
+    readable: &[(Grant, HeldGrantView, Vec<u16>)],
+) -> Result<(), Refusal> {
+    /// How many grants a refusal names.
+    const NAMED_MAX: usize = 8;
+
+    let mut numbers = BTreeSet::new();
+    let mut ids = Vec::new();
+    for (grant, _, indexes) in readable.iter().rev() {
+        if indexes
+            .iter()
+            .any(|index| postal::selects_home_line(grant.selector(*index)))
+        {
+            numbers.insert(grant.address_number);
+            ids.push(grant.shown_id.to_string());
+        }
+    }
+
+    if numbers.len() > 1 {
+        ids.truncate(NAMED_MAX);
+        return Err(Refusal::SeveralAddresses {
+            grants: ids.join(", "),
+        });
+    }
+    Ok(())
 }
 
 /// Leaves the lines of only the latest address among the selectors that are to be read.

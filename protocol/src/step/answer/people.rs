@@ -36,7 +36,8 @@ pub enum Usage {
     /// learns that it was a download.
     Downloaded(DownloadId),
     /// They go to a recipient, so only what active grants allow it is read. The report to the
-    /// lender is durable before the answer. It is refused if there is no such value.
+    /// lender is durable before the answer. It is refused if there is no such value, or if
+    /// the grants lend it different addresses.
     Passed {
         /// The recipient's name.
         to: String,
@@ -52,19 +53,6 @@ pub enum Usage {
     /// The node's own search hashes their words, and returns nothing. Only the first 64 KiB of a
     /// person are read, and nothing is reported.
     Indexed,
-}
-
-impl Usage {
-    /// Whether the values go on one label, screen or row of a file, which has room for one address.
-    pub(crate) fn has_one_address(&self) -> bool {
-        match self {
-            Self::Shown { .. }
-            | Self::Downloaded(_)
-            | Self::Passed { .. }
-            | Self::PassedAgain { .. } => true,
-            Self::NoValues | Self::Counted { .. } | Self::Retained | Self::Indexed => false,
-        }
-    }
 }
 
 /// One customer.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     exchanges::rights::Right,
     model::{
+        id::RelationshipId,
         path::Path,
         postal::{self, Line},
         purpose::Purpose,
@@ -19,8 +20,8 @@ use allod_protocol::{
         usage::totals::ReadUseTotals,
     },
     step::command::{
-        self, AnswerAsk, CompleteAddress, Get, Mode, NodeKind, ReadPeople, Recipient, Remove,
-        RemoveAddress, ReplaceAddress, RevokePeer, SetAddress, Usage,
+        self, AnswerAsk, CompleteAddress, Get, Mode, NodeKind, PersonView, ReadPeople, ReadPerson,
+        Recipient, Remove, RemoveAddress, ReplaceAddress, ReportUse, RevokePeer, SetAddress, Usage,
     },
 };
 use allod_sim::{
@@ -149,16 +150,39 @@ fn answer_with(world: &mut World, alice: NodeId, shop: NodeId, record: Option<&s
 
 /// The lines that the shop's only customer has under each loan that yields any, oldest loan first.
 fn read_as(world: &mut World, shop: NodeId, usage: Usage) -> Vec<String> {
-    world.settle();
-    let customers = world.inspect(shop, |tx| Relationship::load_all(tx).unwrap());
+    let people = vec![only_customer(world, shop)];
     let read = ReadPeople {
-        people: vec![customers[0].id],
+        people,
         purposes: None,
         usage,
     };
+    addresses_in(world.run_ok(shop, read).remove(0))
+}
 
+/// Like [`read_as`], for a read of one customer or of one of her loans.
+fn read_one(
+    world: &mut World,
+    shop: NodeId,
+    grant: Option<&str>,
+    usage: Usage,
+) -> Result<Vec<String>, Refusal> {
+    let read = ReadPerson {
+        person: only_customer(world, shop),
+        purposes: None,
+        grant: grant.map(str::to_owned),
+        usage,
+    };
+    world.try_run(shop, read).map(addresses_in)
+}
+
+fn only_customer(world: &mut World, shop: NodeId) -> RelationshipId {
+    world.settle();
+    world.inspect(shop, |tx| Relationship::load_all(tx).unwrap())[0].id
+}
+
+fn addresses_in(person: PersonView) -> Vec<String> {
     let mut addresses = Vec::new();
-    for loan in world.run_ok(shop, read).remove(0).grants {
+    for loan in person.grants {
         let text = |line: Line| {
             let mut fields = loan.records.iter().flat_map(|(_, fields)| fields);
             let field = fields.find(|(name, _)| name.as_str() == line.name());
@@ -177,14 +201,17 @@ pub fn by_loan(world: &mut World, shop: NodeId) -> Vec<String> {
 
 /// What the mailing house gets.
 pub fn passed(world: &mut World, shop: NodeId) -> Vec<String> {
-    let usage = Usage::Passed {
-        to: "Mailer".to_owned(),
-        reason: String::new(),
-    };
-    read_as(world, shop, usage)
+    read_as(world, shop, to_mailer())
 }
 
-/// What a label shows.
+fn to_mailer() -> Usage {
+    Usage::Passed {
+        to: "Mailer".to_owned(),
+        reason: String::new(),
+    }
+}
+
+/// What the table of customers shows.
 fn shown(world: &mut World, shop: NodeId) -> Vec<String> {
     let usage = Usage::Shown {
         day: world.wall_clock(shop),
@@ -544,13 +571,73 @@ fn single_lines_of_two_addresses_never_add_up() {
 }
 
 #[test]
-fn a_recipient_that_two_loans_name_gets_one_address() {
+fn a_recipient_that_two_loans_name_gets_the_address_of_the_one_that_the_shop_names() {
     let (mut world, alice, shop) = in_lyon(94_004);
     world.run_ok(alice, set_address(OFFICE, BRISTOL));
     name_recipient(&mut world, shop, "DeliveryOfGoods");
-    answer_with(&mut world, alice, shop, Some(OFFICE));
-    answer_with(&mut world, alice, shop, Some(HOME));
-    assert_eq!(passed(&mut world, shop), [LYON]);
+    let loans = [OFFICE, HOME].map(|record| answer_with(&mut world, alice, shop, Some(record)));
+    let unnamed = lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
+
+    let guessed = read_one(&mut world, shop, None, to_mailer());
+    assert!(matches!(guessed, Err(Refusal::SeveralAddresses { .. })));
+    for (loan, address) in loans.iter().zip([BRISTOL, LYON]) {
+        let id = world.grant_of(shop, loan).grant;
+        assert_eq!(
+            read_one(&mut world, shop, Some(&id), to_mailer()).unwrap(),
+            [address]
+        );
+    }
+
+    let unnamed = world.grant_of(shop, &unnamed).grant;
+    for id in [&unnamed, "g-", ""] {
+        let refused = read_one(&mut world, shop, Some(id), to_mailer());
+        assert!(
+            matches!(refused, Err(Refusal::NoReadableGrant { .. })),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn each_order_is_read_and_counted_under_its_own_loan() {
+    let (mut world, alice, shop) = in_lyon(94_022);
+    world.run_ok(alice, set_address(OFFICE, BRISTOL));
+    let mut orders = vec![lend_whole(&mut world, alice, shop, Mode::Once, OFFICE)];
+    for address in [DOHA, RENO] {
+        world.run_ok(alice, set_address(HOME, address));
+        orders.push(lend_whole(&mut world, alice, shop, Mode::Once, HOME));
+    }
+    world.settle();
+    let ids = Vec::from_iter(orders.iter().map(|it| world.grant_of(shop, it).grant));
+
+    let report = ReportUse {
+        peer: "alice".to_owned(),
+        paths: vec!["contact/me/city".parse().unwrap()],
+        purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
+        grant: Some(ids[0].clone()),
+        reason: String::new(),
+    };
+    world.run_ok(shop, report);
+    world.run_for(Duration::from_secs(600));
+    let totals = world.run_ok(alice, ReadUseTotals("shop".to_owned()));
+    let used = Vec::from_iter(totals.tallies.keys().map(|(path, ..)| path.as_str()));
+    assert_eq!(used, ["address/office/city"]);
+
+    let usage = Usage::Shown {
+        day: world.wall_clock(shop),
+        reason: String::new(),
+        only: None,
+    };
+    assert_eq!(
+        read_one(&mut world, shop, None, usage.clone()).unwrap(),
+        [BRISTOL, RENO]
+    );
+    for (id, address) in ids.iter().zip([BRISTOL, DOHA, RENO]) {
+        assert_eq!(
+            read_one(&mut world, shop, Some(id), usage.clone()).unwrap(),
+            [address]
+        );
+    }
 }
 
 #[test]

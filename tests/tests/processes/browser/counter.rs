@@ -42,3 +42,48 @@ fn an_open_counter_shows_a_scan_copies_its_label_and_drops_it_when_it_is_taken_b
     browser.wait_for_text("#latest", "No name or address is lent");
     assert!(!browser.texts("main").concat().contains("Quillévéré"));
 }
+
+#[test]
+fn each_address_that_she_lends_has_its_own_label_for_the_carrier() {
+    let world = World::new(Engine::Sled);
+    let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(RUNS[0]));
+    browser.audits = true;
+    browser.habits.keyboard = false;
+    let shop = world.company("shop");
+    let code = delivery_code(&shop);
+    let (ana, _) = customer_by_code(&world, &shop, &code);
+
+    ana.run(
+        "set address/office/street=Siam address/office/postcode=29200 address/office/city=Brest",
+    );
+    let customer = shop.items("peers")[0]["id"].as_str().unwrap().to_owned();
+    shop.run(&format!(
+        "ask {customer} contact/me/address --purpose delivery"
+    ));
+    let ask = allod_harness::eventually("the request", 60, || {
+        ana.items("asks --in")
+            .into_iter()
+            .find(|ask| ask["state"] == "open")
+    });
+    ana.run(&format!(
+        "answer {} --address address/office --yes",
+        ask["ask"].as_str().unwrap()
+    ));
+
+    browser.go(shop.run("open --print")["url"].as_str().unwrap());
+    browser.wait_for_text("#label", "Siam");
+    browser.wait_for_text("#latest", "18 quai Perrache");
+    browser.audit_screen("counter-two-addresses");
+
+    browser.follow("#latest a[href^='/customers/']");
+    browser.audit_screen("customer-two-addresses");
+    browser.follow("form[action*='/values'] button");
+    browser.wait_for_text("#values", "Siam");
+    browser.wait_for_text("main", "18 quai Perrache");
+    browser.audit_screen("values-two-addresses");
+
+    browser.follow("nav a[href='/']");
+    browser.follow("#latest .actions ~ .actions button[name=print]");
+    browser.wait_for_text("#label", "18 quai Perrache");
+    browser.wait_for_text("#label", "Ana Quillévéré");
+}

@@ -1,6 +1,6 @@
 //! An address as a shop's program reads it, before and after its loan has lapsed.
 
-use allod_harness::{Engine, World, control, until};
+use allod_harness::{Engine, World, until};
 use serde_json::json;
 
 use super::Shop;
@@ -32,7 +32,7 @@ fn a_label_has_the_name_that_she_lent_earlier_until_she_takes_it_back() {
 }
 
 #[test]
-fn two_loans_for_one_purpose_each_have_their_own_label_and_the_counter_shows_the_later() {
+fn two_loans_for_one_purpose_each_have_their_own_label_and_are_read_by_their_id() {
     let world = World::new(Engine::Sled);
     let shop = Shop::of(world.home("Cave", "vendor"));
     let ana = world.person("Ana");
@@ -63,17 +63,18 @@ fn two_loans_for_one_purpose_each_have_their_own_label_and_the_counter_shows_the
         expected.to_string().to_lowercase()
     );
 
-    let label = control::request(
-        &shop.node,
-        "POST",
-        &format!("/v1/peers/{person}/label"),
-        "{}",
-    )
-    .body;
-    assert!(
-        label.contains("Siam") && !label.contains("Attic"),
-        "{label}"
-    );
+    let lent = shop.get(&key, &format!("/v1/people/{person}"))["lent"].clone();
+    let home = lent[0]["grant"].as_str().unwrap();
+    let read = shop
+        .get(&key, &format!("/v1/people/{person}?grant={home}"))
+        .to_string();
+    let printed = shop
+        .node
+        .run(&format!("get --from Ana --loan {home}"))
+        .to_string();
+    for said in [read, printed] {
+        assert!(said.contains("Attic") && !said.contains("Siam"), "{said}");
+    }
 }
 
 #[test]

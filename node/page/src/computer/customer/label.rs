@@ -3,7 +3,7 @@
 //!
 //! Showing it counts as one use for each employee and day. Each copy or print for a carrier is a
 //! handover, so it is read again from the node, which reports it and returns only what that carrier
-//! may get.
+//! may get. A customer may lend several addresses, and each then has its own label and buttons.
 
 use std::{
     hash::{DefaultHasher, Hash, Hasher},
@@ -12,7 +12,8 @@ use std::{
 
 use allod_api::{
     AddressLabelJson, AskJson, AskWay, FieldJson, GrantDirection, GrantJson, ListGrants, PassOn,
-    PeerJson, ReadLentJson, RecipientJson, SendMessage, ShowDealings, ShowLabel, ShowThread, Url,
+    PeerJson, ReadValueJson, RecipientJson, SendMessage, ShowDealings, ShowLabel, ShowThread, Text,
+    Url,
 };
 use allod_client::{Client, ClientError};
 use allod_formats::{
@@ -42,6 +43,8 @@ use crate::framework::{
 
 /// The most carriers that get buttons, since a customer can name any number in her grants.
 const CARRIERS_SHOWN: usize = 8;
+/// The most addresses that get a label, for the same reason.
+const ADDRESSES_SHOWN: usize = 8;
 /// A second "Order ready" within this time is a double tap.
 const REPEATED_WITHIN: Duration = Duration::from_secs(60);
 
@@ -57,9 +60,8 @@ pub struct Label {
     loans: Vec<GrantJson>,
     /// The purpose for which `values` are lent, if there are any.
     purpose: Option<String>,
-    values: LabelValues,
-    /// The number of the address among `values`. She may lend others under other loans.
-    address_number: Option<u32>,
+    /// One for each address, the latest first. There is one even if she lends no address.
+    parts: Vec<AddressPart>,
     /// Why the node did not read the values, such as a disk too full to count the use.
     refusal: Option<String>,
     /// Whether the address is incomplete, and a request for all of it waits for her answer.
@@ -73,21 +75,20 @@ impl Label {
         client: &Client,
         peer: &PeerJson,
     ) -> Result<Self, ClientError> {
-        let loans = load_running_loans(client, peer).await?;
+        // The loans are listed after the read, so that each value finds its own.
+        let read = client.call(ShowLabel::new(&peer.id)).await;
         let mut label = Self {
-            loans,
+            loans: load_running_loans(client, peer).await?,
             purpose: None,
-            values: LabelValues::default(),
-            address_number: None,
+            parts: vec![AddressPart::default()],
             refusal: None,
             is_address_asked: false,
         };
 
-        match client.call(ShowLabel::new(&peer.id)).await {
+        match read {
             Ok(AddressLabelJson { purpose, lent }) => {
                 label.purpose = purpose;
-                label.address_number = find_address_number(&label.loans, &lent);
-                label.values = LabelValues::new(lent);
+                label.parts = split_by_address(&label.loans, &lent.values);
             }
             Err(ClientError::Rejected(error)) if is_refusal(&error) => {
                 label.refusal = Some(context.error_text(&error));
@@ -112,27 +113,44 @@ impl Label {
             && !fields::is_incomplete_address(&selectors)
     }
 
-    /// Whether the address that it shows is the one that this loan would lend.
-    fn has_address_of(&self, loan: &GrantJson) -> bool {
-        loan.address_number == self.address_number
+    /// The latest loan that lets this carrier have a line of an address, among those that `is_wanted`
+    /// accepts.
+    fn find_loan_for(
+        &self,
+        carrier: &RecipientJson,
+        is_wanted: impl Fn(&GrantJson) -> bool,
+    ) -> Option<&GrantJson> {
+        let gets_line = |loan: &GrantJson| {
+            let named = loan.recipients.iter().filter(|it| it.name == carrier.name);
+            named
+                .flat_map(|it| &it.selectors)
+                .any(|line| fields::is_home_line(line) && loan.selectors.contains(line))
+        };
+        self.loans
+            .iter()
+            .rfind(|loan| !loan.has_lapsed(now()) && gets_line(loan) && is_wanted(loan))
     }
 
-    /// Whether a loan lets this carrier have another address than the one shown.
-    fn has_other_address_for(&self, carrier: &RecipientJson) -> bool {
-        let others = self.loans.iter().filter(|loan| !self.has_address_of(loan));
-        let mut named = others.flat_map(|loan| &loan.recipients);
-        named.any(|it| {
-            it.name == carrier.name && it.selectors.iter().any(|line| fields::is_home_line(line))
-        })
+    /// Whether this carrier may get an address that a label shows. It may instead be named in a loan
+    /// for another purpose.
+    fn gets_shown_address(&self, carrier: &RecipientJson) -> bool {
+        let is_shown = |loan: &GrantJson| self.parts.iter().any(|part| part.is_lent_by(loan));
+        self.find_loan_for(carrier, is_shown).is_some()
     }
 
     /// Whether it shows any lent value.
     fn has_values(&self) -> bool {
-        !self.values.fields.is_empty()
+        self.parts.iter().any(|part| !part.values.fields.is_empty())
     }
 
-    /// Renders the values with their purpose and end. It is empty if there are none.
-    pub fn render_values(&self) -> Markup {
+    /// Renders the values with their purpose and end. It is empty if there are none. Several
+    /// addresses each have their buttons, which lead back to `return_path`.
+    pub fn render_values(
+        &self,
+        context: &PageContext,
+        peer: &PeerJson,
+        return_path: &str,
+    ) -> Markup {
         if let Some(refusal) = &self.refusal {
             return paragraph(failure_text(bdi(refusal)));
         }
@@ -143,25 +161,46 @@ impl Label {
             return Markup::default();
         };
 
-        let all = self.values.fields.iter().map(|field| field.path.as_str());
+        let has_own_buttons = self.parts.len() > 1 && may_act(context, peer);
+        html! {
+            @for (place, part) in self.parts.iter().enumerate() {
+                (self.render_part(part, purpose, place == 0))
+                @if has_own_buttons {
+                    div.actions { (self.render_label_buttons(context, peer, part, return_path)) }
+                }
+            }
+        }
+    }
+
+    fn render_part(&self, part: &AddressPart, purpose: &str, is_first: bool) -> Markup {
+        let all = part.values.fields.iter().map(|field| field.path.as_str());
         let mut paths = all.collect_vec();
         if paths.iter().any(|path| is_on_label(path)) {
             paths.retain(|path| is_on_label(path));
         }
-        let until = self.render_end(&paths);
+        let until = self.render_end(part, &paths);
 
-        let address = self.values.address().lines(lang());
-        let lines = [self.values.addressee(), address].concat();
+        let address = part.values.address().lines(lang());
+        let lines = [part.values.addressee(), address].concat();
+        let mut further = part.values.further_details();
+        if !is_first {
+            further.clear();
+        }
         html! {
-            p.hint { (render_purpose(purpose)) ", " (until) }
-            p.value #label {
+            p.hint {
+                (render_purpose(purpose)) ", " (until)
+                @if self.parts.len() > 1 && let Some(loan) = &part.loan {
+                    " · " (msg!("counter-lent-on", day = locale().day(&loan.from)))
+                }
+            }
+            p.value id=[is_first.then_some("label")] {
                 @for (place, line) in lines.iter().enumerate() {
                     @if place > 0 { br; }
                     (marked(bdi(&fields::shortened(line))))
                 }
             }
-            @for detail in self.values.further_details() {
-                @let end = self.render_end(&detail.selectors);
+            @for detail in further {
+                @let end = self.render_end(part, &detail.selectors);
                 p {
                     (muted_text(bdi(&detail.label))) " " (marked(bdi(&fields::shortened(&detail.value))))
                     @if end.0 != until.0 { " " span.hint { (end) } }
@@ -171,14 +210,14 @@ impl Label {
     }
 
     /// When the last loan of this path for the label's purpose ends, or `None` if one has no end.
-    fn end_of(&self, path: &str) -> Option<Timestamp> {
+    fn end_of(&self, part: &AddressPart, path: &str) -> Option<Timestamp> {
         let mut latest = None;
         for loan in &self.loans {
             let is_lent = loan
                 .selectors
                 .iter()
                 .any(|lent| selector_covers(lent, path));
-            let is_other_address = fields::is_home_line(path) && !self.has_address_of(loan);
+            let is_other_address = fields::is_home_line(path) && !part.is_lent_by(loan);
             if is_lent && !is_other_address && self.purpose.as_ref() == Some(&loan.purpose) {
                 let end = timestamp_of(&loan.until)?;
                 latest = latest.max(Some(end));
@@ -188,10 +227,10 @@ impl Label {
     }
 
     /// Says until when these paths are lent. It gives one end only if all of them share it.
-    fn render_end(&self, paths: &[impl AsRef<str>]) -> Markup {
+    fn render_end(&self, part: &AddressPart, paths: &[impl AsRef<str>]) -> Markup {
         let ends: Vec<Option<Timestamp>> = paths
             .iter()
-            .map(|path| self.end_of(path.as_ref()))
+            .map(|path| self.end_of(part, path.as_ref()))
             .collect();
         let Some(first) = ends.iter().flatten().min().copied() else {
             return say("page-serve-no-end");
@@ -207,12 +246,14 @@ impl Label {
 
     /// Whether the loans for the label's purpose together name an address and lack one of its lines.
     fn is_incomplete(&self) -> bool {
-        let is_shown = |loan: &&GrantJson| {
-            self.purpose.as_ref() == Some(&loan.purpose) && self.has_address_of(loan)
-        };
-        let loans = self.loans.iter().filter(is_shown);
-        let selectors = loans.flat_map(|loan| &loan.selectors).collect_vec();
-        fields::is_incomplete_address(&selectors)
+        self.parts.iter().any(|part| {
+            let is_shown = |loan: &&GrantJson| {
+                self.purpose.as_ref() == Some(&loan.purpose) && part.is_lent_by(loan)
+            };
+            let loans = self.loans.iter().filter(is_shown);
+            let selectors = loans.flat_map(|loan| &loan.selectors).collect_vec();
+            fields::is_incomplete_address(&selectors)
+        })
     }
 
     /// Renders the button that asks for the whole address, if it is incomplete and not asked for yet.
@@ -272,50 +313,109 @@ impl Label {
             .any(|selector| !is_on_label(selector))
     }
 
-    /// Renders Copy and Print for each carrier, and "Order ready". They lead back to `return_path`.
+    /// Renders Copy and Print of one address for each carrier that may get it. The first address also
+    /// has those of the carriers that get no address which is shown.
+    fn render_label_buttons(
+        &self,
+        context: &PageContext,
+        peer: &PeerJson,
+        part: &AddressPart,
+        return_path: &str,
+    ) -> Markup {
+        let is_first = std::ptr::eq(part, &self.parts[0]);
+        let buttons =
+            |to: &str, loan: Option<&GrantJson>, copy: Markup, print: Markup, is_main: bool| {
+                context.actions_form(
+                    Url::new(&subpath(peer, "passed")).with_param("then", return_path),
+                    html! {
+                        (hidden_field("to", to))
+                        @if let Some(loan) = loan { (hidden_field("loan", &loan.grant)) }
+                        button.second[!is_main] data-copies=(say_text("counter-copied")) {
+                            (Icon::Truck) span aria-live="polite" { (copy) }
+                        }
+                        (value_button("print", "yes", print))
+                    },
+                )
+            };
+
+        let carriers = self.carriers();
+        let mut forms = Vec::new();
+        for carrier in carriers.iter().filter(|it| self.has_label_for(it)) {
+            let own = self.find_loan_for(carrier, |loan| part.is_lent_by(loan));
+            let belongs_elsewhere = !is_first || self.gets_shown_address(carrier);
+            if own.is_none() && belongs_elsewhere {
+                continue;
+            }
+
+            // Without a loan, the carrier gets what any loan allows it, such as a door code.
+            let loan = own.or_else(|| self.find_loan_for(carrier, |_| true));
+            let is_other = |other: &GrantJson| {
+                loan.is_some_and(|loan| loan.address_number != other.address_number)
+            };
+            let loan = self.find_loan_for(carrier, is_other).and(loan);
+
+            let name = &carrier.name;
+            let copy = say(msg!("counter-copy-for", name));
+            let print = with_screen_reader_text("counter-print", bdi(name));
+            forms.push(buttons(
+                name,
+                loan,
+                copy,
+                print,
+                is_first && forms.is_empty(),
+            ));
+        }
+
+        if carriers.is_empty() && part.values.has_more_than_name() {
+            let loan = if self.parts.len() > 1 {
+                part.loan.as_ref()
+            } else {
+                None
+            };
+            forms.push(buttons(
+                "",
+                loan,
+                say("counter-copy"),
+                say("counter-print"),
+                is_first,
+            ));
+        }
+        html! { @for form in forms { (form) } }
+    }
+
+    /// Renders "Order ready", after Copy and Print if there is one address. They lead back to
+    /// `return_path`.
     pub fn render_actions(
         &self,
         context: &PageContext,
         peer: &PeerJson,
         return_path: &str,
     ) -> Markup {
-        if !context.may_serve() || peer.state != PeerState::Paired {
+        if !may_act(context, peer) {
             return Markup::default();
         }
 
-        let action = |screen| Url::new(&subpath(peer, screen)).with_param("then", return_path);
+        let ready = Url::new(&subpath(peer, "ready")).with_param("then", return_path);
         let carriers = self.carriers();
-        let with_label = carriers
-            .iter()
-            .filter(|carrier| self.has_label_for(carrier));
-        let has_more_than_name =
-            !self.values.address().is_empty() || !self.values.further_details().is_empty();
-        let is_for_own_use = carriers.is_empty() && has_more_than_name;
-        let buttons = |to: &str, copy: Markup, print: Markup, is_main: bool| {
-            context.actions_form(
-                action("passed"),
-                html! {
-                    (hidden_field("to", to))
-                    button.second[!is_main] data-copies=(say_text("counter-copied")) {
-                        (Icon::Truck) span aria-live="polite" { (copy) }
-                    }
-                    (value_button("print", "yes", print))
-                },
-            )
+        let is_for_own_use = carriers.is_empty()
+            && self
+                .parts
+                .iter()
+                .any(|part| part.values.has_more_than_name());
+        let gets_unshown_address = |carrier: &&RecipientJson| {
+            !self.gets_shown_address(carrier) && self.find_loan_for(carrier, |_| true).is_some()
         };
 
         html! {
             div.actions {
-                @for (place, RecipientJson { name, .. }) in with_label.enumerate() {
-                    @let print = with_screen_reader_text("counter-print", bdi(name));
-                    (buttons(name, say(msg!("counter-copy-for", name)), print, place == 0))
+                @if let [only] = self.parts.as_slice() {
+                    (self.render_label_buttons(context, peer, only, return_path))
                 }
-                @if is_for_own_use { (buttons("", say("counter-copy"), say("counter-print"), true)) }
-                (context.post_form(action("ready"), secondary_button("counter-send-ready")))
+                (context.post_form(ready, secondary_button("counter-send-ready")))
                 (self.render_address_ask(context, peer))
             }
             @if is_for_own_use { (footnote("counter-no-carrier")) }
-            @for carrier in carriers.iter().filter(|carrier| self.has_other_address_for(carrier)) {
+            @for carrier in carriers.iter().filter(gets_unshown_address) {
                 (footnote(msg!("address-other-for-carrier", name = &carrier.name)))
             }
             @for carrier in carriers.iter().filter(|carrier| !carrier.passed.is_empty()) {
@@ -325,25 +425,103 @@ impl Label {
     }
 }
 
-/// The values that a read returned.
+/// Whether this employee may hand over the customer's values, or write to her.
+fn may_act(context: &PageContext, peer: &PeerJson) -> bool {
+    context.may_serve() && peer.state == PeerState::Paired
+}
+
+/// One address of a customer, with all her values that are no line of an address.
+#[derive(Default)]
+struct AddressPart {
+    /// The latest loan that it was read from. There is none if she lends no line.
+    loan: Option<GrantJson>,
+    values: LabelValues,
+}
+
+impl AddressPart {
+    /// Whether this is the address that the loan would lend.
+    fn is_lent_by(&self, loan: &GrantJson) -> bool {
+        loan.address_number == self.loan.as_ref().and_then(|own| own.address_number)
+    }
+}
+
+/// Splits the values of one read by their address. The result is never empty.
+fn split_by_address(loans: &[GrantJson], values: &[ReadValueJson]) -> Vec<AddressPart> {
+    let (details, addresses) = separate_addresses(loans, values);
+    let mut parts = Vec::new();
+    for (loan, lines) in addresses.into_iter().take(ADDRESSES_SHOWN) {
+        parts.push(AddressPart {
+            loan: Some(loan.clone()),
+            values: LabelValues::new(details.iter().copied().chain(lines)),
+        });
+    }
+    if parts.is_empty() {
+        parts.push(AddressPart {
+            loan: None,
+            values: LabelValues::new(details),
+        });
+    }
+    parts
+}
+
+/// The lines of one address, with the latest loan that they were read from.
+pub type LentLines<'v> = (&'v GrantJson, Vec<&'v ReadValueJson>);
+
+/// Returns the values that are no line of her address, and then each address. Those with a street
+/// come first, and among them the latest. A line whose loan is not among `loans` is left out.
+pub fn separate_addresses<'v>(
+    loans: &'v [GrantJson],
+    values: &'v [ReadValueJson],
+) -> (Vec<&'v ReadValueJson>, Vec<LentLines<'v>>) {
+    let (lines, details): (Vec<_>, Vec<_>) =
+        values.iter().partition(|it| fields::is_home_line(&it.path));
+
+    let mut addresses: Vec<LentLines<'v>> = Vec::new();
+    // A read has the values of the oldest loan first.
+    for line in lines.into_iter().rev() {
+        let is_source = |loan: &&GrantJson| line.grant.as_text().starts_with(&loan.grant);
+        let Some(loan) = loans.iter().find(is_source) else {
+            continue;
+        };
+        match addresses
+            .iter_mut()
+            .find(|(known, _)| known.address_number == loan.address_number)
+        {
+            Some((_, known)) => known.push(line),
+            None => addresses.push((loan, vec![line])),
+        }
+    }
+    addresses.sort_by_key(|(_, lines)| lines.iter().all(|it| split_path(&it.path).2 != "street"));
+    (details, addresses)
+}
+
+/// A lent value as a field.
+pub fn to_field(lent: &ReadValueJson) -> FieldJson {
+    FieldJson {
+        path: lent.path.clone(),
+        r#type: lent.r#type.clone(),
+        value: lent.value.clone(),
+        ..FieldJson::default()
+    }
+}
+
+/// The values of one label.
 #[derive(Default)]
 struct LabelValues {
     fields: Vec<FieldJson>,
 }
 
 impl LabelValues {
-    fn new(read: ReadLentJson) -> Self {
+    fn new<'v>(values: impl IntoIterator<Item = &'v ReadValueJson>) -> Self {
         // Loans for two purposes may hold the same field.
-        let values = read.values.into_iter().unique_by(|lent| lent.path.clone());
-        let fields = values.map(|lent| FieldJson {
-            path: lent.path,
-            r#type: lent.r#type,
-            value: lent.value,
-            ..FieldJson::default()
-        });
+        let values = values.into_iter().unique_by(|lent| &lent.path);
         Self {
-            fields: fields.collect(),
+            fields: values.map(to_field).collect(),
         }
+    }
+
+    fn has_more_than_name(&self) -> bool {
+        !self.address().is_empty() || !self.further_details().is_empty()
     }
 
     /// The text of a field of the customer's own contact. It is empty if that is not lent.
@@ -402,20 +580,7 @@ fn is_on_label(path: &str) -> bool {
     (ADDRESSEE_FIELDS.contains(&name) || Line::parse(name).is_some()) && fields::is_own_detail(path)
 }
 
-/// The number of the address that a read has returned.
-fn find_address_number(loans: &[GrantJson], read: &ReadLentJson) -> Option<u32> {
-    let line = read
-        .values
-        .iter()
-        .find(|it| fields::is_home_line(&it.path))?;
-    let id = line.grant.as_ref()?;
-    loans
-        .iter()
-        .find(|loan| id.starts_with(&loan.grant))?
-        .address_number
-}
-
-async fn load_running_loans(
+pub async fn load_running_loans(
     client: &Client,
     peer: &PeerJson,
 ) -> Result<Vec<GrantJson>, ClientError> {
@@ -454,15 +619,16 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
         .await
         .map_err(|error| context.error_screen(&error))?;
     let carrier = sent.non_empty("to");
+    let loan = sent.non_empty("loan");
     let read = match carrier {
         Some(name) => {
             context
-                .call_or_redirect(PassOn::new(&peer.id, name), &back)
+                .call_or_redirect(PassOn::new(&peer.id, name).grant(loan), &back)
                 .await?
         }
         None => {
             context
-                .call_or_redirect(ShowLabel::new(&peer.id), &back)
+                .call_or_redirect(ShowLabel::new(&peer.id).grant(loan), &back)
                 .await?
                 .lent
         }
@@ -471,8 +637,16 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
         return Ok(context.redirect_with_message(&back, failure_text("counter-no-address")));
     }
 
+    // She may have lent another address since the button was shown.
+    let loans = load_running_loans(&context.client, &peer)
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+    if separate_addresses(&loans, &read.values).1.len() > 1 {
+        return Ok(context.redirect_with_message(&back, failure_text("counter-which-address")));
+    }
+
     let is_cut = read.is_cut;
-    let lines = LabelValues::new(read).to_lines(Country::find(&own_country));
+    let lines = LabelValues::new(&read.values).to_lines(Country::find(&own_country));
     let refresh = Url::new(&subpath(&peer, "passed"))
         .with_param("shown", &digest)
         .with_param("then", &back);

@@ -15,8 +15,9 @@ use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
 use maud::{Markup, Render, html};
 
 use super::{
-    back_to_customer, group_into_details, label::Label, load_customer, record, render_lent_values,
-    render_purpose, subpath,
+    back_to_customer, group_into_details,
+    label::{Label, load_running_loans, separate_addresses, to_field},
+    load_customer, record, render_lent_values, render_purpose, subpath,
 };
 use crate::framework::{
     Choice, FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Tab,
@@ -53,7 +54,7 @@ pub fn render_running(
     }
 
     let shown = loans.iter().take(LINES_PER_PAGE);
-    card.padded(label.render_values())
+    card.padded(label.render_values(context, peer, &customer_path(&peer.id)))
         .padded(label.render_actions(context, peer, &customer_path(&peer.id)))
         .part(rows(shown.map(|loan| running_row(loan, loans))))
         .part(render_values_form(context, peer, loans))
@@ -214,20 +215,33 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         )
         .await?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
+    let values = &values[..values.len().min(VALUES_SHOWN)];
 
-    let mut lent = Vec::new();
     let mut lent_once = BTreeMap::<_, Vec<String>>::new();
-    for value in values.into_iter().take(VALUES_SHOWN) {
+    for value in values {
         if let Some(at) = timestamp_of(&value.as_of) {
             lent_once.entry(at).or_default().push(value.path.clone());
         }
-        lent.push(FieldJson {
-            path: value.path,
-            r#type: value.r#type,
-            value: value.value,
-            ..FieldJson::default()
-        });
     }
+
+    let loans = load_running_loans(&context.client, &peer)
+        .await
+        .map_err(|error| context.error_screen(&error))?;
+    let (details, addresses) = separate_addresses(&loans, values);
+    let mut addresses = addresses.into_iter();
+    let latest = addresses.next().map(|(_, lines)| lines).unwrap_or_default();
+    let lent = Vec::from_iter(details.into_iter().chain(latest).map(to_field));
+    let others = addresses.map(|(loan, lines)| {
+        let lines = Vec::from_iter(lines.into_iter().map(to_field));
+        Card::new(msg!(
+            "counter-other-address",
+            day = locale().day(&loan.from)
+        ))
+        .part(render_lent_values(
+            &group_into_details(&lines),
+            fields::shortened,
+        ))
+    });
 
     let remarks = html! {
         @for (at, paths) in &lent_once {
@@ -240,11 +254,16 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     };
     let only_for = msg!("page-serve-values-only", purpose = render_purpose(wanted));
 
-    context.screen(Tab::Customers, petname_text(&peer)).show(html! {
-        (back_to_customer(&peer))
-        (heading(bdi(&petname_text(&peer)), only_for))
-        div.stack data-refresh=(refresh.as_str()) { (values_card(&peer, &contact, &lent).padded(remarks)) }
-    })
+    context
+        .screen(Tab::Customers, petname_text(&peer))
+        .show(html! {
+            (back_to_customer(&peer))
+            (heading(bdi(&petname_text(&peer)), only_for))
+            div.stack data-refresh=(refresh.as_str()) {
+                (values_card(&peer, &contact, &lent).padded(remarks))
+                @for card in others { (card) }
+            }
+        })
 }
 
 /// The card with the `lent` values, beside the company's own `contact` record if it has one.
