@@ -404,6 +404,7 @@ mod contract {
             "get /v1/resume",
             "post /v1/resume",
             "post /v1/peers/{name}/accept-backup",
+            "post /v1/peers/{name}/decline-backup",
             "post /v1/peers/{name}/markets",
             "post /v1/peers/{name}/revoke",
             "post /v1/peers/{name}/customer",

@@ -20,12 +20,10 @@ mod census;
 mod checking_in;
 mod command;
 mod delayed_reads;
-mod denials;
 mod dialling;
 mod event_source;
 #[cfg(test)]
 pub(crate) mod fixtures;
-mod former_homes;
 pub mod host;
 #[cfg(test)]
 mod hostile_peer_tests;
@@ -41,6 +39,7 @@ mod mailboxes;
 mod moved_peers;
 #[cfg(test)]
 mod pairing_abuse_tests;
+mod pause_ends;
 mod pending_replies;
 mod presence;
 mod recall_delivery;
@@ -60,9 +59,9 @@ use std::{
 use allod_crypto::Vault;
 use census::Census;
 use delayed_reads::DelayedReads;
-use former_homes::Probes;
 use mailboxes::MailboxReview;
 use moved_peers::Search;
+use pause_ends::PauseEnds;
 use pending_replies::PendingReplies;
 use rand_core::CryptoRng;
 use recall_delivery::RecallSender;
@@ -84,7 +83,7 @@ use crate::{
         limit::Limit,
         time::{Now, Timestamp},
     },
-    operations::{feed_updates, shared},
+    operations::{feed_updates, restore::former_keys::FormerKeys, shared},
     peer::{
         backlog::Backlog, pairing::Pairings, platform::Platform, quiet_start::StartCause,
         relationship::Relationship,
@@ -184,7 +183,6 @@ struct EngineState {
     dialler: Dialler,
     /// When the quiet start ends. `None` if there is none.
     quiet_until: Option<Timestamp>,
-    denials: denials::Denials,
     post_scheduler: PostScheduler,
     recall_sender: RecallSender,
     pairings: Pairings,
@@ -198,7 +196,7 @@ struct EngineState {
     uses: UseCounter,
     audit: AuditBuffer,
     hints: Hints,
-    probes: Probes,
+    pause_ends: PauseEnds,
     /// The running searches for peers that have moved. Each is keyed by the outbound id of its
     /// dial, and later by that of its hello.
     searches: BTreeMap<OutboundId, Search>,
@@ -284,7 +282,6 @@ impl Engine {
             settings,
             dialler,
             quiet_until: None,
-            denials: denials::Denials::default(),
             post_scheduler: PostScheduler::new(now.running),
             recall_sender: RecallSender::new(now.running),
             pairings: Pairings::default(),
@@ -296,7 +293,7 @@ impl Engine {
             uses: UseCounter::default(),
             audit: AuditBuffer::default(),
             hints: Hints::default(),
-            probes: Probes::default(),
+            pause_ends: PauseEnds::new(now.running),
             searches: BTreeMap::new(),
             listen_addresses: Vec::new(),
             addresses_settle_at: None,
@@ -512,7 +509,7 @@ impl EngineState {
             feed_updates::prepare(tx)?;
         }
 
-        self.probes.next_at = Some(tx.now.running);
+        FormerKeys::expire_all(tx)?;
         if Backlog::next_peer(tx, None)?.is_some() {
             Job::ApplyBacklogs { after: None }.start(tx);
         }
@@ -538,8 +535,8 @@ impl EngineState {
 
     /// Passes an event to its handler.
     fn route_event(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
-        // The outbound id shows whether a dial or a request belongs to a probe of a peer's former
-        // home, a search for a moved peer, or a recall. Those arms come before the general ones.
+        // The outbound id shows whether a dial or a request belongs to a search for a moved peer,
+        // or to a recall. Those arms come before the general ones.
         match event {
             Event::Command { ticket, command } => {
                 self.run_command_and_count_revision(tx, ticket, command)
@@ -550,25 +547,11 @@ impl EngineState {
                 Ok(())
             }
             Event::NetworkChanged => {
+                self.pause_ends.listening_since = tx.now.running;
                 self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
                 self.post_scheduler.reschedule_all(tx.now.running);
                 self.recall_sender.scheduler.reschedule_all(tx.now.running);
                 Ok(self.check_in_timers.restart(tx)?)
-            }
-
-            Event::LinkUp {
-                link,
-                outbound_id: Some(outbound_id),
-            } if self.probes.contains(outbound_id) => {
-                self.on_probe_connected(tx, link, outbound_id)
-            }
-            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
-                if self.probes.contains(outbound_id) =>
-            {
-                self.on_probe_ended(tx, outbound_id, None)
-            }
-            Event::Answered { outbound_id, bytes } if self.probes.contains(outbound_id) => {
-                self.on_probe_ended(tx, outbound_id, Some(&bytes))
             }
 
             Event::LinkUp {

@@ -29,6 +29,5 @@ pub mod relationship;
 pub mod restore_key;
 pub mod routes;
 pub mod subject;
-pub(crate) mod unrecognised;
 pub(crate) mod unreviewed;
 pub(crate) mod watch_event;

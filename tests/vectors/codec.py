@@ -374,7 +374,7 @@ BODIES = {
     27: Struct(grant=ID),
     25: Struct(request=ID, part=U32),
     26: Struct(request=ID, part=U32, gone=Bool()),
-    24: Enum(Lifted=None, Rival=None, Paused=Struct(until=U64), Contested=None),
+    24: Enum(Rival=None, Contested=None),
     28: Struct(wish=ID, category=CATEGORY, area=AREA, last_day=U16, terms=TERMS_TEXT.parts["clauses"]),
     29: Struct(wish=ID),
     30: Struct(categories=Many(CATEGORY)),

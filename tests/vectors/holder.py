@@ -367,7 +367,7 @@ def open_request(window, key, h, counter, sealed):
     return plain
 
 
-OBJECTIONS = {b"allod/objection/1" + bytes([code]): name for code, name in enumerate(("InUse", "NeedsYes", "Replaced"))}
+OBJECTIONS = {b"allod/objection/1" + bytes([code]): name for code, name in enumerate(("NeedsYes", "NeedsWords", "Replaced"))}
 
 
 def read_message(plain):
@@ -376,6 +376,8 @@ def read_message(plain):
         return int.from_bytes(plain[-4:], "little")
     if plain in OBJECTIONS:
         return OBJECTIONS[plain]
+    if plain[:-8] == b"allod/objection/1\x03":
+        return "Paused"
     try:
         sync = decode(SYNC, plain, MIB)
     except Refused:

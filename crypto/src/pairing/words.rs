@@ -53,8 +53,17 @@ impl Sas {
     /// The code of a relationship that has kept none from its pairing. `tag` is the hash of that
     /// pairing's handshake.
     pub fn from_tag(tag: &[u8; 32]) -> Sas {
-        let hash = crate::key::sha256(&[b"allod/receipt-words/1", tag]);
+        Sas::from_hash(&crate::key::sha256(&[b"allod/receipt-words/1", tag]))
+    }
+
+    /// The code of the first 42 bits of a hash.
+    pub fn from_hash(hash: &[u8; 32]) -> Sas {
         Sas::from_bytes(*hash.first_chunk().expect("a hash has 32 bytes"))
+    }
+
+    /// Whether some code has these words.
+    pub fn are_words(words: &[String]) -> bool {
+        words.len() == WORD_COUNT && words.iter().all(|word| WORDS.contains(&word.as_str()))
     }
 
     /// The code as seven emoji.

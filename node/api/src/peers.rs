@@ -5,8 +5,7 @@ use allod_protocol::{
     model::{purpose::Purpose, value::Type},
     operations::peer_overview::PeerOverview,
     step::command::{
-        Concern, Delivery, DoubtView, PeerState, PeerView, UndeliveredRevocations, Unrecognised,
-        Via,
+        Concern, Delivery, DoubtView, PeerState, PeerView, UndeliveredRevocations, Via,
     },
     wire::body::NodeKind,
 };
@@ -21,7 +20,7 @@ operations! {
     /// All peers.
     GET "/v1/peers" ListPeers -> Items<PeerJson>;
 
-    /// The companies that the node tried and failed to reach, and that probably still know it.
+    /// The companies that the node tried and failed to reach.
     GET "/v1/unreachable" ListUnreachable {
         /// The most companies to list, by name. 100 unless given.
         limit: Option<usize>,
@@ -83,19 +82,28 @@ operations! {
     /// Closes the relationship: revokes everything, both ways.
     POST "/v1/peers/{name}/forget" ForgetPeer[name] -> ForgottenJson;
 
-    /// Resumes the grants to a peer that a restore suspended.
+    /// Resumes the grants to a peer that our restore suspended, at once or else as soon as it
+    /// believes that restore.
     POST "/v1/peers/{name}/resume" ResumePeer[name] -> ResumedJson;
 
     /// The peers whose grants resume as soon as they are reached.
     GET "/v1/resume" ShowResumption -> ResumptionJson;
 
     /// After our own restore: resumes the grants to these peers, at once or else as soon as each is
-    /// reached. It never vouches for a peer that has restored a backup itself.
+    /// reached.
     POST "/v1/resume" ResumeLoans(peers: Vec<String>) -> ResumptionJson;
 
-    /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is
-    /// lent goes to it when it next connects.
-    POST "/v1/peers/{name}/accept-backup" AcceptBackup[name] -> ResumedJson;
+    /// Says yes to a node that claims to be this peer, restored from a backup. It takes the peer's
+    /// place when it next connects, and gets all that is lent.
+    POST "/v1/peers/{name}/accept-backup" AcceptBackup[name] {
+        /// The six words that the claimant shows, with spaces between them. They are required if
+        /// the claim is contested or was declined.
+        words: String,
+    } -> DoneJson;
+
+    /// Says no to all nodes that claim to be this peer. Only the peer's domain, or a yes with the
+    /// claimant's words, can then let one in.
+    POST "/v1/peers/{name}/decline-backup" DeclineBackup[name] -> DoneJson;
 
     /// Lets this one relationship use markets that the peer has named. This request is the consent
     /// to contact them.
@@ -201,10 +209,6 @@ json_structs! {
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
         untold?: Option<UntoldJson> = peer.undelivered_revocations.into_field(),
-        /// What answers in its place keeps saying that it does not know this node, as after a
-        /// restore from an older backup. Anybody there could say so: nothing has ended, and this
-        /// node keeps calling.
-        unrecognised?: Option<UnrecognisedJson>,
     }
 }
 
@@ -239,10 +243,32 @@ impl PeerJson {
         self.doubts.iter().any(|doubt| doubt.id == id)
     }
 
-    /// Whether it says that it restored a backup, and gets no values for now.
+    /// The doubt about a node that says that it is this peer, restored from a backup, unless we
+    /// have said yes to it.
     #[must_use]
-    pub fn is_paused(&self) -> bool {
-        self.has_doubt(DoubtJson::PAUSED)
+    pub fn open_claim(&self) -> Option<&DoubtJson> {
+        self.doubts.iter().find(|doubt| doubt.is_claim())
+    }
+
+    /// Whether such a node exists, and the home that we know has not contested it.
+    #[must_use]
+    pub fn may_be_restored(&self) -> bool {
+        self.open_claim()
+            .is_some_and(|claim| claim.id != DoubtJson::HOME_RUNS)
+    }
+
+    /// The doubt that says what our own restore waits for at this peer.
+    #[must_use]
+    pub fn objection(&self) -> Option<&DoubtJson> {
+        self.doubts.iter().find(|doubt| doubt.is_objection())
+    }
+
+    /// Whether its proven domain can still confirm its restore.
+    #[must_use]
+    pub fn awaits_domain(&self) -> bool {
+        self.restore_check
+            .as_ref()
+            .is_some_and(|check| check.confirmed.is_none())
     }
 
     /// The check of its domain, unless that would seem to vouch for a restore that the domain has
@@ -250,11 +276,7 @@ impl PeerJson {
     #[must_use]
     pub fn domain_to_show(&self) -> Option<&DomainJson> {
         let domain = self.domain.as_ref()?;
-        let is_restore_unconfirmed = self
-            .restore_check
-            .as_ref()
-            .is_some_and(|check| check.confirmed.is_none());
-        if is_restore_unconfirmed && !domain.is_denied() {
+        if self.awaits_domain() && !domain.is_denied() {
             None
         } else {
             Some(domain)
@@ -268,14 +290,18 @@ impl PeerJson {
         self.may_hold_unlisted && self.all_taken_back.is_none()
     }
 
-    /// Whether it is a company that the node tried and failed to reach, and that probably still
-    /// knows it.
+    /// Whether it is a company that does not answer, and no doubt explains why. It may have been
+    /// restored from a backup that is older than this relationship.
+    #[must_use]
+    pub fn may_have_lost_us(&self) -> bool {
+        let is_open = self.state == PeerState::Paired || self.state == PeerState::Restored;
+        is_open && self.is_unreachable_company() && self.doubts.is_empty()
+    }
+
+    /// Whether it is a company that the node tried and failed to reach.
     #[must_use]
     pub fn is_unreachable_company(&self) -> bool {
-        self.kind.is(NodeKind::Company)
-            && !self.online
-            && self.last_problem.is_some()
-            && self.unrecognised.is_none()
+        self.kind.is(NodeKind::Company) && !self.online && self.last_problem.is_some()
     }
 }
 
@@ -309,23 +335,62 @@ json_structs! {
     /// One doubt.
     #[derive(Clone, Debug)]
     pub struct DoubtJson from doubt: DoubtView {
-        /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`,
-        /// `doubt-rival-let-in`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
+        /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-claim-home-runs`,
+        /// `doubt-claim-twice`, `doubt-claim-declined`, `doubt-claim-approved`, `doubt-rival`,
+        /// `doubt-contested`, `doubt-loans-ended`. The peer's about us begin with `doubt-we-`.
         id: String,
         /// The end of the pause, the date of the backup, or when the second computer was seen.
         at: Option<String> = doubt.at.map(time_text::rfc3339),
+        /// The six words of a claim that nobody contests, or of our own.
+        words?: Vec<String>,
     }
 }
 
 impl DoubtJson {
-    /// The peer gets no values for now. `resume` ends that.
+    /// A person's restore is believed at the time `at`, unless somebody contests it.
     pub const PAUSED: &str = "doubt-paused";
-    /// A restored backup of the peer needs approval, which `resume --backup` gives.
+    /// A restore of the peer is believed only by a yes or through its domain.
     pub const BACKUP_WAITS: &str = "doubt-backup-waits";
-    /// We were restored, and the peer acts on nothing of ours until it confirms us or its pause ends.
+    /// Somebody has restored a backup of the peer, whose own home still runs.
+    pub const HOME_RUNS: &str = "doubt-claim-home-runs";
+    /// Several nodes have restored a backup of the peer.
+    pub const TWICE: &str = "doubt-claim-twice";
+    /// We have said no to a restore of the peer.
+    pub const DECLINED: &str = "doubt-claim-declined";
+    /// We have said yes to a restore of the peer, which has not connected since.
+    pub const APPROVED: &str = "doubt-claim-approved";
+    /// Our loans to the peer have ended, because both sides were restored.
+    pub const LOANS_ENDED: &str = "doubt-loans-ended";
+    /// The peer believes our restore after a yes, or at the time `at`.
     pub const WE_ARE_PAUSED: &str = "doubt-we-are-paused";
-    /// We were restored, and the peer takes us only once its session with our former device is over.
-    pub const WE_ARE_CONNECTED: &str = "doubt-we-are-connected";
+    /// The peer believes our restore only after a yes, or through our domain.
+    pub const WE_NEED_A_YES: &str = "doubt-we-need-a-yes";
+    /// Our restore is contested, so a yes must name its words.
+    pub const WE_NEED_WORDS: &str = "doubt-we-need-words";
+
+    /// Whether it is about a restore of the peer, which a yes would let in.
+    #[must_use]
+    pub fn is_claim(&self) -> bool {
+        let claims = [
+            Self::PAUSED,
+            Self::BACKUP_WAITS,
+            Self::HOME_RUNS,
+            Self::TWICE,
+            Self::DECLINED,
+        ];
+        claims.contains(&self.id.as_str())
+    }
+
+    /// Whether it says that the peer does not believe our own restore yet.
+    #[must_use]
+    pub fn is_objection(&self) -> bool {
+        [
+            Self::WE_ARE_PAUSED,
+            Self::WE_NEED_A_YES,
+            Self::WE_NEED_WORDS,
+        ]
+        .contains(&self.id.as_str())
+    }
 }
 
 json_structs! {
@@ -343,7 +408,7 @@ json_structs! {
         failing_markets?: Vec<String> = crate::to_texts(untold.failing_markets),
         /// The markets through which it can't leave until their proxy has its login again.
         needs_login?: Vec<String> = crate::to_texts(untold.markets_lacking_login),
-        /// It says that it restored a backup, and its answer counts only after the pause.
+        /// A node says that it is the peer, restored. Its answer counts only once it is believed.
         paused?: bool = untold.is_paused,
         /// It follows another copy of this home, which may get its answer.
         superseded?: bool = untold.is_superseded,
@@ -352,17 +417,6 @@ json_structs! {
         /// Until when its node lets it read them, which may have passed; `null` if it can until it
         /// hears.
         readable_until: Option<Time> = Time::unless_never(untold.readable_until),
-    }
-
-    /// What is at stake with a company that may have lost the relationship.
-    pub struct UnrecognisedJson from notice: Unrecognised {
-        since: Time,
-        /// Whether anything is lent to it.
-        has_loans: bool = notice.has_grants,
-        /// Whether a rights request to it is open.
-        has_request: bool,
-        /// A peer that calls itself the same, and was paired after this one was last heard.
-        successor?: Option<String>,
     }
 
     /// What changed.
@@ -454,5 +508,7 @@ json_structs! {
         peer: String,
         /// The grants that were resumed.
         resumed: Vec<GrantJson>,
+        /// The peer has not believed our restore yet. The grants resume as soon as it does.
+        when_heard?: bool,
     }
 }

@@ -73,7 +73,7 @@ json_structs! {
         /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
         state: Word<Delivery> as String,
         /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`,
-        /// `unrecognised`, `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
+        /// `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
         because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
         /// The markets that were offered it, if none took it.

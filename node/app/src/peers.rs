@@ -69,7 +69,7 @@ pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
     // A peer that we have left still has to be notified of that.
     let awaits_farewell = peer.state == PeerState::Closed && peer.queued > 0 && has_other_markets;
     let must_be_reached = peer.state == PeerState::Paired || awaits_farewell;
-    if !must_be_reached || peer.online || peer.unrecognised.is_some() {
+    if !must_be_reached || peer.online {
         return false;
     }
 

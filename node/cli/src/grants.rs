@@ -28,7 +28,7 @@ use allod_protocol::{
         postal,
         time::Timestamp,
     },
-    step::command::{Delivery, DeliveryObstacle, GrantState, Mode, PurgeState, UnconfirmedPurge},
+    step::command::{Delivery, GrantState, Mode, PurgeState, UnconfirmedPurge},
 };
 use clap::{Args, Subcommand};
 
@@ -40,8 +40,7 @@ use crate::{
         arguments::{SinceArg, UntilArg},
         formatting::{
             self, check_answer_mode, describe_subject, format_end_time, format_value_to_share,
-            parse_duration_option, parse_purpose, print_delivery_statuses, print_with_hint,
-            safe_text, short_id,
+            parse_duration_option, parse_purpose, print_delivery_statuses, safe_text, short_id,
         },
         help_notes::HelpNotes,
         row::{print_table, tabulate},
@@ -687,12 +686,6 @@ pub fn print_revocation_status(statuses: &[ToldJson], revoked: Option<&RevokedJs
         && revoked.is_some_and(|revoked| revoked.purge == PurgeState::Confirmed)
     {
         progress.delivery = Delivery::Confirmed;
-    }
-
-    if progress.delivery == Delivery::Queued
-        && progress.because == Some(DeliveryObstacle::Unrecognised)
-    {
-        return print_with_hint(msg!("unrecognised-revoked", peer = &status.peer, until));
     }
 
     print_message(progress.revocation_message(&status.peer))?;

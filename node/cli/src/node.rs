@@ -21,10 +21,7 @@ use allod_home::{
 };
 use allod_messages::{Facts, doctor::report};
 use allod_platform::process;
-use allod_protocol::{
-    model::refusal::Code,
-    step::command::{NodeKind, PeerState},
-};
+use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use allod_store::postgres::PostgresStore;
 use clap::{Args, Subcommand, ValueEnum};
 use itertools::Itertools;
@@ -340,11 +337,7 @@ async fn print_first_peers(session: &Session) -> CliResult {
     let peers = response::parse_items(&answer)?;
 
     print("")?;
-    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)?;
-    peers
-        .iter()
-        .filter(|peer| peer.state != PeerState::Closed)
-        .try_for_each(descriptions::warn_if_unrecognised)
+    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)
 }
 
 async fn stop(session: &Session, _: NoArgs) -> CliResult {

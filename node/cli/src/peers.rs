@@ -11,7 +11,6 @@ use allod_messages::plain;
 use allod_protocol::step::command::{NodeKind, PeerState, Via};
 use clap::{Args, Subcommand};
 
-use self::doubts::OverridingState;
 use crate::terminal::{
     CliResult, Consent, PagingArgs, Row, Session,
     arguments::ListingArgs,
@@ -129,24 +128,23 @@ fn describe_last_seen(peer: &PeerJson) -> String {
 }
 
 fn describe_state(peer: &PeerJson) -> String {
-    let id = match (doubts::overriding_state(&peer.doubts), peer.state.known()) {
-        (Some(OverridingState::Contested), _) => "peer-state-contested",
-        (Some(OverridingState::Paused), _) => "peer-state-paused",
+    let id = match peer.state.known() {
+        _ if doubts::is_contested(&peer.doubts) => "peer-state-contested",
         _ if peer.knows_newer => "peer-state-older",
-        (None, Some(PeerState::Paired)) => paired_state_id(peer),
-        (None, Some(PeerState::Pending)) => "peer-state-pending",
-        (None, Some(PeerState::Frozen)) => "peer-state-frozen",
-        (None, Some(PeerState::Closed)) => "peer-state-closed",
-        (None, Some(PeerState::Restored)) => "peer-state-restored",
-        (None, None) => return plain(peer.state.as_str()),
+        Some(PeerState::Paired) => paired_state_id(peer),
+        Some(PeerState::Pending) => "peer-state-pending",
+        Some(PeerState::Frozen) => "peer-state-frozen",
+        Some(PeerState::Closed) => "peer-state-closed",
+        Some(PeerState::Restored) => "peer-state-restored",
+        None => return plain(peer.state.as_str()),
     };
     translate(id)
 }
 
 /// The id of the state of a paired peer, which depends on how it can be reached.
 fn paired_state_id(peer: &PeerJson) -> &'static str {
-    if peer.unrecognised.is_some() {
-        "peer-state-unrecognised"
+    if peer.may_be_restored() {
+        "peer-state-paused"
     } else if peer.is_within_reach() && peer.untold.is_some() {
         "peer-state-unanswered"
     } else if peer.online {
@@ -235,7 +233,7 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
         print_with_hint(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
     }
 
-    descriptions::warn_if_unrecognised(&peer)?;
+    descriptions::print_reconnect_advice(&peer)?;
     descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     descriptions::print_peer_doubts(name, &peer)?;
     doubts::print_restore_check(name, peer.restore_check.as_ref())?;

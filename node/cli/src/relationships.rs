@@ -2,7 +2,7 @@
 //! one.
 
 use allod_api::{
-    AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer,
+    AcceptBackup, DeclineBackup, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer,
     ResumedJson, ShowPeer, ShowUseTotals,
 };
 use allod_protocol::{
@@ -19,6 +19,7 @@ use crate::{
     peers::{descriptions, doubts},
     terminal::{
         CliResult, Consent, Session,
+        formatting::print_with_hint,
         help_notes::HelpNotes,
         row::tabulate,
         screen::{
@@ -76,64 +77,64 @@ pub struct ResumeArgs {
     consent: Consent,
     #[arg(long)]
     backup: bool,
-}
-
-/// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no
-/// question.
-async fn confirm_resume(session: &Session, args: &ResumeArgs) -> CliResult {
-    let ResumeArgs {
-        peer,
-        consent,
-        backup,
-    } = args;
-    let is_suspended = !backup && preview_suspended_grants(session, *consent, peer).await?;
-    let details = session.call(ShowPeer::new(peer)).await?;
-    let doubt_id = if *backup {
-        DoubtJson::BACKUP_WAITS
-    } else {
-        DoubtJson::PAUSED
-    };
-
-    match details.doubts.iter().find(|doubt| doubt.id == doubt_id) {
-        Some(doubt) => {
-            if consent.will_prompt() {
-                eprint_message(doubts::doubt_message(peer, doubt));
-            }
-            consent.confirm(msg!("resume-ask-sure", peer)).await
-        }
-        // Refuse now, so that a backup that arrives in this very moment is not accepted without
-        // confirmation.
-        None if *backup => Err(Refusal::NoBackupWaits { peer: peer.clone() }.into()),
-        None if is_suspended => consent.confirm(msg!("resume-ask", peer)).await,
-        None => Ok(()),
-    }
+    #[arg(long, requires = "backup")]
+    words: Option<String>,
+    #[arg(long, requires = "backup", conflicts_with = "words")]
+    decline: bool,
 }
 
 async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
     let peer = &args.peer;
-    if !args.consent.yes {
-        confirm_resume(session, &args).await?;
-    }
-    if args.backup {
+    if args.decline {
+        let done = msg!("resume-backup-declined", peer);
         return session
-            .call_and_report(AcceptBackup::new(peer), msg!("resume-backup-done", peer))
+            .call_and_report(DeclineBackup::new(peer), done)
             .await;
     }
-
-    let answer = session.call_or_print_json(ResumePeer::new(peer)).await?;
-    if !answer.resumed.is_empty() {
-        print_message(msg!("resume-done", count = answer.resumed.len(), peer))?;
+    if args.backup {
+        return accept_backup(session, &args).await;
     }
 
-    // The grants are resumed, so a failure to learn of a pause must not fail the command.
-    let details = session.client.call(ShowPeer::new(peer)).await;
-    if details.is_ok_and(|details| details.is_paused()) {
-        crate::terminal::formatting::print_with_hint(msg!("resume-still-paused", peer))?;
+    if !args.consent.yes && preview_suspended_grants(session, args.consent, peer).await? {
+        args.consent.confirm(msg!("resume-ask", peer)).await?;
+    }
+    let answer = session.call_or_print_json(ResumePeer::new(peer)).await?;
+    if answer.when_heard {
+        print_with_hint(msg!("resume-when-heard", peer))
     } else if answer.resumed.is_empty() {
         // Only our own grants are listed, and a company often has none.
-        print_message(msg!("resume-pause-ended", peer))?;
+        print_message(msg!("resume-pause-ended", peer))
+    } else {
+        print_message(msg!("resume-done", count = answer.resumed.len(), peer))
     }
-    Ok(())
+}
+
+/// Shows who claims to be the peer, asks, and says yes to that very claim.
+async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
+    let peer = &args.peer;
+    let mut words = args.words.clone().unwrap_or_default();
+    if !args.consent.yes {
+        let details = session.call(ShowPeer::new(peer)).await?;
+        let Some(claim) = details.open_claim() else {
+            return Err(Refusal::NoBackupWaits { peer: peer.clone() }.into());
+        };
+        if words.is_empty() {
+            words = claim.words.join(" ");
+        }
+        if words.is_empty() {
+            return Err(Refusal::ClaimNeedsWords { peer: peer.clone() }.into());
+        }
+
+        if args.consent.will_prompt() {
+            eprint_message(doubts::doubt_message(peer, claim));
+        }
+        args.consent.confirm(msg!("resume-ask-sure", peer)).await?;
+    }
+
+    let done = msg!("resume-backup-done", peer);
+    session
+        .call_and_report(AcceptBackup::new(peer).words(words), done)
+        .await
 }
 
 #[derive(Args)]

@@ -631,21 +631,6 @@ mod tests {
     }
 
     #[test]
-    fn the_unsent_signatures_of_an_earlier_release_are_left_out() {
-        let kept = vec![Table::Domains.byte(), 3, 7];
-        let unsent = vec![Table::Domains.byte(), 4, 7];
-        let mut store = MemoryStore::default();
-        let mut batch = Batch::new();
-        batch.put(kept.clone(), vec![1]);
-        batch.put(unsent, vec![1]);
-        store.commit(&batch).unwrap();
-        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
-        let (file, _) = write(Vec::new(), &about(), &store, &vault, &mut rng()).unwrap();
-        let made = Made { phrase, file };
-        assert_eq!(made.read(&made.file).unwrap().2, [(kept, vec![1])]);
-    }
-
-    #[test]
     fn what_went_in_comes_out() {
         let made = made(&rows());
         assert_eq!(

@@ -1,5 +1,6 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
+use allod_api::DoubtJson;
 use allod_api::{NodeReach, OutsideJson};
 use allod_core::{computer::blocking, disk_space::DiskSpace, doctor::Check, kind::ConfiguredKind};
 use allod_home::{
@@ -453,8 +454,15 @@ fn check_peers(peers: Option<&[PeerView]>) -> Check {
 /// Returns a failed check for the most serious kind of problem that any peer has, or `None` if all
 /// are fine.
 fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
-    // A pause after a restore, and our data being older than the peer has seen, rank lower.
-    let is_serious_doubt = |id: &str| !id.ends_with("paused") && id != "doubt-we-are-older";
+    // What follows every restore, and our data being older than the peer has seen, rank lower.
+    let usual = [
+        DoubtJson::PAUSED,
+        DoubtJson::APPROVED,
+        DoubtJson::WE_ARE_PAUSED,
+        DoubtJson::WE_NEED_A_YES,
+        "doubt-we-are-older",
+    ];
+    let is_serious_doubt = |id: &str| !usual.contains(&id);
     let is_frozen = |peer: &PeerView| peer.state == PeerState::Frozen;
     let is_ahead_of_us = |peer: &PeerView| is_frozen(peer) && peer.knows_newer;
     let is_offline =
@@ -471,7 +479,6 @@ fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
         .or_else(|| report_restored(peers))
         .or_else(|| report_peers(peers, "doctor-peers-suspended", is_suspended))
         .or_else(|| report_doubt(peers, |_| true))
-        .or_else(|| report_unrecognised(peers))
         .or_else(|| report_peers(peers, "doctor-peers-refused", has_refused))
         .or_else(|| report_peers(peers, "doctor-peers-waiting", is_unreachable))
 }
@@ -502,15 +509,6 @@ fn report_restored(peers: &[PeerView]) -> Option<Check> {
     let first = peers.iter().find(|peer| is_restored(peer))?;
     let check = report_peers(peers, "doctor-peers-restored", is_restored)?;
     Some(check.with_text("peer", &first.peer))
-}
-
-/// A failed check for the first peer that says it does not know us, unless that relationship is
-/// closed.
-fn report_unrecognised(peers: &[PeerView]) -> Option<Check> {
-    let first = peers
-        .iter()
-        .find(|peer| peer.unrecognised.is_some() && peer.state != PeerState::Closed)?;
-    Some(Check::problem("peers", "unrecognised-check").with_text("peer", &first.peer))
 }
 
 /// Whether a peer seems to be a person's phone, which has no address and is reached only through a
@@ -558,7 +556,9 @@ fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<C
 fn report_doubt(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Option<Check> {
     peers.iter().find_map(|peer| {
         let doubt = peer.doubts.iter().find(|doubt| is_relevant(doubt.id))?;
-        let mut check = Check::problem("peers", doubt.id).with_text("peer", &peer.peer);
+        let mut check = Check::problem("peers", doubt.id)
+            .with_text("peer", &peer.peer)
+            .with_text("words", doubt.words.join(" "));
         check
             .facts
             .extend(doubt.at.map(|at| ("at", Fact::Time(at))));

@@ -321,7 +321,6 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         addresses: Vec::new(),
         announced_addresses: Vec::new(),
         last_problem: None,
-        unrecognised: None,
         next_visit: None,
         concerns: Vec::new(),
         undelivered_revocations: None,

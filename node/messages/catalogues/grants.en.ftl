@@ -47,8 +47,6 @@ clocks-differ = You can’t read your copy because your clock and the one at { $
     .try = check the date and time on this computer; if they’re right, tell { $peer }
 lease-over = You haven’t heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
     .try = allod peers show { $peer }
-lender-paused = { $peer } says it restored a backup, so its loans are paused until { $until }. If you know that’s true, you can end the pause.
-    .try = allod resume { $peer }
 not-arrived = No value for { $path } has arrived from { $peer } yet.
     .try = allod sync { $peer }
 no-live-answer = { $peer } has to be online for you to read this, and it didn’t respond.
@@ -138,7 +136,7 @@ revoke-kept-failing = { told-word-kept }, but { $market } { $market_count ->
    *[other] aren’t
  } working now. { $peer } may not get it from there.
 revoke-kept-copy = { told-word-kept }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
-revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts after the pause.
+revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts once that’s confirmed.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.
 revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
 loans-unlisted = This copy of your data may not list all that { $peer } gets from you. Taking everything back ends the rest too.

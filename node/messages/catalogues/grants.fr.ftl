@@ -47,8 +47,6 @@ clocks-differ = Vous ne pouvez pas lire votre copie, car votre horloge a { $minu
     .try = vérifiez la date et l’heure de cet ordinateur ; si elles sont justes, prévenez { $peer }
 lease-over = { $peer } n’a pas donné de nouvelles depuis le { $heard } : votre copie n’était lisible que jusqu’au { $ended }.
     .try = allod peers show { $peer }
-lender-paused = { $peer } dit avoir restauré une sauvegarde : ses prêts sont en pause jusqu’au { $until }. Si vous savez que c’est vrai, vous pouvez lever la pause.
-    .try = allod resume { $peer }
 not-arrived = { $peer } ne vous a encore envoyé aucune valeur pour { $path }.
     .try = allod sync { $peer }
 no-live-answer = { $peer } doit être en ligne pour cette lecture, et n’a pas répondu.
@@ -138,7 +136,7 @@ revoke-kept-failing = { told-word-kept }, mais { $market } { $market_count ->
    *[other] ne fonctionnent
  } plus. { $peer } risque de ne pas le recevoir par là.
 revoke-kept-copy = { told-word-kept }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
-revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’après la pause.
+revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’une fois cela confirmé.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
 revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
 loans-unlisted = Cette copie de vos données ne connaît peut-être pas tout ce que reçoit { $peer }. Tout reprendre met aussi fin au reste.

@@ -34,12 +34,12 @@ review-restore-off = Invoices are on hold until your review. So are your keys ({
 review-restore-gateway = The gateway will listen on { $address }, as before.
 review-restore-no-certificate = The gateway is off, because a backup doesn’t include its certificate and key.
     .try = put them where { $file } says, and remove the # before “address” there
-review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both stop sharing with both.
+review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both need six words from you before they believe this one.
 review-restore-next = What to do next:
     {"  "}allod start     starts Allod in the background.
     {"  "}allod review    lists what is on hold, and how many customers are back.
-review-restore-site = Customers pause what they lend you for three days, unless you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod domain
-review-restore-no-site = You have no verified website, so each customer pauses what they lend you for three days, unless they end the pause themselves.
+review-restore-site = Customers lend you nothing until you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod domain
+review-restore-no-site = You have no verified website, so each customer has to confirm your restore in their Allod. Tell them that you restored a backup, since Allod asks them that.
 
 ## The page.
 
@@ -63,11 +63,11 @@ review-page-gifts-how = First take back again whatever you took back since. Cont
 review-page-all-how = First remove what shouldn’t come back, and reconnect missing systems.
 review-page-all = Approve all
 review-page-back = Customers back since the restore: { $back } of { $count }
-review-back-soon = Your new key is published. After your review, those who had verified your website are back within minutes of being online. Others take three days.
-review-back-later = After your review, a customer is back three days after their Allod first hears from yours, or sooner if they end the pause.
-review-back-by-hand = If a customer has also restored a backup, their invoices wait until you resume on their page. Check first that it’s really them.
+review-back-soon = Your new key is published. After your review, those who had verified your website are back within minutes of being online. The others have to confirm you themselves.
+review-back-later = After your review, a customer is back once they confirm your restore in their Allod. Tell them that you restored a backup.
+review-back-by-hand = If a customer has also restored a backup, you confirm them on their page, and they lend again.
 review-publish = Publish your new key on your website
-review-publish-why = Until then, customers’ loans pause for three days
+review-publish-why = Until then, customers lend you nothing
 review-page-turn-on = Turn on
 review-page-codes-off = Some codes are off since the restore.
 review-page-approved = Approved.

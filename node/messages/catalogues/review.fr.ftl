@@ -34,12 +34,12 @@ review-restore-off = Les factures attendent votre vérification, tout comme vos 
 review-restore-gateway = La passerelle écoutera sur { $address }, comme avant.
 review-restore-no-certificate = La passerelle est désactivée, car une sauvegarde ne contient ni son certificat ni sa clé.
     .try = placez-les là où l’indique { $file }, et retirez-y le # devant « address »
-review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux ne partage plus rien avec aucun.
+review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux vous demandera six mots avant de croire celui-ci.
 review-restore-next = Et maintenant :
     {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod review    liste ce qui est suspendu, et le nombre de clients de retour.
-review-restore-site = Vos clients suspendent leurs prêts pendant trois jours, sauf si vous publiez votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod domain
-review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client suspend donc ses prêts pendant trois jours, sauf s’il lève lui-même la pause.
+review-restore-site = Vos clients ne vous prêtent rien tant que vous n’avez pas publié votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod domain
+review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client doit donc confirmer votre restauration dans son Allod. Prévenez-les, car Allod leur demandera si vous l’avez annoncée.
 
 ## The page.
 
@@ -63,11 +63,11 @@ review-page-gifts-how = Reprenez d’abord ce que vous aviez repris depuis. Cont
 review-page-all-how = Retirez d’abord ce qui ne doit pas revenir, et reconnectez les logiciels manquants.
 review-page-all = Tout approuver
 review-page-back = Clients de retour depuis la restauration : { $back } sur { $count }
-review-back-soon = Votre nouvelle clé est publiée. Après votre vérification, ceux qui avaient vérifié votre site reviennent en quelques minutes dès qu’ils sont en ligne. Pour les autres, comptez trois jours.
-review-back-later = Après votre vérification, un client est de retour trois jours après le premier contact entre son Allod et le vôtre, ou plus tôt s’il lève la pause.
-review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, ses factures attendent que vous leviez la pause sur sa page. Vérifiez d’abord qu’il s’agit bien de lui.
+review-back-soon = Votre nouvelle clé est publiée. Après votre vérification, ceux qui avaient vérifié votre site reviennent en quelques minutes dès qu’ils sont en ligne. Les autres doivent le confirmer eux-mêmes.
+review-back-later = Après votre vérification, un client est de retour dès qu’il confirme votre restauration dans son Allod. Prévenez vos clients.
+review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, vous le confirmez sur sa page, puis il prête de nouveau.
 review-publish = Publiez votre nouvelle clé sur votre site web
-review-publish-why = Sinon, les prêts de vos clients restent trois jours en pause
+review-publish-why = D’ici là, vos clients ne vous prêtent rien
 review-page-turn-on = Activer
 review-page-codes-off = Certains codes sont désactivés depuis la restauration.
 review-page-approved = C’est approuvé.

@@ -119,14 +119,12 @@ impl Progress {
         progress.with_peer_state(peer)
     }
 
-    /// Replaces the cause of the delay if the peer's present state shows one: it is paused, it is
-    /// unrecognised, or it is online and has not answered.
+    /// Replaces the cause of the delay if the peer's present state shows one: it may have been
+    /// restored, or it is online and has not answered.
     #[must_use]
     pub fn with_peer_state(self, peer: &PeerJson) -> Self {
-        let because = if peer.is_paused() {
+        let because = if peer.may_be_restored() {
             Some(DeliveryObstacle::Paused)
-        } else if peer.unrecognised.is_some() {
-            Some(DeliveryObstacle::Unrecognised)
         } else if peer.online {
             Some(DeliveryObstacle::Unanswered)
         } else {
@@ -196,7 +194,6 @@ impl Progress {
             (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "told-offline",
             (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "told-unanswered",
             (Delivery::Queued, Some(DeliveryObstacle::Market)) => "told-market",
-            (Delivery::Queued, Some(DeliveryObstacle::Unrecognised)) => "told-unrecognised",
             (Delivery::Queued, Some(DeliveryObstacle::Suspended)) => "told-suspended",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "told-paused",
             (Delivery::Queued, Some(DeliveryObstacle::PausedThere)) => "told-paused-there",
@@ -224,14 +221,9 @@ impl Progress {
             _ if self.waits_for_login() => LOGIN_ID,
             _ if self.waits_for_market() => "told-market",
             (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "revoke-doubted",
-            (
-                Delivery::Queued,
-                Some(
-                    DeliveryObstacle::Market
-                    | DeliveryObstacle::Unanswered
-                    | DeliveryObstacle::Unrecognised,
-                ),
-            ) => self.change_id(),
+            (Delivery::Queued, Some(DeliveryObstacle::Market | DeliveryObstacle::Unanswered)) => {
+                self.change_id()
+            }
             (Delivery::Queued, _) => "revoke-away",
         };
         self.message(id, peer)
@@ -412,7 +404,7 @@ mod tests {
                 json!(["one"]),
                 "allod market follow shop",
             ),
-            ("paused", json!(true), "allod resume shop"),
+            ("paused", json!(true), "allod resume shop --backup"),
             ("superseded", json!(true), "allod stop"),
         ] {
             let untold = json!({

@@ -273,11 +273,7 @@ impl Revocation<'_> {
             return finished_step(say_about("page-taken-heard", peer));
         }
 
-        let reason = if self.company.unrecognised.is_some() {
-            say_about("unrecognised-taken", peer)
-        } else {
-            say(self.progress.revocation_message(peer))
-        };
+        let reason = say(self.progress.revocation_message(peer));
         let tone = if self.progress.delivery == Delivery::Queued {
             Tone::Bad
         } else {

@@ -736,7 +736,7 @@ fn render_returning(context: &PageContext, id: &str, view: &PairingJson, peer: &
     }
 }
 
-fn render_words(words: &[String]) -> Markup {
+pub(crate) fn render_words(words: &[String]) -> Markup {
     html! { ol.words lang="en" { @for word in words { li { (word) } } } }
 }
 

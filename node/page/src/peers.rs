@@ -1,17 +1,17 @@
 //! What the page says of doubts about who restored a backup, and what the person can do about them.
 
-pub(crate) mod lost_relationship;
+pub(crate) mod claims;
 pub(crate) mod undelivered_revocations;
 
-use allod_api::{AcceptBackup, DoubtJson, PeerJson};
+use allod_api::{DoubtJson, PeerJson};
 use allod_protocol::step::command::GrantState;
 use futures::future::try_join_all;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, NewsItem, PageContext, PageError, PageResult, Rank, Routes, address_on_shard, bdi,
-    company_path, customer_names::petname_text, customer_path, overview::has_notable_doubts,
-    parts::*, revoke_path,
+    Field, NewsItem, PageContext, PageError, Rank, Routes, address_on_shard, bdi, company_path,
+    customer_names::petname_text, customer_path, overview::has_notable_doubts, parts::*,
+    revoke_path,
 };
 
 /// How many doubted companies Today lists, and how many whose loans are paused.
@@ -20,78 +20,76 @@ const ITEMS_PER_KIND: usize = 3;
 const CONCURRENT_REQUESTS_MAX: usize = 10;
 
 pub fn routes() -> Routes {
-    Routes::new().post("/companies/{peer}/accept-backup", accept_backup)
+    claims::routes()
 }
 
 /// Renders the tag of a company that is in doubt, for lists.
 pub fn doubt_tag(peer: &PeerJson) -> Option<Markup> {
-    has_notable_doubts(peer).then(|| tag(Tone::Bad, "page-doubt-tag"))
+    let tone = if has_alarming_doubts(peer) {
+        Tone::Bad
+    } else {
+        Tone::Ask
+    };
+    has_notable_doubts(peer).then(|| tag(tone, "page-doubt-tag"))
 }
 
-fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Markup {
+/// Renders the sentence of one doubt.
+pub fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Markup {
     let id = match doubt.id.as_str() {
         DoubtJson::PAUSED => "page-doubt-paused",
         DoubtJson::BACKUP_WAITS => "page-doubt-backup-waits",
+        DoubtJson::HOME_RUNS => "page-doubt-home-runs",
+        DoubtJson::TWICE => "page-doubt-twice",
+        DoubtJson::DECLINED => "page-doubt-declined",
+        DoubtJson::APPROVED => "page-claim-accepted",
+        DoubtJson::LOANS_ENDED => "page-doubt-loans-ended",
         "doubt-rival" => "page-doubt-rival",
-        "doubt-rival-let-in" => "page-doubt-rival-let-in",
         "doubt-contested" => "page-doubt-contested",
         "doubt-we-are-older" => "page-doubt-we-are-older",
         "doubt-we-are-replaced" => "page-doubt-we-are-replaced",
         "doubt-we-are-contested" => "page-doubt-we-are-contested",
         "doubt-we-have-a-rival" => "page-doubt-we-have-a-rival",
         DoubtJson::WE_ARE_PAUSED => "page-doubt-we-are-paused",
-        DoubtJson::WE_ARE_CONNECTED => "page-doubt-we-are-connected",
-        "doubt-we-need-a-yes" => "page-doubt-we-need-a-yes",
+        DoubtJson::WE_NEED_A_YES => "page-doubt-we-need-a-yes",
+        DoubtJson::WE_NEED_WORDS => "page-doubt-we-need-words",
         _ => "page-doubt-tag",
     };
-    say(msg!(
-        id,
-        peer = petname_text(peer),
-        at = locale().day(&doubt.at)
-    ))
-}
-
-/// Renders the sentences of all doubts about a peer.
-fn describe_doubts(context: &PageContext, peer: &PeerJson) -> Markup {
     html! {
-        @for doubt in &peer.doubts {
-            (describe_doubt(peer, doubt)) " "
-            @if let Some(check) = &peer.restore_check && approval_path(peer, doubt).is_some() {
-                (msg!("domain-restore-awaited", site = check.site())) " "
-            }
-            @if doubt.id == DoubtJson::WE_ARE_PAUSED && context.is_company() { (say("page-doubt-publish")) " " }
+        (say(msg!(id, peer = petname_text(peer), at = locale().day(&doubt.at))))
+        @if doubt.is_objection() { " " (say(msg!("page-doubt-words", words = doubt.words.join(" ")))) }
+        @if let Some(check) = &peer.restore_check && doubt.is_claim() {
+            " " (msg!("domain-restore-awaited", site = check.site()))
         }
     }
 }
 
-/// The path of the form with which the person vouches for a peer, if that ends this doubt.
-fn approval_path(peer: &PeerJson, doubt: &DoubtJson) -> Option<String> {
-    let action = match doubt.id.as_str() {
-        DoubtJson::PAUSED => "resume",
-        DoubtJson::BACKUP_WAITS => "accept-backup",
-        _ => return None,
-    };
-    Some(format!("{}/{action}", company_path(&peer.peer)))
+/// Renders the sentences of all doubts about a peer.
+fn describe_doubts(peer: &PeerJson) -> Markup {
+    html! { @for doubt in &peer.doubts { (describe_doubt(peer, doubt)) " " } }
 }
 
 /// Whether the doubt ends neither with time nor with a yes from either side.
 fn is_lasting(doubt: &DoubtJson) -> bool {
-    !matches!(
-        doubt.id.as_str(),
-        DoubtJson::PAUSED
-            | DoubtJson::BACKUP_WAITS
-            | DoubtJson::WE_ARE_PAUSED
-            | DoubtJson::WE_ARE_CONNECTED
-            | "doubt-we-need-a-yes"
-    )
+    let passing = [DoubtJson::APPROVED, DoubtJson::LOANS_ENDED];
+    !doubt.is_claim() && !doubt.is_objection() && !passing.contains(&doubt.id.as_str())
+}
+
+/// Where a notice about a peer stands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    /// On the peer's own page.
+    OwnPage,
+    /// On a request or a receipt, where she is in a hurry to lend. A company with a verified site
+    /// can't ask for her yes there.
+    BesideLoan,
 }
 
 /// Returns the notice about a peer's doubts, lost messages or restore, with what the person can do.
-pub fn doubt_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
+pub fn doubt_notice(context: &PageContext, peer: &PeerJson, place: Place) -> Option<Notice> {
     let name = &peer.peer;
     let problems = html! {
         @if let Some(market) = &peer.lost_box_at { (msg!("markets-lost-peer", peer = name, market)) " " }
-        (describe_doubts(context, peer))
+        (describe_doubts(peer))
     };
     if problems.0.is_empty() {
         let check = peer.restore_check.as_ref()?;
@@ -105,23 +103,38 @@ pub fn doubt_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
         return Some(Notice::new(Icon::Check, text));
     }
 
-    // Every peer pauses after our own restore, so that alone is not red.
-    let notice = if has_notable_doubts(peer) || peer.lost_box_at.is_some() {
+    // Every restore has to be confirmed, so that alone is not red.
+    let notice = if has_alarming_doubts(peer) || peer.lost_box_at.is_some() {
         Notice::warning(problems)
     } else {
         Notice::new(Icon::Clock, problems)
     };
-    Some(notice.action(render_doubt_actions(context, peer)))
+    Some(notice.action(render_doubt_actions(context, peer, place)))
 }
 
-fn render_doubt_actions(context: &PageContext, peer: &PeerJson) -> Markup {
+/// Whether a doubt shows that two nodes use one name.
+fn has_alarming_doubts(peer: &PeerJson) -> bool {
+    let contested = [
+        DoubtJson::HOME_RUNS,
+        DoubtJson::TWICE,
+        DoubtJson::WE_NEED_WORDS,
+    ];
+    peer.doubts
+        .iter()
+        .any(|doubt| is_lasting(doubt) || contested.contains(&doubt.id.as_str()))
+}
+
+fn render_doubt_actions(context: &PageContext, peer: &PeerJson, place: Place) -> Markup {
     let name = &peer.peer;
+    let may_decide = context.is_owner() && (place == Place::OwnPage || !peer.awaits_domain());
+    // While she is not believed, she can always end her loans or start anew.
+    let may_leave =
+        peer.doubts.iter().any(is_lasting) || (peer.objection().is_some() && !context.is_company());
     html! {
-        @for path in peer.doubts.iter().filter_map(|doubt| approval_path(peer, doubt)) {
-            @let text = say_about("page-doubt-yes", &petname_text(peer));
-            (context.post_form(path, html! { button.quiet { span { (text) } } }))
+        @if peer.open_claim().is_some() && may_decide {
+            (row_link(claims::claim_path(peer), "label-review", bdi(name)))
         }
-        @if peer.doubts.iter().any(is_lasting) {
+        @if may_leave {
             @if peer.needs_sweep() && !context.is_company() {
                 (row_link(revoke_path(name, &[]), "page-take-back-all", bdi(name)))
             }
@@ -153,14 +166,6 @@ pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, Pa
     let mut items = Vec::new();
     for peer in views(context, &doubted).await? {
         items.extend(doubt_item(context, &peer, None));
-        if lost_relationship::is_suspected(&peer) {
-            let item = pinned_item(
-                bdi(&peer.peer),
-                company_path(&peer.peer),
-                "unrecognised-line",
-            );
-            items.push(item.icon(Icon::Warning));
-        }
     }
     for name in paused {
         items.push(pinned_item(
@@ -184,21 +189,18 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
     } else {
         company_path(name)
     };
-    let mut item = pinned_item(
-        bdi(&petname_text(peer)),
-        link,
-        describe_doubts(context, peer),
-    )
-    .icon(Icon::Warning);
-    for path in peer
-        .doubts
-        .iter()
-        .filter_map(|doubt| approval_path(peer, doubt))
-    {
-        let text = html! { span { (say_about("page-doubt-yes", &petname_text(peer))) } };
-        item = item.menu_item(context.menu_button(address_on_shard(shard, &path), text));
-    }
-    Some(item)
+    let item = pinned_item(bdi(&petname_text(peer)), link, describe_doubts(peer));
+    let item = if has_alarming_doubts(peer) {
+        item.icon(Icon::Warning)
+    } else {
+        item.icon(Icon::Clock)
+    };
+    Some(if peer.open_claim().is_some() {
+        let sheet = address_on_shard(shard, &claims::claim_path(peer));
+        item.action(sheet, "label-review")
+    } else {
+        item
+    })
 }
 
 /// Returns an item that can't be hidden. It is due today, so it stands near the top and can't be
@@ -208,11 +210,6 @@ pub fn pinned_item(name: Markup, link: String, line: impl Phrase) -> NewsItem {
         .action(link, "label-review")
         .deadline(locale().day_ahead(0))
         .without_done_button()
-}
-
-async fn accept_backup(context: PageContext, name: String) -> PageResult {
-    context.call(AcceptBackup::new(&name)).await?;
-    Ok(context.redirect_with_success(company_path(&name), say_about("page-doubt-accepted", &name)))
 }
 
 /// Fetches the current state of these peers.

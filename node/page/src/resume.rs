@@ -1,7 +1,7 @@
 //! The screen that shows all loans which a restore has paused and resumes them in one step, and
 //! what other screens say while they wait.
 
-use allod_api::{DoubtJson, PeerJson, ResumeLoans, ShowResumption};
+use allod_api::{PeerJson, ResumeLoans, ShowResumption};
 use allod_protocol::step::command::{GrantState, PeerState};
 use maud::{Markup, html};
 
@@ -95,23 +95,20 @@ async fn resume(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_success("/", "restore-resumed"))
 }
 
-/// Returns the notice about what her loans to a company wait for since her restore, if they do.
+/// Returns the notice about what her loans to a company wait for since her restore, unless a
+/// doubt says that.
 pub fn waiting_notice(peer: &PeerJson) -> Option<Notice> {
-    if peer.state == PeerState::Restored {
-        let text = say_about("page-company-paused", &peer.peer);
-        return Some(Notice::new(Icon::Clock, text).link(HERE, "label-review"));
+    if peer.state != PeerState::Restored || !peer.doubts.is_empty() {
+        return None;
     }
-    describe_wait(peer).map(|text| Notice::new(Icon::Clock, text))
+    let text = say_about("page-company-paused", &peer.peer);
+    Some(Notice::new(Icon::Clock, text).link(HERE, "label-review"))
 }
 
-/// Says until when a company holds back what she sends, if it has yet to confirm her.
+/// Says what her restore waits for at a company that has answered, and does not believe it yet.
 fn describe_wait(peer: &PeerJson) -> Option<Markup> {
-    let pause = peer
-        .doubts
-        .iter()
-        .find(|doubt| doubt.id == DoubtJson::WE_ARE_PAUSED)?;
-    let at = locale().day(&pause.at);
-    Some(say(msg!("page-doubt-we-are-paused", peer = &peer.peer, at)))
+    peer.objection()
+        .map(|objection| peers::describe_doubt(peer, objection))
 }
 
 /// Whether she has resumed her loans to this peer, which has not been reached since the restore.
@@ -137,18 +134,11 @@ pub async fn load_items(context: &PageContext) -> Result<Vec<NewsItem>, PageErro
     }
 
     let overview = context.load_overview().await?;
-    let busy: Vec<&String> = overview
-        .companies
-        .iter()
-        .filter(|(_, company)| company.has_old_device && !company.is_doubted)
-        .map(|(name, _)| name)
-        .collect();
-    for name in busy.iter().take(WAITING_SHOWN) {
-        let line = say_about("page-doubt-we-are-connected", name.as_str());
-        items.push(waiting_item(name, line));
-    }
-    // A company that objects has been reached.
-    let unreached = paused.unreached.iter().filter(|name| !busy.contains(name));
+    // A company that doubts her, or that she doubts, has been reached.
+    let unreached = paused.unreached.iter().filter(|name| {
+        let company = overview.companies.get(*name);
+        company.is_some_and(|company| !company.has_paused_us && !company.is_doubted)
+    });
     for name in unreached.take(WAITING_SHOWN) {
         items.push(waiting_item(name, say_about("restore-unreached", name)));
     }
@@ -157,10 +147,6 @@ pub async fn load_items(context: &PageContext) -> Result<Vec<NewsItem>, PageErro
         .companies
         .iter()
         .filter(|(_, company)| company.has_paused_us && !company.is_doubted)
-        .filter(|(_, company)| {
-            let mut grants = company.grants.iter();
-            grants.any(|grant| grant.state == GrantState::Active)
-        })
         .map(|(name, _)| name.as_str())
         .take(WAITING_SHOWN)
         .collect();

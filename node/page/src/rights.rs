@@ -137,13 +137,6 @@ async fn show_request(context: PageContext, id: String) -> PageResult {
             .await?;
     }
 
-    // The notice is an addition, so the request is shown even if its company can't be read.
-    let company = if request.next.is_some() {
-        context.load_peer(&request.who).await.ok()
-    } else {
-        None
-    };
-
     let company_link = name_link(addressee_path(&request), &request.who);
     let mut header = PageHeader::new(topic(&request))
         .line(html! { (company_link) " " (StateLabel::of(&request)) });
@@ -162,7 +155,6 @@ async fn show_request(context: PageContext, id: String) -> PageResult {
     context.screen(Tab::Companies, topic(&request)).show(html! {
         (back_link("/requests", "label-requests"))
         (header)
-        @if let Some(company) = &company { (crate::peers::lost_relationship::note(company)) }
         (sides(main, facts_card(&context, &request).render()))
     })
 }

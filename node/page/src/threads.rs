@@ -319,7 +319,7 @@ fn message_row(peer: &PeerJson, message: &MessageJson, sites: &KnownSites) -> Ro
     if message.state == MessageState::NotDelivered {
         row.line(say_about("threads-not-delivered-how", name))
             .tag(Tone::Bad, message.state_message_id())
-    } else if message.state == MessageState::Waiting && peer.is_paused() {
+    } else if message.state == MessageState::Waiting && peer.may_be_restored() {
         row.line("restore-message-held")
             .tag(Tone::Ask, message.state_message_id())
     } else if locale().for_company && is_uncollected(message) {

@@ -160,7 +160,7 @@ impl Census {
         }
 
         match peer.state {
-            PeerState::Paired if !peer.is_paused_by_peer() => self.back += delta,
+            PeerState::Paired if !peer.is_doubted_by_peer() => self.back += delta,
             PeerState::Paired | PeerState::Restored => self.away += delta,
             _ => {}
         }

@@ -14,7 +14,6 @@ use crate::{
     exchanges::rekey,
     model::{
         audit::Actor,
-        id::RelationshipId,
         path::{Path, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -299,10 +298,13 @@ impl EngineState {
             AnyCommand::Resume { peer } => {
                 command::Resume::box_output(self.resume_grants(tx, &peer)?)
             }
-            AnyCommand::AcceptBackup { peer } => {
-                restore::claim::approve_waiting_offer(tx, &mut Relationship::resolve(tx, &peer)?)?;
-                self.sync_now(tx, Some(&peer))?;
+            AnyCommand::AcceptBackup { peer, words } => {
+                restore::claim::approve(tx, &mut Relationship::resolve(tx, &peer)?, &words)?;
                 command::AcceptBackup::box_output(())
+            }
+            AnyCommand::DeclineBackup { peer } => {
+                restore::claim::decline(tx, &mut Relationship::resolve(tx, &peer)?)?;
+                command::DeclineBackup::box_output(())
             }
             AnyCommand::Ask {
                 lending,
@@ -562,18 +564,8 @@ impl EngineState {
                 && self.dialler.last_problem(peer.id).is_some()
         });
         failing.sort_by(|one, other| one.petname.cmp(&other.petname));
-
-        let mut views = Vec::new();
-        for relationship in &failing {
-            if views.len() == limit {
-                break;
-            }
-            let view = self.peer_view(tx, relationship)?;
-            if view.unrecognised.is_none() {
-                views.push(view);
-            }
-        }
-        Ok(views)
+        failing.truncate(limit);
+        self.peer_views(tx, &failing)
     }
 
     /// Asks a peer for a grant, and replies with the ask's id.
@@ -728,9 +720,7 @@ impl EngineState {
             Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => {
                 DeliveryObstacle::Contested
             }
-            _ if relationship.doubts.paused_until.is_some() => DeliveryObstacle::Paused,
-            _ if relationship.is_paused_by_peer() => DeliveryObstacle::PausedThere,
-            _ => self.connection_hindrance(relationship.id),
+            _ => self.connection_hindrance(relationship),
         };
         let sequence = (because == DeliveryObstacle::Unanswered).then_some(sequence);
         let posting = Self::initial_post_stage(relationship, because);
@@ -746,14 +736,16 @@ impl EngineState {
         }
     }
 
-    /// The reason to report for an unacknowledged entry, judged by the connection alone: the peer
-    /// is within reach and has not answered, it keeps saying that it does not know us, or it is
-    /// offline.
-    fn connection_hindrance(&self, id: RelationshipId) -> DeliveryObstacle {
-        if self.is_within_reach(id) {
+    /// The reason to report for an unacknowledged entry in a relationship that is not frozen: the
+    /// peer is within reach and has not answered, one side's restore is not believed yet, or the
+    /// peer is offline.
+    fn connection_hindrance(&self, peer: &Relationship) -> DeliveryObstacle {
+        if self.is_within_reach(peer.id) {
             DeliveryObstacle::Unanswered
-        } else if self.denials.are_repeated(id) {
-            DeliveryObstacle::Unrecognised
+        } else if peer.is_doubted_by_peer() {
+            DeliveryObstacle::PausedThere
+        } else if peer.doubts.may_be_restored() {
+            DeliveryObstacle::Paused
         } else {
             DeliveryObstacle::Offline
         }
@@ -778,8 +770,7 @@ impl EngineState {
     }
 
     /// Lets values flow to a peer again, and returns the views of the resumed grants. It ends the
-    /// suspension after our own restore, or else our pause of a restored peer. It also grants again
-    /// what was suspended because a `*` changed its meaning.
+    /// suspension after our own restore, and grants again what was suspended because a `*` changed its meaning.
     fn resume_grants(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
         let mut relationship = Relationship::resolve(tx, peer)?;
         let is_restored = relationship.state == PeerState::Restored;
@@ -790,28 +781,18 @@ impl EngineState {
             .into());
         }
 
-        // Resuming our own grants does not also accept a peer that was restored too. That takes a
-        // second command.
-        let was_paused = !is_restored && restore::claim::lift_pause(tx, &mut relationship)?;
         let mut resumed = if is_restored {
             restore::resume_grants(tx, &mut relationship)?
         } else {
             Vec::new()
         };
-        if was_paused {
-            resumed = Grant::load_open_with(tx, relationship.id)?;
-            resumed.retain(|grant| grant.is_lending(tx.wall()));
-        }
 
         let suspended = suspended::resume(tx, relationship.id)?;
-        if !is_restored && !was_paused && suspended.is_empty() {
+        if !is_restored && suspended.is_empty() {
             return Err(Refusal::NotSuspended {
                 peer: peer.to_owned(),
             }
             .into());
-        }
-        if was_paused && relationship.state == PeerState::Closed {
-            return Ok(Vec::new());
         }
 
         let relationship = Relationship::resolve_paired(tx, peer)?;

@@ -14,16 +14,25 @@ use crate::{
     peer::{
         domain,
         fallback_addresses::DialTarget,
+        incarnation,
         relationship::{PeerRef, Relationship},
     },
     step::{
         command::{NodeKind, PeerState},
-        effect::Effect,
+        effect::{Effect, MarketRoute},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
     },
 };
+
+/// A company's counter gets the second turn of dials, and then one in this many, which is about
+/// every four hours. A market limits how often an address may dial it, and the person may need
+/// those dials to pair again.
+const COUNTER_EVERY: usize = 32;
+/// The same while only the counter can lead to the company: both sides were restored, or a check-in
+/// waits for a pairing that the company may have erased.
+const COUNTER_EVERY_UNFINISHED: usize = 4;
 
 impl EngineState {
     /// Dials every peer whose next dial is due. If it is time for that, it first loads the next
@@ -86,17 +95,60 @@ impl EngineState {
         } else {
             1
         };
-        let target = if turn.is_multiple_of(stride) {
+        let addresses = if turn.is_multiple_of(stride) {
             choose_addresses(tx, relationship, turn / stride, met_stranger)?
         } else {
-            TurnAddresses::default()
+            Vec::new()
         };
-        let routes = self.choose_routes(tx, relationship, target.is_at_other_shard, routes)?;
+        let routes = self
+            .routes_to_restored_home(tx, relationship, turn)?
+            .unwrap_or(routes);
 
         let outbound_id = self.new_outbound_id();
         self.dialler.start_dial(outbound_id, relationship.id);
-        tx.push_effect(dial_effect(outbound_id, target.addresses, routes));
+        tx.push_effect(dial_effect(outbound_id, addresses, routes));
         Ok(())
+    }
+
+    /// The routes of a turn that looks for a restored home of the peer, whose boxes are new. They
+    /// lead to a claimant that we expect to believe, or now and then to a company's counter. `None`
+    /// for a turn that goes to the peer's known boxes.
+    fn routes_to_restored_home(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        turn: usize,
+    ) -> StoreResult<Option<Vec<MarketRoute>>> {
+        let now = tx.wall();
+        let mut routes = Vec::new();
+        if let Some(claim) = peer.doubts.expected_claim(now)
+            && turn.is_multiple_of(2)
+        {
+            for address in &claim.boxes {
+                let market = peer.boxes.access_to(&address.market);
+                routes.extend(market.map(|market| peer.route_to(market.clone(), address.name)));
+            }
+        } else if self.settings.kind == NodeKind::Person {
+            let are_both_restored =
+                peer.doubts.has_claim(now) && incarnation::awaits_peer(tx, peer)?;
+            let may_be_erased =
+                peer.is_confirmation_overdue(now) && tx.has(&Key::own_check_in(peer.id))?;
+            let period = if are_both_restored || may_be_erased {
+                COUNTER_EVERY_UNFINISHED
+            } else {
+                COUNTER_EVERY
+            };
+            if turn % period == 1 {
+                routes = peer.counter_routes();
+            }
+        }
+        Ok((!routes.is_empty()).then_some(routes))
+    }
+
+    /// Dials a claimant that we expect to believe, as if the peer had not been dialled before.
+    pub(super) fn dial_claimant(&mut self, tx: &Tx<'_>, id: RelationshipId) {
+        self.dialler.remove(id);
+        self.dialler.add(id, tx.now.running);
     }
 
     /// Dials again for the pairings by counter code that have to try another address.
@@ -173,14 +225,6 @@ impl EngineState {
     }
 }
 
-/// The addresses to dial in one turn.
-#[derive(Default)]
-struct TurnAddresses {
-    addresses: Vec<String>,
-    /// Whether they are those of another of the company's shards than the one that knows us.
-    is_at_other_shard: bool,
-}
-
 /// Chooses a peer's addresses for the dial with the number `turn`. Some turns may go to the other
 /// shards of a company. `met_stranger` says that another node may have answered at one of the
 /// peer's addresses.
@@ -189,16 +233,11 @@ fn choose_addresses(
     peer: &Relationship,
     turn: usize,
     met_stranger: bool,
-) -> StoreResult<TurnAddresses> {
+) -> StoreResult<Vec<String>> {
     let announced = &peer.their_profile.addresses;
     let addresses = if peer.their_profile.kind == NodeKind::Company {
         match domain::load_shards(tx, peer.id)?.dial_target(turn, met_stranger, tx.wall()) {
-            DialTarget::Other(addresses) => {
-                return Ok(TurnAddresses {
-                    addresses,
-                    is_at_other_shard: true,
-                });
-            }
+            DialTarget::Other(addresses) => addresses,
             DialTarget::Own(turn) if met_stranger => peer
                 .fallback_addresses
                 .to_dial_skipping_host(announced, turn),
@@ -210,8 +249,5 @@ fn choose_addresses(
         peer.fallback_addresses
             .to_dial(announced, turn, met_stranger)
     };
-    Ok(TurnAddresses {
-        addresses,
-        is_at_other_shard: false,
-    })
+    Ok(addresses)
 }

@@ -140,12 +140,13 @@ impl Host {
 
             let is_restored = host_step.peer_state(agent.relationship)? == PeerState::Restored;
             if is_restored {
-                // The assistant comes from the same backup, so it has no reason to pause the
-                // person.
-                let resume = command::Resume {
+                // The assistant comes from the same backup, so it has no reason to doubt the person.
+                let yes = command::AcceptBackup {
                     peer: PERSON.to_owned(),
+                    words: String::new(),
                 };
-                host_step.run_to_completion(Side::Agent(id), command_event(IGNORED, resume))?;
+                host_step.run_to_completion(Side::Agent(id), command_event(IGNORED, yes))?;
+                host_step.connect(id)?;
             }
             if is_restored || !is_protected {
                 host_step.command_person(command::Forget {

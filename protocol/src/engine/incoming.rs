@@ -6,19 +6,21 @@ use crate::{
     link::session::Hello,
     model::{
         codec::Coded,
-        id::{Exchange, InvitationId, Link, OutboundId, RouteId},
+        id::{Exchange, InvitationId, Link, OutboundId, RelationshipId, RouteId},
         refusal::Refusal,
     },
-    operations::restore,
-    peer::relationship::Relationship,
+    operations::restore::{self, former_keys::FormerKeys},
+    peer::{domain, relationship::Relationship},
     sharing::agent::Agent,
     step::{
-        effect::{Channel, Effect, Message, SessionRef},
+        command::NodeKind,
+        effect::{BoxAudience, Channel, Effect, Message, SessionRef},
         tx::{StepResult, Tx},
     },
     wire::{
+        doubt::Objection,
         pair::{PairAnswer, PairRequest},
-        session::{SessionAnswer, SessionRequest},
+        session::{RESTORE_GENERATION, SessionAnswer, SessionRequest},
     },
 };
 
@@ -134,16 +136,43 @@ impl EngineState {
                     .sessions
                     .finish_handshake(hello, &noise, tx.now.running)
                 {
-                    Ok(session) => self.on_session_authenticated(tx, session),
+                    Ok(session) => self.on_session_authenticated(tx, session, Requester::Us),
                     Err(_) => self.on_hello_failed(tx, id, link),
                 }
             }
-            Ok(SessionAnswer::Unknown) => {
-                self.on_hello_failed(tx, id, link)?;
-                self.on_hello_denied(tx, id, link, used_restore_keys)
-            }
+            Ok(SessionAnswer::Unknown) => self.on_hello_unknown(tx, id, link, used_restore_keys),
             _ => self.on_hello_failed(tx, id, link),
         }
+    }
+
+    /// Handles a company's answer that it does not know the keys of our hello. A restored company
+    /// knows only the restore keys, so those are tried at once. Anybody can give this answer, so
+    /// nothing follows from it for a confirmed relationship.
+    fn on_hello_unknown(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        link: Link,
+        used_restore_keys: bool,
+    ) -> StepResult<()> {
+        let peer = match Relationship::find(tx, id)? {
+            Some(peer) if !self.sessions.is_connected(id) => peer,
+            _ => return self.on_hello_failed(tx, id, link),
+        };
+
+        let keys = restore::keys_for_hello(tx, &peer, true)?;
+        if !used_restore_keys && keys.generation == RESTORE_GENERATION {
+            self.record_failed_hello(tx, id, link)?;
+            self.send_hello_with_keys(tx, &peer, &keys, link);
+            return Ok(());
+        }
+
+        self.on_hello_failed(tx, id, link)?;
+        // Of a company's shards, all but one answer so.
+        if peer.is_confirmation_overdue(tx.wall()) && !domain::load_shards(tx, id)?.are_listed() {
+            self.reconnect_check_in(tx, id)?;
+        }
+        Ok(())
     }
 
     /// Processes the answer to our sync request with this counter. An answer that does not decrypt
@@ -172,7 +201,6 @@ impl EngineState {
         if let Some(sequence) = head_sequence {
             self.detect_older_copy(tx, session, sequence)?;
         }
-        self.detect_rival(tx, session, counter)?;
 
         // A direct session replaces those through a market.
         self.sessions.drop_detours(session);
@@ -286,10 +314,44 @@ impl EngineState {
         }
 
         // An unknown route is answered like a failed handshake.
-        if welcome.is_none() && self.denies_unknown_hellos(link) {
+        if welcome.is_none() && self.answers_unknown_hellos(link) {
             return Ok(Some(SessionAnswer::Unknown.encode()));
         }
         Ok(welcome)
+    }
+
+    /// Answers a hello that was made with the keys that the peer had before its restore. Returns
+    /// the encoded answer, or `None` if no such keys fit. The session carries only the objection
+    /// `Replaced`. The hello may be a replay, so nothing is frozen until a message decrypts in that
+    /// session.
+    fn answer_former_home(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        session: SessionRef,
+        route: RouteId,
+        generation: u32,
+        noise: &[u8],
+    ) -> StepResult<Option<Vec<u8>>> {
+        let former = FormerKeys::load_or_default(tx, relationship.id)?;
+        let mut sets = former.keys_for_hello(route, generation, tx.wall());
+        let answer = sets.find_map(|set| {
+            self.sessions
+                .answer_hello(tx, relationship, session, set, noise)
+        });
+        if answer.is_some() {
+            self.sessions.set_objection(session, Objection::Replaced);
+        }
+        Ok(answer)
+    }
+
+    /// Whether we answer `Unknown` to a hello that we do not recognise, instead of refusing the
+    /// request. Only a company does, over a direct link or at its counter's market box. It depends
+    /// on the link alone, so that nobody learns which routes exist.
+    fn answers_unknown_hellos(&self, link: Link) -> bool {
+        self.settings.kind == NodeKind::Company
+            && (!link.is_through_market()
+                || self.mailbox_links.get(&link) == Some(&BoxAudience::Counter))
     }
 
     /// Processes a peer's sealed request, and returns our answer. `None` if the session is unknown,
@@ -307,7 +369,7 @@ impl EngineState {
         }
 
         let message = self.sessions.open_request(session, counter, sealed)?;
-        self.on_session_authenticated(tx, session)?;
+        self.on_session_authenticated(tx, session, Requester::Them)?;
         self.on_session_message(tx, session, message, Requester::Them)?;
         if self.sessions.get_mut(session).is_none() {
             return Ok(None);

@@ -69,13 +69,12 @@ impl EngineState {
         let noted_before = StoredConcerns::load_or_default(tx, id)?;
         let mut noted = noted_before;
         let claims = self.verify_have(tx, id, &sync, &mut noted)?;
-        match source {
-            Source::Kept { is_fresh: true, .. } => self.clear_denials(tx, id)?,
+        if let Source::Kept {
+            is_fresh: false, ..
+        } = source
+        {
             // Anybody can replay an old post, so its false claims are not held against the peer.
-            Source::Kept {
-                is_fresh: false, ..
-            } => noted.false_claim_at = noted_before.false_claim_at,
-            Source::Session(_) => {}
+            noted.false_claim_at = noted_before.false_claim_at;
         }
 
         let mut needs_request = self.receive_entries(tx, id, session, &sync, &mut noted)?;
@@ -84,6 +83,10 @@ impl EngineState {
             return Ok(());
         };
         needs_request |= self.record_acknowledgements(tx, &relationship, session, claims)?;
+        if !relationship.doubts.claims.is_empty() || relationship.is_doubted_by_peer() {
+            relationship = Relationship::load(tx, id)?;
+            claim::on_acknowledged(tx, &mut relationship)?;
+        }
 
         for head in &sync.heads {
             // Only the head of a session is fresh enough to show the peer's clock.
@@ -208,8 +211,8 @@ impl EngineState {
             };
 
             let their_log = log::load_peer(tx, &relationship)?;
-            if relationship.is_doubted() && their_log.next_sequence > 1 {
-                // The entries are not acknowledged, so they are resent once the doubt is over.
+            if relationship.is_contested() && their_log.next_sequence > 1 {
+                // Either of the two homes may be a thief's.
                 break;
             }
             if their_log.size_bytes > budget::log_max_bytes(tx, &relationship)? {
@@ -322,7 +325,7 @@ impl EngineState {
     ) -> StepResult<()> {
         let at = tx.wall();
         let grants = delivery::mark_acknowledged(tx, relationship, through, at)?;
-        if !relationship.is_doubted() {
+        if !relationship.is_contested() {
             self.wait_events.push(WaitEvent::Acknowledged {
                 relationship: relationship.id,
                 through,
@@ -413,9 +416,7 @@ impl EngineState {
         relationship.save(tx);
 
         let next_before = log::load_own(tx, relationship)?.next_sequence;
-        if relationship.doubts.paused_until.is_none() {
-            claim::record_rival(tx, relationship)?;
-        }
+        claim::record_rival(tx, relationship)?;
         if log::load_own(tx, relationship)?.next_sequence > next_before {
             self.sessions.force_requests(relationship.id);
         }

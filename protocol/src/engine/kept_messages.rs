@@ -27,7 +27,13 @@ use crate::{
         id::{OutboundId, RelationshipId},
         limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
     },
-    operations::push,
+    operations::{
+        push,
+        restore::{
+            claim::{self, SignOfLife},
+            former_keys::FormerKeys,
+        },
+    },
     peer::{
         boxes::derive_slot,
         capabilities,
@@ -95,7 +101,11 @@ impl EngineState {
         relationship: &Relationship,
         hindrance: DeliveryObstacle,
     ) -> PostStage {
-        if hindrance == DeliveryObstacle::Offline && relationship.boxes.has_shared_market() {
+        let is_away = matches!(
+            hindrance,
+            DeliveryObstacle::Offline | DeliveryObstacle::Paused
+        );
+        if is_away && relationship.boxes.has_shared_market() {
             PostStage::Scheduled
         } else {
             PostStage::Skipped
@@ -358,6 +368,9 @@ impl EngineState {
                 row.pending_reply = PendingReply::Nothing;
             }
         })?;
+        if is_stored {
+            claim::begin_pauses(tx, &mut relationship, through);
+        }
         Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
     }
 
@@ -379,7 +392,7 @@ impl EngineState {
         let Some((generation, KeptMessage { at, sync })) =
             relationship.forward_keys().find_map(open)
         else {
-            return self.receive_posted_recall(tx, Some(id), post);
+            return self.on_other_post(tx, &mut relationship, post);
         };
 
         // A message that is no newer than the last may be a replay.
@@ -405,6 +418,7 @@ impl EngineState {
         let has_new_entries = next > next_before;
         if is_fresh {
             on_peer_alive(tx, &mut relationship, at)?;
+            claim::contest(tx, &mut relationship, SignOfLife::Post(at));
         }
         if has_new_entries {
             wishes::recheck_choices(tx, id)?;
@@ -433,6 +447,23 @@ impl EngineState {
         mailboxes::update_mailboxes(tx, &mut relationship)?;
         self.schedule_post(tx, &relationship);
         Ok(())
+    }
+
+    /// Receives a post from our box for a peer that is no message of its present home: a marker of
+    /// our own, a message of a home that we have replaced, or a recall.
+    fn on_other_post(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &mut Relationship,
+        post: &[u8],
+    ) -> StepResult<()> {
+        if self.pause_ends.take_marker(tx, peer, post) {
+            return Ok(());
+        }
+        if FormerKeys::load_or_default(tx, peer.id)?.is_sign_of_life(peer, post, tx.wall()) {
+            return claim::freeze_as_contested(tx, peer);
+        }
+        self.receive_posted_recall(tx, Some(peer.id), post)
     }
 }
 

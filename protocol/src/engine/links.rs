@@ -79,7 +79,10 @@ impl EngineState {
     ) -> StoreResult<()> {
         // A peer that refuses us may have been restored and know only the pairing's keys. Every
         // second hello uses those.
-        let use_restore_keys = self.dialler.failed_hellos(relationship.id) % 2 == 1;
+        let is_second = self.dialler.failed_hellos(relationship.id) % 2 == 1;
+        // They come first while we expect a claimant.
+        let expects_claimant = relationship.doubts.expected_claim(tx.wall()).is_some();
+        let use_restore_keys = is_second != expects_claimant;
         let keys = restore::keys_for_hello(tx, relationship, use_restore_keys)?;
         self.send_hello_with_keys(tx, relationship, &keys, link);
         Ok(())
@@ -166,18 +169,28 @@ impl EngineState {
             return Ok(());
         }
 
-        if link.is_through_market() {
-            self.dialler.record_unanswered_hello(id, tx.now, tx.rng);
-        } else {
-            self.record_refused_hello(tx, id)?;
-        }
-
+        self.record_failed_hello(tx, id, link)?;
         self.on_peer_unreached(tx, id)?;
         self.close_link_if_unused(tx, link, Some(id));
         if let Some(relationship) = self.find_if_peer_forgot_us(tx, id)? {
             relationship.erase(tx)?;
         }
         self.release_delayed_reads(tx, id)
+    }
+
+    /// Backs off from a peer after a failed hello. One through a market is no refusal, since the
+    /// market may be at fault.
+    pub(super) fn record_failed_hello(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        link: Link,
+    ) -> StoreResult<()> {
+        if link.is_through_market() {
+            self.dialler.record_unanswered_hello(id, tx.now, tx.rng);
+            return Ok(());
+        }
+        self.record_refused_hello(tx, id)
     }
 
     /// Returns the relationship if it should be erased: it is new, and its peer has refused us for
@@ -281,8 +294,28 @@ impl EngineState {
             if let Some(id) = ended.disconnected_peer {
                 self.on_peer_offline(tx, id)?;
             }
+            if let Some(id) = ended.unmet_peer {
+                self.on_peer_unmet(tx, id)?;
+            }
         }
         Ok(())
+    }
+
+    /// Resumes dialling a peer after a session under the restore keys that led to nothing.
+    fn on_peer_unmet(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        if self.sessions.is_connected(id) {
+            return Ok(());
+        }
+        self.dial_again_later(tx, id);
+        self.on_peer_unreached(tx, id)?;
+        self.release_delayed_reads(tx, id)
+    }
+
+    /// Resumes dialling a peer after a handshake that did not lead to a session.
+    pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
+        if !self.sessions.is_connected_or_connecting(id) && !self.dialler.is_dialling(id) {
+            self.dialler.record_disconnect(id, tx.now.running, tx.rng);
+        }
     }
 
     /// Handles the end of a peer's last session, and plans how to reach it from now on.

@@ -7,7 +7,7 @@
 
 use std::time::Duration;
 
-use super::{EngineState, mailboxes};
+use super::{EngineState, mailboxes, resuming::Requester};
 use crate::{
     dispatch::cases::wants_contact,
     model::{
@@ -183,7 +183,7 @@ impl EngineState {
         search: Search,
         session: SessionRef,
     ) -> StepResult<()> {
-        self.on_session_authenticated(tx, session)?;
+        self.on_session_authenticated(tx, session, Requester::Us)?;
         let mut relationship = Relationship::load(tx, search.peer)?;
         relationship.fallback_addresses.from_invitation = search.addresses.clone();
         relationship.boxes.allow_markets(&search.markets);

@@ -20,7 +20,7 @@ use crate::{
         codec::Coded,
         id::{Exchange, Link, OutboundId, RelationshipId},
     },
-    operations::restore::{claim, first_entry, former_keys::FormerKeys},
+    operations::restore::former_keys::FormerKeys,
     peer::{incarnation, relationship::Relationship},
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
@@ -111,9 +111,7 @@ impl EngineState {
             };
 
             // If a session can deliver the revocation in the log, the recall waits for that first.
-            let is_log_enough = !peer.is_doubted()
-                && !peer.is_paused_by_peer()
-                && !recalls::may_lack_grants(tx, &peer)?;
+            let is_log_enough = !peer.is_contested() && !recalls::may_lack_grants(tx, &peer)?;
             let wait = if is_log_enough && self.sessions.is_connected(id) {
                 POST_DELAY
             } else {
@@ -128,7 +126,7 @@ impl EngineState {
     }
 
     /// Sends the recall of the next peer that is due by every route: its session, its addresses
-    /// from before a restore if it is doubted, and its market boxes. If nothing was posted, it
+    /// from before a restore if it is contested, and its market boxes. If nothing was posted, it
     /// schedules the next attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recall_sender.scheduler.take_due(tx.now.running) else {
@@ -147,7 +145,7 @@ impl EngineState {
         if let Some(session) = self.sessions.newest(id) {
             self.send_recall(tx, &peer, session.link)?;
         }
-        if peer.is_doubted() {
+        if peer.is_contested() {
             self.dial_former_homes(tx, id)?;
         }
 
@@ -244,8 +242,7 @@ impl EngineState {
         // makes one.
         let is_answering = self.sessions.is_connected(peer.id)
             && self.sessions.unanswered_since(peer.id).is_none()
-            && !peer.is_doubted()
-            && !incarnation::awaits_peer(tx, peer)?;
+            && !peer.is_contested();
         if boxes.is_empty() || is_answering {
             return Ok(false);
         }
@@ -358,16 +355,9 @@ impl EngineState {
             return Ok(());
         };
 
-        if let Some(mut peer) = Relationship::find(tx, peer)?
+        if let Some(peer) = Relationship::find(tx, peer)?
             && let Some(receipt) = open_receipt(&peer, &sent.recall, bytes)
         {
-            self.clear_denials(tx, peer.id)?;
-            if peer.doubts.paused_until.is_some() && first_entry::names_another_live_key(tx, &peer)?
-            {
-                // The home that the paused peer claims to replace is still running.
-                claim::freeze_as_contested(tx, &mut peer)?;
-            }
-
             let is_new_receipt = recalls::record_receipt(tx, &peer, &sent, &receipt)?;
             let has_ended_all =
                 sent.recall.sweep.is_some() || !receipt.outcomes.contains(&RecallOutcome::Unknown);

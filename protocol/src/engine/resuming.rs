@@ -11,16 +11,16 @@ use crate::{
     model::id::RelationshipId,
     operations::restore::{
         self, OfferedLog,
-        claim::{self, Admitted},
+        claim::{self, Belief, Verdict},
         first_entry::FirstEntry,
     },
     peer::{incarnation, log, relationship::Relationship},
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{Misbehaviour, Note, StepResult, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
-        doubt::{Doubt, Objection},
+        doubt::Objection,
         session::{LogOffer, RESTORE_GENERATION, Resumption, SyncMessage},
     },
 };
@@ -40,6 +40,13 @@ struct RestoreSession {
     /// Whether it still waits for the offer of a new log.
     resuming: bool,
     requester: Requester,
+}
+
+/// An offer of a new log that we take.
+struct TakenOffer {
+    belief: Belief,
+    /// Whether neither side has proved its live key.
+    ends_loans: bool,
 }
 
 impl EngineState {
@@ -84,9 +91,8 @@ impl EngineState {
 
         if let Some(theirs) = objection {
             // `Replaced` freezes the relationship, so it is ignored under the restore keys, which
-            // are in every backup. The other objections answer the offer of a log, and count only
-            // there.
-            if resuming != (theirs == Objection::Replaced) {
+            // are in every backup.
+            if !resuming || theirs != Objection::Replaced {
                 claim::on_objection(tx, &mut relationship, theirs)?;
             }
             self.drop_session(tx, session);
@@ -134,9 +140,8 @@ impl EngineState {
             return Err(Misbehaviour::Malformed.into());
         }
 
-        let are_we_restored = incarnation::awaits_peer(tx, relationship)?;
-        if context.requester == Requester::Us && !are_we_restored {
-            // Neither side was restored, so our hello was refused for another reason.
+        if context.requester == Requester::Us {
+            // Nobody offers a log to us, so our hello was refused for another reason.
             self.record_refused_hello(tx, relationship.id)?;
             self.drop_session(tx, context.session);
         }
@@ -164,38 +169,41 @@ impl EngineState {
             return Err(Misbehaviour::NotAllowed.into());
         }
         if is_new_log && self.is_held_to_quota(tx, id)? {
-            // The disk has no space for the new log's first entry, so the offer is ignored for now.
-            if let Some(state) = self.sessions.get_mut(context.session) {
-                state.has_skipped_entries = true;
-            }
+            // The disk has no space for the new log's first entry, so the offer has to come again.
+            self.drop_session(tx, context.session);
             return Ok(());
         }
 
-        let mut first_entry = None;
-        if is_new_log {
-            let entry = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
-            first_entry = Some(FirstEntry::open(tx, &relationship, offer, entry)?);
+        let are_we_restored = incarnation::awaits_peer(tx, &relationship)?;
+        if !is_new_log {
+            // If our backup had taken this log, then both sides were restored.
+            let taken = are_we_restored.then_some(TakenOffer {
+                belief: Belief::KNOWN_HOME,
+                ends_loans: true,
+            });
+            return self.accept_log_offer(tx, context, relationship, offer, sync, taken);
         }
 
-        let mut admitted = None;
-        if incarnation::awaits_peer(tx, &relationship)? {
-            admitted = claim::judge_offer_while_restored(tx, &relationship, first_entry.as_ref())?;
-        } else if let Some(first_entry) = &first_entry {
-            let is_connected = self.sessions.is_established(id);
-            match claim::judge_offer(tx, &mut relationship, offer, first_entry, is_connected)? {
-                Ok(admission) => admitted = Some(admission),
-                Err(objection) => {
-                    self.reject_log_offer(tx, context.session, id, objection, context.requester);
-                    return Ok(());
-                }
+        let entry = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
+        let first = FirstEntry::open(tx, &relationship, offer, entry)?;
+        let present_home = self.present_home(&relationship, tx.now);
+        match claim::judge_offer(tx, &mut relationship, offer, &first, present_home)? {
+            Verdict::Believed(belief) => {
+                let taken = TakenOffer {
+                    belief,
+                    ends_loans: are_we_restored && !first.is_from_live_home,
+                };
+                self.accept_log_offer(tx, context, relationship, offer, sync, Some(taken))
+            }
+            Verdict::Doubted(objection) => {
+                self.reject_log_offer(tx, context, &relationship, objection, are_we_restored);
+                Ok(())
             }
         }
-        self.accept_log_offer(tx, context, relationship, offer, sync, admitted)
     }
 
     /// Switches to the log that a restored peer offers, processes the message that came with it,
-    /// and makes the session an ordinary one. `admitted` is the decision to accept a new log, which
-    /// may pause the peer. It is `None` if the offer needed no such decision.
+    /// and makes the session an ordinary one. `taken` is `None` if we had taken this offer before.
     fn accept_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -203,14 +211,18 @@ impl EngineState {
         mut relationship: Relationship,
         offer: &LogOffer,
         sync: SyncMessage,
-        admitted: Option<Admitted>,
+        taken: Option<TakenOffer>,
     ) -> StepResult<()> {
         let RestoreSession {
             session, resuming, ..
         } = context;
         let id = relationship.id;
-        let is_admitted = admitted.is_some();
         let own_log_before = log::load_own(tx, &relationship)?.log;
+
+        let has_own_loan_ended = match &taken {
+            Some(taken) if taken.ends_loans => restore::end_all_loans(tx, &relationship)?,
+            _ => false,
+        };
 
         let is_new_log =
             restore::switch_to_offered_log(tx, &mut relationship, offer)? == OfferedLog::New;
@@ -218,9 +230,12 @@ impl EngineState {
             // A session can begin only one new log.
             return Err(Misbehaviour::NotAllowed.into());
         }
-        if let Some(admitted) = admitted {
-            admitted.apply(tx, &mut relationship)?;
-            self.probes.next_at = Some(tx.now.running);
+        if let Some(taken) = taken {
+            taken.belief.apply(tx, &mut relationship)?;
+        }
+        if has_own_loan_ended {
+            relationship.doubts.loans_ended_at = Some(tx.wall());
+            relationship.save(tx);
         }
 
         let own_log_began = log::load_own(tx, &relationship)?.log != own_log_before;
@@ -237,14 +252,6 @@ impl EngineState {
             return Err(Misbehaviour::Malformed.into());
         }
 
-        if is_admitted
-            && relationship.may_notify()
-            && let Some(until) = relationship.doubts.paused_until
-        {
-            claim::send_doubt(tx, &relationship, Doubt::Paused { until })?;
-            tx.note(Note::RecallChanged(id));
-        }
-
         self.forget_offer_if_acknowledged(tx, id)?;
         if resuming {
             // This comes after all checks, so that a refused message ends none of the peer's
@@ -256,29 +263,37 @@ impl EngineState {
         Ok(())
     }
 
-    /// Rejects a restored peer's offer of a log, and sends it the objection. If the reason is that
-    /// another node is connected as this peer, it also checks that the other node is alive.
+    /// Sends our objection to an offer that we don't believe. A restored side first lets the other
+    /// see its own offer, so that both can be asked.
     fn reject_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
-        session: SessionRef,
-        id: RelationshipId,
+        context: RestoreSession,
+        peer: &Relationship,
         objection: Objection,
-        requester: Requester,
+        are_we_restored: bool,
     ) {
-        self.sessions.set_objection(session, objection);
-        if objection == Objection::InUse {
-            self.sessions.challenge(id);
+        // A request shows whether the session of the present home has died.
+        self.sessions.force_requests(peer.id);
+        if matches!(objection, Objection::Paused { until } if until <= tx.wall()) {
+            self.post_markers(tx, peer);
         }
+
+        let session = context.session;
+        let state = self.sessions.get_mut(session);
+        if are_we_restored && state.is_some_and(|state| !state.has_sent_entries()) {
+            return;
+        }
+
+        self.sessions.set_objection(session, objection);
         // If the peer sent the request, our answer carries the objection.
-        if requester == Requester::Us {
+        if context.requester == Requester::Us {
             self.send_objection(tx, session);
         }
-        self.dial_again_later(tx, id);
     }
 
     /// Sends a request that carries only our objection, in a session to which we have objected.
-    pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
+    fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         let outbound_id = self.new_outbound_id();
         let link = session.link;
         tx.push_effect(Effect::Send {
@@ -290,30 +305,6 @@ impl EngineState {
                 outbound_id,
             },
         });
-    }
-
-    /// Resumes dialling a peer after a handshake that did not lead to a session.
-    pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
-        if !self.sessions.is_connected_or_connecting(id) && !self.dialler.is_dialling(id) {
-            self.dialler.record_disconnect(id, tx.now.running, tx.rng);
-        }
-    }
-
-    /// Records that two nodes claim to be the peer, if that follows from the answer to our request
-    /// `counter`. It does if the request checked that the connected node is alive, after another
-    /// node offered to replace it.
-    pub(super) fn detect_rival(
-        &mut self,
-        tx: &mut Tx<'_>,
-        session: SessionRef,
-        counter: u64,
-    ) -> StepResult<()> {
-        if self.sessions.take_met_challenge(session, counter)
-            && let Some(state) = self.sessions.get_mut(session)
-        {
-            claim::record_rival(tx, &mut Relationship::load(tx, state.relationship)?)?;
-        }
-        Ok(())
     }
 
     /// Deletes the secret with which we offered our new log after a restore (its first chain

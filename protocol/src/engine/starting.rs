@@ -34,7 +34,6 @@ impl EngineState {
                 continue;
             }
 
-            self.denials.load_notice(tx, relationship.id)?;
             if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship)? {
                 left_alone.insert(relationship.id);
             } else {
@@ -99,7 +98,6 @@ fn can_wait(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.their_profile.kind == NodeKind::Company
         && peer.state == PeerState::Paired
         && !is_checking_in
-        && !peer.is_doubted()
-        && !peer.is_paused_by_peer()
+        && !peer.is_doubted_by_peer()
         && !tx.has(&Key::recalls(peer.id))?)
 }

@@ -1,7 +1,7 @@
 //! Delivers what is due to a connected peer, and acts on the notes that a step has left
 //! (`docs/protocol/core.md` §11).
 
-use super::{EngineState, links::is_settled};
+use super::{EngineState, links::is_settled, resuming::Requester};
 use crate::{
     dispatch::capability_entries,
     exchanges::{offers, rekey, threads, wishes},
@@ -10,7 +10,10 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::restore,
+    operations::restore::{
+        self,
+        claim::{self, SignOfLife},
+    },
     peer::{
         arrival::Arrival,
         case::Case,
@@ -66,11 +69,12 @@ pub(super) enum Presence {
 impl EngineState {
     /// Marks a session as authenticated, once the peer has shown that it holds the keys, and sends
     /// the peer what is pending. A session under the restore keys only starts a sync, in which a
-    /// new log can be offered.
+    /// new log can be offered. `speaks_first` is the side that sent the hello.
     pub(super) fn on_session_authenticated(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
+        speaks_first: Requester,
     ) -> StepResult<()> {
         let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
@@ -93,7 +97,6 @@ impl EngineState {
             return Ok(());
         };
 
-        self.clear_denials(tx, id)?;
         // Our ordinary dials send the recall as soon as their link is up.
         if !self.outbound_links.contains_key(&link) {
             self.send_recall(tx, &relationship, link)?;
@@ -104,8 +107,10 @@ impl EngineState {
             // So far it has proved only the restore keys.
             self.sessions
                 .mark_authenticated(session, own_log.acknowledged);
-            self.dialler.record_connection(id);
-            self.sessions.request_sync(session);
+            if speaks_first == Requester::Us {
+                self.dialler.record_connection(id);
+                self.sessions.force_request(session);
+            }
             return Ok(());
         }
 
@@ -126,6 +131,7 @@ impl EngineState {
         let id = relationship.id;
         let written_at = tx.wall();
         on_peer_alive(tx, &mut relationship, written_at)?;
+        claim::contest(tx, &mut relationship, SignOfLife::Session);
         if Arrival::is_chosen_seller(tx, &relationship)? {
             self.confirm_pairing_locally(tx, Relationship::load(tx, id)?)?;
         }
@@ -407,11 +413,10 @@ impl EngineState {
                 Note::RecallChanged(id) => {
                     self.recall_sender.changed.insert(id);
                 }
-                Note::PauseLifted(id) => self.sessions.resend_after_pause(id),
                 Note::ProfileReceived(id) => {
                     rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?
                 }
-                Note::PauseDue => self.probes.next_at = Some(tx.now.running),
+                Note::ClaimantExpected(id) => self.dial_claimant(tx, id),
                 Note::ProfileChanged => self.announce_profile(tx)?,
                 Note::MarketsChanged => self.on_markets_changed(tx)?,
                 Note::WishDue(id) => {
@@ -588,7 +593,7 @@ pub(super) fn on_peer_alive(
     relationship: &mut Relationship,
     written_at: Timestamp,
 ) -> StepResult<()> {
-    if !relationship.is_doubted() {
+    if !relationship.is_contested() {
         relationship.clear_lost_box(tx, written_at)?;
     }
     Ok(())

@@ -10,6 +10,7 @@ use crate::{
     dispatch::cases,
     exchanges::rekey,
     model::time::{Now, Timestamp},
+    operations::restore::former_keys::FormerKeys,
     peer::relationship::Relationship,
     sharing::usage,
     step::{
@@ -90,16 +91,6 @@ const TIMERS: &[Timer] = &[
         runs: Runs::WhenDue,
         due_in: |state, now| until_monotonic(Some(state.next_rekey), now),
         work: EngineState::rekey_and_report,
-    },
-    Timer {
-        runs: Runs::WhenDue,
-        due_in: |state, now| until_monotonic(state.probes.next_at, now),
-        work: EngineState::probe_former_homes,
-    },
-    Timer {
-        runs: Runs::WhenDue,
-        due_in: |state, now| until_wall_time(state.probes.pause_ends, now),
-        work: EngineState::probe_former_homes,
     },
     Timer {
         runs: Runs::WhenDue,
@@ -233,9 +224,11 @@ impl EngineState {
     }
 
     /// For each connected peer, changes keys if that is due, sends the delayed reports of use, and
-    /// tries again to replace a session through a market by a direct one.
+    /// tries again to replace a session through a market by a direct one. It also deletes the
+    /// former keys that have expired.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_rekey = tx.now.running + rekey::CHECK_INTERVAL;
+        FormerKeys::expire_all(tx)?;
         for id in self.sessions.connected_peers() {
             if let Some(mut relationship) = Relationship::find(tx, id)? {
                 self.sessions.reset_report_count(id);

@@ -79,8 +79,6 @@ struct Contact {
     /// Hellos through a market that failed since the last sync. They are not refusals, since the
     /// market may be at fault.
     unanswered: u32,
-    /// Whether a company has answered since the last sync that it does not know a hello's keys.
-    was_denied: bool,
     /// When it refused the first hello.
     refused_since: Option<Duration>,
     /// The last failure, and its time.
@@ -366,23 +364,6 @@ impl Dialler {
         }
     }
 
-    /// Records a denial: a company's answer that it does not know the keys of our hello. The first
-    /// denial since the last sync resets the backoff, because the company may have been restored
-    /// from a backup, and our next hello uses the restore keys.
-    ///
-    /// Repeated brief connections still count. Otherwise a company that alternates them with
-    /// denials would be dialled every second.
-    pub(crate) fn record_denial(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self.contacts.get_mut(&peer)
-            && !contact.was_denied
-        {
-            contact.was_denied = true;
-            contact.failures = contact.brief_connections.saturating_sub(1);
-            let latest = running + backoff_interval(contact.failures);
-            contact.next_dial = contact.next_dial.map(|next| next.min(latest));
-        }
-    }
-
     /// Records a hello through a market that failed. It is a failed dial but not a refusal, since
     /// the market may be at fault.
     pub(crate) fn record_unanswered_hello(
@@ -448,7 +429,6 @@ impl Dialler {
             contact.refusals = 0;
             contact.unanswered = 0;
             contact.refused_since = None;
-            contact.was_denied = false;
             contact.problem = None;
             contact.next_dial = None;
             contact.dismissal = None;
@@ -684,31 +664,6 @@ pub(super) mod tests {
                 "lost again and again, in order {in_order}"
             );
         }
-    }
-
-    #[test]
-    fn a_denial_forgives_failed_dials_but_not_repeated_brief_connections() {
-        let mut rng = Counting(0);
-        let peer = RelationshipId::from_bytes([1; 16]);
-        let now = Now {
-            wall: Timestamp::default(),
-            running: Duration::ZERO,
-        };
-        let mut dialler = Dialler::default();
-        dialler.add(peer, now.running);
-        for _ in 0..9 {
-            dialler.record_failure(peer, DialProblem::Unreachable, now, &mut rng);
-        }
-        dialler.record_denial(peer, now.running);
-        assert_eq!(dialler.next_at(), Some(BACKOFF_MIN));
-
-        for _ in 0..10 {
-            dialler.record_sync(peer, now.running);
-            dialler.record_disconnect(peer, now.running, &mut rng);
-            dialler.record_refusal(peer, DialProblem::Refused, now, &mut rng);
-            dialler.record_denial(peer, now.running);
-        }
-        assert!(dialler.next_at().unwrap() >= BACKOFF_MAX / 2);
     }
 
     #[test]

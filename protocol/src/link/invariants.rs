@@ -248,8 +248,7 @@ pub(crate) fn may_send_payload(
         return Ok(is_linked);
     }
     if threads::is_message_entry(tx, peer, sequence)? {
-        // While values are paused, the reader may be a thief with a backup.
-        return Ok(relationship.frozen.is_none() && relationship.doubts.paused_until.is_none());
+        return Ok(relationship.frozen.is_none());
     }
 
     panic!("I1: something would leave under no grant");

@@ -16,6 +16,14 @@ pub(crate) struct EntryBudget {
     pub(crate) allows_oversized_first: bool,
 }
 
+impl EntryBudget {
+    /// Exactly one entry, whatever its size.
+    pub(crate) const ONE_ENTRY: Self = Self {
+        bytes: 0,
+        allows_oversized_first: true,
+    };
+}
+
 /// Loads the entries of our log to a peer for sending, from the sequence `first` on, as many as fit
 /// in `budget` and in one message.
 pub(crate) fn load_entries(

@@ -79,9 +79,6 @@ pub struct Session {
     sent: u64,
     /// The value of `have` when our newest request was built.
     have_at_request: u64,
-    /// The peer has ended the pause that followed our restore, so the entries that it refused just
-    /// before are sent once more.
-    is_pause_over: bool,
     /// The other side has sent its `have` in this session.
     has_peer_position: bool,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease
@@ -110,9 +107,6 @@ pub struct Session {
     /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's
     /// session.
     pub objection: Option<Objection>,
-    /// Another node offered to replace this one. An answer to our request with this counter or a
-    /// later one shows that both exist.
-    challenge_counter: Option<u64>,
     /// How far we had the peer's log when our newest request was built. The real peer never answers
     /// with less.
     pub head_floor: u64,
@@ -148,8 +142,8 @@ pub struct Sessions {
 
 impl Sessions {
     /// Records that the peer has proved that it holds a session's keys. Returns whether this was
-    /// the first proof, which makes the session the one that we use with the peer. `have` is the
-    /// last sequence of our log that the peer has acknowledged.
+    /// the first proof, which makes a session under the present keys the one that we use. `have` is
+    /// the last sequence of our log that the peer has acknowledged.
     pub fn mark_authenticated(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
@@ -161,10 +155,8 @@ impl Sessions {
         if is_first_proof {
             session.have = have;
             session.sent = have;
-            if session.is_resuming {
-                // Holding the restore keys is not enough to displace the peer's session.
-                self.newest.entry(session.relationship).or_insert(id);
-            } else {
+            // Every backup has the restore keys, so they don't make the peer count as connected.
+            if !session.is_resuming {
                 self.newest.insert(session.relationship, id);
             }
         }
@@ -206,6 +198,13 @@ impl Sessions {
         }
     }
 
+    /// Asks for a request in this session, even if it is not the one that we use with its peer.
+    pub(crate) fn force_request(&mut self, id: SessionRef) {
+        if let Some(session) = self.get_mut(id) {
+            session.has_forced_request = true;
+        }
+    }
+
     /// A peer's established sessions: those that are authenticated, and do not still wait for a
     /// restored side to announce its new log.
     fn established(
@@ -215,12 +214,6 @@ impl Sessions {
         self.live.iter_mut().filter(move |(_, session)| {
             session.relationship == peer && session.is_authenticated && !session.is_resuming
         })
-    }
-
-    /// Whether a peer has an authenticated session that does not still wait for a restored side to
-    /// announce its new log.
-    pub(crate) fn is_established(&mut self, peer: RelationshipId) -> bool {
-        self.established(peer).next().is_some()
     }
 
     /// Whether a peer is connected without a market.
@@ -243,25 +236,6 @@ impl Sessions {
             };
             self.remove_where(|_, other| other.relationship == peer && is_detour(other));
         }
-    }
-
-    /// Schedules a request that tests whether a connected peer is still alive, after another node
-    /// claimed to be its restored copy. If the peer's node is gone, the request fails and the
-    /// session ends. [`Self::take_met_challenge`] recognises an answer.
-    pub(crate) fn challenge(&mut self, peer: RelationshipId) {
-        let newest = self.newest(peer);
-        // The session in use is preferred, and any other established one will do.
-        let Some((&id, session)) = self
-            .established(peer)
-            .max_by_key(|(id, _)| Some(**id) == newest)
-        else {
-            return;
-        };
-
-        session.challenge_counter.get_or_insert(session.counter);
-        session.needs_request = true;
-        self.newest.insert(peer, id);
-        self.changed.push(id);
     }
 
     /// Schedules a sync request in each established session of a peer that `filter` accepts, also
@@ -306,22 +280,8 @@ impl Sessions {
         }
     }
 
-    /// Whether the answer to our request `counter` shows that the peer is alive, because the
-    /// request was sent after a [`Self::challenge`] of this session. If so, the challenge is
-    /// cleared.
-    pub(crate) fn take_met_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
-        let Some(session) = self.live.get_mut(&id) else {
-            return false;
-        };
-        session
-            .challenge_counter
-            .take_if(|first_counter| *first_counter <= counter)
-            .is_some()
-    }
-
     /// Rejects a session whose other side we don't accept as the peer after a restore. From here on
-    /// it carries only `objection`, which gives the reason. If it was the session in use, another
-    /// established one takes its place.
+    /// it carries only `objection`, which gives the reason.
     pub fn set_objection(&mut self, id: SessionRef, objection: Objection) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
@@ -329,14 +289,6 @@ impl Sessions {
 
         session.objection = Some(objection);
         session.is_authenticated = false;
-        let peer = session.relationship;
-        if self.newest(peer) == Some(id) {
-            let other = self.established(peer).next().map(|(other, _)| *other);
-            match other {
-                Some(other) => self.newest.insert(peer, other),
-                None => self.newest.remove(&peer),
-            };
-        }
     }
 
     /// The authenticated session that we use with a peer, if it is connected.
@@ -412,7 +364,7 @@ impl Sessions {
             .collect()
     }
 
-    /// Drops a session and its requests in flight. If it was the one in use, another authenticated
+    /// Drops a session and its requests in flight. If it was the one in use, another established
     /// session of the peer takes over. [`Self::take_ended`] reports the end, so that it is cleaned
     /// up in one place.
     pub fn remove(&mut self, id: SessionRef) {
@@ -421,6 +373,7 @@ impl Sessions {
             link,
             renew_every,
             is_authenticated: proved,
+            is_resuming,
             ..
         }) = self.live.remove(&id)
         else {
@@ -432,10 +385,7 @@ impl Sessions {
         let was_newest = self.newest.get(&relationship) == Some(&id);
         if was_newest {
             self.newest.remove(&relationship);
-            let other = self
-                .live
-                .iter_mut()
-                .find(|(_, other)| other.relationship == relationship && other.is_authenticated);
+            let other = self.established(relationship).next();
             if let Some((other, session)) = other {
                 session.renew_every = renew_every;
                 let other = *other;
@@ -455,6 +405,7 @@ impl Sessions {
         self.ended.push(EndedSession {
             link,
             disconnected_peer: gone,
+            unmet_peer: is_resuming.then_some(relationship),
         });
     }
 
@@ -722,24 +673,10 @@ impl Sessions {
         if !session.has_request_in_flight && session.sent > session.have {
             // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived
             // out of order. If not, it accepts none for now, and sending more would never end.
-            has_more = has_progressed
-                || session.have > session.have_at_request
-                || std::mem::take(&mut session.is_pause_over);
+            has_more = has_progressed || session.have > session.have_at_request;
             session.sent = session.have;
         }
         has_more
-    }
-
-    /// Schedules a resend of the entries that a peer ignored during its pause. A peer pauses after
-    /// our restore from a backup, until it believes that we are not a thief.
-    pub fn resend_after_pause(&mut self, relationship: RelationshipId) {
-        if let Some(session) = self
-            .newest(relationship)
-            .and_then(|id| self.live.get_mut(&id))
-        {
-            session.is_pause_over = true;
-            session.needs_request = true;
-        }
     }
 
     /// Records the time `at` of the peer's signed head that we rely on, and when it arrived, for
@@ -821,9 +758,16 @@ pub struct EndedSession {
     pub link: Link,
     /// The peer, if this was its last session.
     pub disconnected_peer: Option<RelationshipId>,
+    /// The peer, if this was a session under the restore keys in which no offer was taken.
+    pub unmet_peer: Option<RelationshipId>,
 }
 
 impl Session {
+    /// Whether a message with entries of our log was built in this session.
+    pub(crate) const fn has_sent_entries(&self) -> bool {
+        self.sent > 0
+    }
+
     /// Encodes the plaintext of this session's next message, and records the entries in it as sent.
     /// `answers` is the counter of the peer's request if the message is an answer, and `None` if it
     /// is a request.
@@ -847,12 +791,14 @@ impl Session {
         // This holds from our restore from a backup until we have received the peer's new log.
         let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::awaits_peer);
 
-        let first = self.have.max(self.sent) + 1;
-        // The side that was not restored sends no entries until the other has announced its new
-        // log.
-        let is_silent = (self.is_resuming && !are_we_restored) || self.objection.is_some();
-        let entries = if is_silent {
+        let mut first = self.have.max(self.sent) + 1;
+        let entries = if self.objection.is_some() || (self.is_resuming && !are_we_restored) {
+            // The side that was not restored sends no entries until it has taken the other's offer.
             Vec::new()
+        } else if are_we_restored {
+            // We don't know yet who reads this, so it gets only the entry that our offer needs.
+            first = 1;
+            outgoing::load_entries(tx, relationship, first, EntryBudget::ONE_ENTRY)?
         } else {
             outgoing::load_entries(tx, relationship, first, self.entry_budget(first, answers))?
         };

@@ -223,10 +223,11 @@ pub(crate) const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
 pub(crate) const REKEYS_AHEAD_MAX: u64 = 8;
 /// Hints trigger at most one sync per relationship in this time.
 pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
-/// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
+/// How long a restored person waits until she is believed. Her former device has a long weekend to
+/// contest that.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
-/// The longest wait between two checks for a restore's key. It leaves time to end a pause within
-/// ten minutes.
+/// The longest wait between two checks for a restore's key. It leaves time to believe a company
+/// within ten minutes.
 pub const RESTORE_KEY_POLL_MAX: Duration = Duration::from_secs(360);
 /// Most keys of restores that a company's file names. They fill less than two thirds of it.
 pub const RESTORE_KEYS_MAX: usize = 128;
@@ -236,9 +237,10 @@ pub const FORMER_KEYS_RETENTION: Duration = Duration::from_secs(30 * 86_400);
 pub(crate) const FORMER_HOMES_MAX: usize = 8;
 /// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
-/// How long an offer that awaits approval blocks others after it was last repeated. A running node
-/// repeats it every five minutes.
-pub(crate) const RESTORE_OFFER_HOLD: Duration = Duration::from_secs(3_600);
+/// How long a claim to be a restored peer lasts without being repeated, and a yes without its claim.
+pub const CLAIM_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
+/// Most claims that are stored for one peer. A yes also reaches one that others have pushed out.
+pub const CLAIMS_MAX: usize = 4;
 /// A peer is notified at most this often that a second node claims its identity.
 pub(crate) const RIVAL_NOTICE_INTERVAL: Duration = Duration::from_secs(86_400);
 /// How long a request, its answer or an agreement is kept as proof after the last entry about it:

@@ -537,8 +537,6 @@ refusals! {
     GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
     /// The lease has run out, because the lender has not synced for too long.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
-    /// The lender was restored from a backup, and nothing renews the lease until its pause ends.
-    LenderPaused { peer: Text, until: Time } = "lender-paused", LeaseOver;
     /// The lender is connected, but its clock is too far from ours to renew the lease.
     ClocksDiffer { peer: Text, minutes: Number } = "clocks-differ", LeaseOver;
     /// The field is lent, but its value has not arrived yet.
@@ -622,8 +620,6 @@ refusals! {
     PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
     /// This home was restored, and its person has not resumed the peer's grants.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
-    /// The peer was restored from a backup, and gets no values for now.
-    PeerPaused { peer: Text } = "peer-paused", Conflict;
     /// A phone is not there to answer live reads.
     ReferenceOnPhone { } = "reference-on-phone", Usage;
     /// A person's devices don't lend to each other.
@@ -640,6 +636,10 @@ refusals! {
     Contested { peer: Text } = "contested", Forked;
     /// No restore of this peer waits for approval.
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
+    /// The claim to be this peer is contested, so a yes must name its six words.
+    ClaimNeedsWords { peer: Text } = "claim-needs-words", Conflict;
+    /// No claim to be this peer has these words.
+    ClaimWordsDiffer { peer: Text } = "claim-words-differ", Conflict;
     /// This home was restored, and the peer has not synced since.
     NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
     /// This home was restored, and what this peer lends may have been revoked since the backup

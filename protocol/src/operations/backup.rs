@@ -27,10 +27,6 @@ use crate::{
     },
 };
 
-/// The bucket of [`Table::Domains`] that may hold unsent proofs of a restore. They would end a
-/// peer's pause, so no backup may have them.
-const UNSENT_PROOFS: u8 = 4;
-
 /// The stored form in which a backup holds a row, or `None` if the row stays out.
 ///
 /// # Errors
@@ -62,8 +58,8 @@ pub fn export_row<'row>(
         Table::PairingBoxes => invitation_boxes::COUNTERS
             .iter()
             .any(|id| key == Key::pairing_boxes(*id).as_bytes()),
-        Table::Domains => Key::bucket_of(key) != Some(UNSENT_PROOFS),
-        Table::Records
+        Table::Domains
+        | Table::Records
         | Table::Versions
         | Table::LongValues
         | Table::Tombstones

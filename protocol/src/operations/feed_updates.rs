@@ -24,6 +24,7 @@ use crate::{
         terms::Proposal,
     },
     step::{
+        answer::DoubtView,
         command::{AskDirection, Direction, PeerState},
         store::StoreResult,
         table::{Key, Table},
@@ -145,8 +146,8 @@ fn is_open_request(key: &Key) -> bool {
 struct ShownState {
     state: PeerState,
     frozen: Option<Freeze>,
-    paused_until: Option<Timestamp>,
-    doubt_count: usize,
+    doubts: Vec<DoubtView>,
+    is_doubted_by_peer: bool,
     petname: String,
 }
 
@@ -157,8 +158,8 @@ impl ShownState {
         Some(Self {
             state: row.state,
             frozen: row.frozen,
-            paused_until: row.doubts.paused_until,
-            doubt_count: row.doubts.views(now).count(),
+            doubts: row.doubts.views(None, now),
+            is_doubted_by_peer: row.is_doubted_by_peer(),
             petname: row.petname,
         })
     }

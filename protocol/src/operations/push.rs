@@ -50,10 +50,11 @@ pub(crate) fn urgency_of(
     Ok(Urgency::Routine)
 }
 
-/// Whether an entry is a message, a request, an answer, a gift or the report of a leak.
+/// Whether an entry is a message, a request, an answer, a gift, the report of a leak, or the
+/// warning that somebody else uses the reader's name.
 fn is_news(body: &Body) -> bool {
     match body {
-        Body::Said(_) | Body::Asked(_) | Body::RightAnswered(_) => true,
+        Body::Said(_) | Body::Asked(_) | Body::RightAnswered(_) | Body::Doubt(_) => true,
         Body::Notice(notice) => matches!(notice, Notice::Breach { .. }),
         Body::Answered(answered) => answered.end == AskEnd::Declined,
         Body::Granted(granted) => granted.mode == Mode::Give,
@@ -68,7 +69,14 @@ pub struct IsNews(pub WatchEvent);
 
 impl IsNews {
     /// The events that can be news.
-    pub const EVENTS: [&str; 5] = ["message", "asked", "right_answered", "breach", "granted"];
+    pub const EVENTS: [&str; 6] = [
+        "message",
+        "asked",
+        "right_answered",
+        "breach",
+        "granted",
+        "doubt",
+    ];
 }
 
 impl Task for IsNews {

@@ -23,7 +23,7 @@ mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
 use statement::load_peer_statement;
-pub(crate) use statement::{apply_statement, have_both_logs_begun, resume_grants};
+pub(crate) use statement::{apply_statement, end_all_loans, have_both_logs_begun, resume_grants};
 
 use crate::{
     dispatch::cases,
@@ -70,11 +70,10 @@ pub(crate) enum OfferedLog {
 }
 
 impl Incarnation {
-    /// Whether the peer has begun new logs more often than real restores could explain, allowing
-    /// for `spare` more.
-    fn has_too_many_restores(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
+    /// Whether the peer has begun new logs more often than real restores could explain.
+    fn has_too_many_restores(&self, tx: &Tx<'_>, relationship: &Relationship) -> bool {
         u128::from(self.peer_restore_count)
-            >= periods_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
+            >= periods_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX)
     }
 
     /// Ends our log and begins a new one after a restore. The payloads that still waited in the old
@@ -241,7 +240,7 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
 
 /// Prepares one relationship of a home that was just restored from a backup: suspends it, and
 /// begins our new log with the statement of what is open. A pending relationship is erased, and a
-/// frozen one stays frozen unless it was only superseded by another copy of our home.
+/// forked one stays frozen.
 ///
 /// `signer` is a company's key for this restore.
 fn prepare_relationship(
@@ -250,8 +249,6 @@ fn prepare_relationship(
     kind: NodeKind,
     signer: Option<&SigningIdentity>,
 ) -> StepResult<()> {
-    let was_restored = relationship.state == PeerState::Restored;
-    let was_superseded = relationship.is_superseded();
     if relationship.state == PeerState::Pending {
         return Ok(relationship.erase(tx)?);
     }
@@ -263,10 +260,11 @@ fn prepare_relationship(
     Recalls::change_stored_slot(tx, relationship.id)?;
     tx.delete(&Key::postings(relationship.id));
 
-    match relationship.state {
-        PeerState::Frozen if !was_superseded => return Ok(()),
-        PeerState::Closed => {}
-        _ => relationship.state = PeerState::Restored,
+    if relationship.frozen == Some(Freeze::Forked) {
+        return Ok(());
+    }
+    if relationship.state != PeerState::Closed {
+        relationship.state = PeerState::Restored;
     }
     // Without this row there are no restore keys, so the relationship cannot continue.
     let Some(mut incarnation) = Incarnation::load(tx, &relationship)? else {
@@ -274,11 +272,11 @@ fn prepare_relationship(
         return Ok(());
     };
 
-    if was_superseded {
-        relationship.frozen = None;
+    if relationship.is_contested() {
+        // The home whose live key we know may be a thief's.
+        relationship.their_live = None;
     }
-    incarnation.was_doubted =
-        relationship.doubts.paused_until.is_some() || (was_restored && incarnation.was_doubted);
+    relationship.frozen = None;
     relationship.doubts = Doubts::default();
     // `NEVER` is later than any expiry, so this drops all of the peer's former keys.
     former_keys::FormerKeys::load_or_default(tx, relationship.id)?.expire(
@@ -364,7 +362,6 @@ pub(crate) fn switch_to_offered_log(
     }
 
     incarnation.awaits_peer = false;
-    relationship.doubts.objection = None;
     let own_log = log::load_own(tx, relationship)?.log;
     let own_chain = incarnation
         .offered_chain

@@ -1,8 +1,8 @@
 //! Counts the commands that change a person's home, so that she can tell whether a backup still
 //! holds all that she did.
 //!
-//! The engine counts each command that writes, so no feature can be forgotten. What peers send is
-//! never a command.
+//! The engine counts each command that writes, so no feature can be forgotten. Of what peers send,
+//! only a restore that we believe counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -66,6 +66,15 @@ impl Revision {
     /// `StoreFault` if the store fails or is damaged.
     pub fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Self::key())?.unwrap_or_default())
+    }
+
+    /// Counts a change that no command has made, and that a backup must not miss.
+    pub(crate) fn count_edit(tx: &mut Tx<'_>) -> StoreResult<()> {
+        if let Some(mut revision) = tx.get::<Self>(&Self::key())? {
+            revision.edits += 1;
+            tx.put(&Self::key(), &revision);
+        }
+        Ok(())
     }
 
     /// Counts the command that this step has run, if it wrote anything.

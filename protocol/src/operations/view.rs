@@ -5,7 +5,6 @@
 mod latest;
 pub mod stepwise;
 mod tasks;
-mod unrecognised;
 mod verify;
 
 use std::{
@@ -89,14 +88,18 @@ const LINES: LogMessages = &[
     ("doubt-contested", &["peer"]),
     ("doubt-backup-waits", &["peer", "at"]),
     ("doubt-rival", &["peer", "at"]),
-    ("doubt-rival-let-in", &["peer", "at"]),
+    ("doubt-claim-home-runs", &["peer", "at"]),
+    ("doubt-claim-twice", &["peer", "at"]),
+    ("doubt-claim-declined", &["peer", "at"]),
+    ("doubt-claim-approved", &["peer"]),
+    ("doubt-loans-ended", &["peer"]),
     ("doubt-paused", &["peer", "at"]),
     ("doubt-we-are-older", &["peer"]),
     ("doubt-we-are-replaced", &["peer"]),
     ("doubt-we-are-contested", &["peer"]),
     ("doubt-we-have-a-rival", &["peer", "at"]),
     ("doubt-we-are-paused", &["peer", "at"]),
-    ("doubt-we-are-connected", &["peer"]),
+    ("doubt-we-need-words", &["peer"]),
     ("doubt-we-need-a-yes", &["peer"]),
     ("log-unreadable", &["kind"]),
     ("log-unknown", &["kind"]),
@@ -222,7 +225,7 @@ pub fn peer_view(
         all_revoked_at: all_taken_back,
         lost_box_at: relationship.market_of_lost_box(tx)?,
         needs_letters: is_confirmed && needs_letters(tx, relationship)?,
-        doubts: doubt_views(relationship, tx.wall()),
+        doubts: doubt_views(tx, relationship, &given)?,
         addresses: relationship.addresses(),
         announced_addresses: relationship
             .announced_profile
@@ -232,7 +235,6 @@ pub fn peer_view(
         concerns: concern::list_for(tx, relationship)?,
         last_problem: dialler.last_problem(relationship.id),
         undelivered_revocations: undelivered_ends(tx, relationship)?,
-        unrecognised: unrecognised::build_notice(tx, relationship, &given)?,
     })
 }
 
@@ -323,7 +325,7 @@ pub fn undelivered_ends(
     Ok(Some(UndeliveredRevocations {
         failing_markets,
         markets_lacking_login,
-        is_paused: relationship.doubts.paused_until.is_some(),
+        is_paused: relationship.doubts.may_be_restored(),
         is_superseded: relationship.is_superseded(),
         ..summary
     }))
@@ -440,27 +442,30 @@ impl Task for ListUndeliveredEnds {
     }
 }
 
-/// The doubts to show about a peer. The reason for a freeze comes first.
-fn doubt_views(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
-    let freeze_message = match relationship.state {
-        // Only a claimant who waits for approval still matters after the end.
-        PeerState::Closed if relationship.doubts.waiting_offer.is_none() => return Vec::new(),
-        PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => {
-            Some("doubt-we-are-replaced")
-        }
-        PeerState::Frozen if relationship.frozen == Some(Freeze::WeAreOlder) => {
-            Some("doubt-we-are-older")
-        }
-        _ if relationship.is_contested() => Some("doubt-contested"),
+/// The doubts to show about a peer. The reason for a freeze comes first. `given` are our open grants
+/// to it.
+fn doubt_views(tx: &Tx<'_>, peer: &Relationship, given: &[Grant]) -> StoreResult<Vec<DoubtView>> {
+    let freeze_message = match peer.state {
+        // Only a claim still matters after the end.
+        PeerState::Closed if !peer.doubts.has_claim(tx.wall()) => return Ok(Vec::new()),
+        PeerState::Frozen if peer.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
+        PeerState::Frozen if peer.frozen == Some(Freeze::WeAreOlder) => Some("doubt-we-are-older"),
+        _ if peer.is_contested() => Some("doubt-contested"),
         _ => None,
     };
+    let own_offer = if peer.is_doubted_by_peer() {
+        incarnation::open_offer(tx, peer)?
+    } else {
+        None
+    };
 
-    let mut views = Vec::new();
-    if let Some(id) = freeze_message {
-        views.push(DoubtView { id, at: None });
+    let mut views = Vec::from_iter(freeze_message.map(|id| DoubtView::new(id, None)));
+    views.extend(peer.doubts.views(own_offer, tx.wall()));
+    if !given.is_empty() {
+        // She has lent again.
+        views.retain(|view| view.id != "doubt-loans-ended");
     }
-    views.extend(relationship.doubts.views(now));
-    views
+    Ok(views)
 }
 
 /// Caches what views need of each relationship, so that it is read once per listing.
@@ -484,9 +489,8 @@ struct PeerFacts {
 impl PeerFacts {
     fn load(tx: &Tx<'_>, relationship: Relationship) -> StoreResult<Self> {
         let their_log = log::load_peer(tx, &relationship)?;
-        let suspended = relationship.state == PeerState::Restored
-            || relationship.doubts.paused_until.is_some()
-            || relationship.is_contested_by_peer();
+        let suspended =
+            relationship.state == PeerState::Restored || relationship.is_contested_by_peer();
         Ok(Self {
             petname: relationship.petname,
             state: relationship.state,

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::RelationshipId, limits::COMPANY_KEYS_MAX, time::Timestamp},
-    peer::{relationship::Relationship, subject, unrecognised::UnrecognisedRow},
+    peer::{relationship::Relationship, subject},
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
@@ -244,15 +244,15 @@ pub(crate) fn has_proven_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<b
     tx.has(&row_key(PROVEN_KEYS, peer))
 }
 
-/// Whether scanning a company's code leads back to this relationship. One that is over, frozen or
-/// lost on the company's side does not, so that company meets a stranger.
-pub(crate) fn can_return_to(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let is_running = match peer.state {
+/// Whether scanning a company's code leads back to this relationship. Only our person can end that,
+/// by disconnecting, so the thief of the company's backup can't make her meet him as a stranger.
+pub(crate) fn can_return_to(peer: &Relationship) -> bool {
+    match peer.state {
         PeerState::Paired | PeerState::Restored => true,
         PeerState::Pending => peer.confirmed_here,
-        PeerState::Frozen | PeerState::Closed => false,
-    };
-    Ok(is_running && UnrecognisedRow::load(tx, peer.id)?.is_none())
+        PeerState::Frozen => peer.is_contested(),
+        PeerState::Closed => false,
+    }
 }
 
 /// The running relationship with the company that has one of these keys, the present one first. Of
@@ -264,7 +264,7 @@ pub(crate) fn find_company(tx: &Tx<'_>, keys: &[[u8; 32]]) -> StoreResult<Option
     for (row, proven) in tx.scan_all::<ProvenKey>(&prefix)? {
         if let Some(index) = keys.iter().position(|key| *key == proven.key) {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(row.last_id()))?;
-            if can_return_to(tx, &peer)? {
+            if can_return_to(&peer) {
                 found.push(((index, proven.at, Reverse(peer.since)), peer));
             }
         }

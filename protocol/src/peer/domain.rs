@@ -255,9 +255,6 @@ struct DomainChecks {
     needs_addresses: bool,
     /// The addresses of the company's shards, as the file last listed them.
     shards: PeerShards,
-    /// The domain has named a new key in place of a proven one, as a company does whose backup was
-    /// stolen.
-    has_replaced_key: bool,
 }
 
 impl Coded for DomainChecks {}
@@ -361,11 +358,6 @@ pub(crate) fn proven_domain(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Opt
         .proven
         .map(|(proven, _)| proven.domain)
         .filter(|domain| *domain == claim.domain))
-}
-
-/// Whether the peer's domain has ever named a new key in place of a proven one.
-pub(crate) fn has_replaced_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(DomainChecks::load_or_default(tx, peer)?.has_replaced_key)
 }
 
 /// Schedules a fetch of the domain's file, if the peer's profile claims a domain and key that have
@@ -647,7 +639,6 @@ impl Task for RecordCheck {
         }
 
         if result == CheckResult::Named {
-            checks.has_replaced_key |= checks.is_new_key(&claim);
             checks.record_success(tx, &claim);
         } else {
             checks.record_failure(&claim, now);

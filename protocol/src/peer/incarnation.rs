@@ -12,6 +12,7 @@ use crate::{
         purpose::Purpose,
     },
     peer::{
+        doubts::ClaimId,
         log,
         relationship::{KeySet, Relationship},
     },
@@ -37,8 +38,6 @@ pub struct Incarnation {
     pub(crate) awaits_peer: bool,
     /// How often the other side was restored.
     pub(crate) peer_restore_count: u64,
-    /// The backup that we were restored from doubted that the peer was genuine.
-    pub(crate) was_doubted: bool,
     /// The gifts that cover the records which a company gave while it waited. They are made once
     /// the peer has synced.
     pub(crate) pending_gifts: Vec<(Selector, Purpose)>,
@@ -61,7 +60,6 @@ impl Incarnation {
             offered_chain: None,
             awaits_peer: false,
             peer_restore_count: 0,
-            was_doubted: false,
             pending_gifts: Vec::new(),
         }))
     }
@@ -132,15 +130,22 @@ pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> Sto
     })
 }
 
-/// Whether a restore keeps us from reading the peer's values. That is so if the peer has not synced
-/// since our restore, or if one side has paused the other.
+/// Our offer of a new log, for as long as the peer may not have taken it.
+pub fn open_offer(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<ClaimId>> {
+    let Some(row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))? else {
+        return Ok(None);
+    };
+    let own = log::load_own(tx, relationship)?;
+    if own.acknowledged > 0 {
+        return Ok(None);
+    }
+    let offer = row.offer(own.log);
+    Ok(offer.map(|offer| ClaimId::of(&relationship.tag, &offer)))
+}
+
+/// Whether our restore keeps us from reading the peer's values, because it has not synced since.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
-    let has_pause = relationship.is_paused_by_peer() || relationship.doubts.paused_until.is_some();
-    Ok(match relationship.state {
-        PeerState::Paired => has_pause,
-        PeerState::Restored => has_pause || awaits_peer(tx, relationship)?,
-        PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
-    })
+    Ok(relationship.state == PeerState::Restored && awaits_peer(tx, relationship)?)
 }
 
 /// Stores the route ids of the pairing, unless they are stored already. A restore needs them, and

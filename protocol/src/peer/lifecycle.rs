@@ -130,7 +130,6 @@ impl Relationship {
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
-        tx.delete(&Key::unrecognised(self.id));
         tx.delete(&Key::sweeps(self.id));
         tx.delete(&Key::recalls(self.id));
         tx.delete(&Key::incarnation(self.id));

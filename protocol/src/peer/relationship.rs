@@ -174,7 +174,7 @@ pub struct Relationship {
     pub(crate) former_forward_key: Option<StoredKey>,
     /// The seed of our live key and our boxes. No backup holds it.
     pub(crate) live_seed: StoredKey,
-    /// The peer's live key. It stays that of the peer's former home while we doubt the present one.
+    /// The live key of the peer's home that we believe.
     pub(crate) their_live: Option<LiveKey>,
     /// The boxes of the peer's counter that it has signed, or through which we paired.
     pub(crate) their_counter: Vec<BoxAddress>,
@@ -368,11 +368,10 @@ impl Relationship {
         matches!(self.doubts.peer_doubt, Some((Doubt::Contested, _)))
     }
 
-    /// Whether the peer has said that it sends no values and takes no entries for now, because we
-    /// were restored.
+    /// Whether the peer has said that it does not believe our restore yet.
     #[must_use]
-    pub(crate) fn is_paused_by_peer(&self) -> bool {
-        matches!(self.doubts.peer_doubt, Some((Doubt::Paused { .. }, _)))
+    pub(crate) fn is_doubted_by_peer(&self) -> bool {
+        self.doubts.objection.is_some()
     }
 
     /// Whether the engine may append entries of its own accord, such as a notice or the list of the
@@ -666,20 +665,14 @@ impl Relationship {
         }
     }
 
-    /// Whether it is frozen because two nodes claim to be the peer.
+    /// Whether it is frozen because two nodes claim to be the peer. Its entries then wait, and
+    /// nothing that it says counts as a confirmation.
     #[must_use]
-    pub(crate) fn is_contested(&self) -> bool {
+    pub fn is_contested(&self) -> bool {
         matches!(
             self.frozen,
             Some(Freeze::Contested | Freeze::ContestedWhileRestored)
         )
-    }
-
-    /// Whether the peer may be a thief with a backup. Its entries then wait, and nothing that it
-    /// says counts as a confirmation.
-    #[must_use]
-    pub fn is_doubted(&self) -> bool {
-        self.doubts.paused_until.is_some() || self.is_contested()
     }
 
     /// Whether the peer has gone on with another copy of our home, and no longer accepts our log.
@@ -690,9 +683,7 @@ impl Relationship {
     /// Whether values may go to the peer.
     #[must_use]
     pub(crate) fn may_receive_values(&self) -> bool {
-        self.state == PeerState::Paired
-            && self.doubts.paused_until.is_none()
-            && !self.is_contested_by_peer()
+        self.state == PeerState::Paired && !self.is_contested_by_peer()
     }
 
     /// The keys of a generation, if they are currently valid for a session.

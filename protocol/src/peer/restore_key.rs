@@ -1,13 +1,12 @@
-//! The key of one restore, by which a company's domain ends its customers' pauses early
+//! The key of one restore, by which a company's domain confirms that restore to its customers
 //! (`docs/protocol/restore.md` §7.3).
 //!
 //! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no
-//! backup holds it, and a key that stays published vouches for no later log. Once a domain has
-//! confirmed one restore or replaced its key, a restore is not even accepted without the domain or
-//! our person, so that an old backup can't displace the company.
+//! backup holds it, and a key that stays published vouches for no later log.
 //!
-//! The customer's engine stores the domain that the company had proven before. The daemon asks
-//! [`NextKeyCheck`] when to fetch its file, and reports with [`RecordKeyCheck`].
+//! The domain that counts is the one that the company had proven before, which a claimant can't
+//! change. The daemon asks [`NextKeyCheck`] when to fetch its file, and reports with
+//! [`RecordKeyCheck`].
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -21,7 +20,9 @@ use crate::{
         limits::{FORMER_KEYS_RETENTION, RESTORE_KEY_POLL_MAX, RESTORE_KEYS_MAX},
         time::Timestamp,
     },
-    peer::{domain, relationship::Relationship, watch_event},
+    peer::{
+        domain, doubts::Contest, quiet_start::QuietStart, relationship::Relationship, watch_event,
+    },
     step::{
         answer::RestoreCheckView,
         command::PeerState,
@@ -35,6 +36,10 @@ use crate::{
 
 /// The wait after the first check. It doubles up to [`RESTORE_KEY_POLL_MAX`].
 const FIRST_WAIT: Duration = Duration::from_secs(10);
+/// How long the file is watched after an offer whose key it does not name.
+const WATCHED_FOR: Duration = Duration::from_secs(72 * 3_600);
+/// How long a fetched file vouches for the keys in it. A site that was broken into may be repaired.
+const FILE_VALID_FOR: Duration = Duration::from_secs(3_600);
 
 /// The public key of one restore of this company.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,10 +116,10 @@ pub(crate) fn generate(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
     Ok(signer)
 }
 
-/// The keys that our domain's file should name, newest first.
+/// The keys that our domain's file should name, newest first. They stay until the next restore,
+/// since a customer's phone may be closed for months.
 pub fn load_recent(tx: &Tx<'_>) -> StoreResult<Vec<RestoreKey>> {
     let mut keys = RestoreKey::load_all(tx)?;
-    keys.retain(|key| tx.wall().since(key.at) < FORMER_KEYS_RETENTION);
     keys.sort_by_key(|key| Reverse(key.at));
     keys.truncate(RESTORE_KEYS_MAX);
     Ok(keys)
@@ -153,29 +158,22 @@ impl Task for MarkPublished {
     }
 }
 
-/// What a customer needs to check a restored company against its domain's file, which may end the
-/// pause early. The row is written when the company offers a new log. It is deleted with the
-/// relationship, or when no domain vouches for a later log.
+/// What a customer knows of the restores that a company's domain confirms. The row is written when
+/// a node claims to be the company, and deleted when one is believed for another reason.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct RestoreCheckRow {
-    /// The domain that it had proven before.
+    /// The domain that the company had proven.
     domain: String,
-    /// The key that signed the log.
-    key: Option<[u8; 32]>,
-    /// How often the file was fetched for this log.
-    check_count: u8,
-    /// When it is fetched next.
-    next_check_at: Timestamp,
-    /// When the pause would end by itself.
-    until: Timestamp,
-    /// When the domain named the key.
-    confirmed: Option<Timestamp>,
-    /// Whether the domain confirmed a restore before this log's.
-    was_confirmed: bool,
-    /// An offer is held back until the domain names its key.
-    is_offer_waiting: bool,
-    /// The keys that the domain named when such an offer last waited.
+    /// The keys that its file named when it was last fetched.
     published_keys: Vec<[u8; 32]>,
+    fetched_at: Timestamp,
+    /// How often the file was fetched for the open claims.
+    check_count: u8,
+    next_check_at: Timestamp,
+    /// No check is made after this time.
+    watched_until: Timestamp,
+    /// When an offer was believed because the file named its key.
+    confirmed: Option<Timestamp>,
 }
 
 impl Coded for RestoreCheckRow {}
@@ -195,157 +193,83 @@ impl RestoreCheckRow {
         tx.get(&Self::key(peer))
     }
 
-    /// Whether the peer's pause is running, and would end if the domain's file named the key of its
-    /// restore.
-    fn may_end_pause(&self, peer: &Relationship) -> bool {
-        self.key.is_some()
-            && self.confirmed.is_none()
-            && peer.may_notify()
-            && peer.doubts.paused_until.is_some()
-    }
-
-    /// Whether the domain has confirmed this restore of the peer or an earlier one.
-    fn has_ever_confirmed(&self) -> bool {
-        self.was_confirmed || self.confirmed.is_some()
+    fn names(&self, key: &[u8; 32], now: Timestamp) -> bool {
+        let is_fresh = self.fetched_at <= now && now.since(self.fetched_at) < FILE_VALID_FOR;
+        is_fresh && self.published_keys.contains(key)
     }
 }
 
-/// The domain that may vouch for a restored peer's next log, which is usually the one that it has
-/// proven.
-///
-/// `follows_another` says that we still keep the keys from before an earlier restore. The domain
-/// then stays the same as at that restore, since a restored copy could prove a domain of its own
-/// and then restore again.
-fn vouching_domain(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    follows_another: bool,
-) -> StoreResult<Option<String>> {
-    if follows_another {
-        Ok(RestoreCheckRow::load(tx, peer.id)?.map(|row| row.domain))
-    } else {
-        domain::proven_domain(tx, peer)
-    }
-}
-
-/// Returns whether a restored peer's offer of a new log must wait until its domain's file names the
-/// restore's `key`, and if so has that file fetched. This applies only to a domain that has
-/// confirmed an earlier restore or replaced its key. There, an offer without a key always waits.
-/// For `follows_another`, see [`vouching_domain`].
-pub(crate) fn hold_back_if_unpublished(
+/// Returns whether the peer's domain names the `key` that has signed an offer of a new log. If it
+/// does not, its file is watched for a while. Nothing that a claimant sends quickens those checks.
+pub(crate) fn is_named_or_check(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    follows_another: bool,
     key: Option<[u8; 32]>,
 ) -> StoreResult<bool> {
-    let mut row = RestoreCheckRow::load(tx, peer.id)?.unwrap_or_default();
-    if !row.has_ever_confirmed() && !domain::has_replaced_key(tx, peer.id)? {
-        return Ok(false);
-    }
-
-    let Some(domain) = vouching_domain(tx, peer, follows_another)? else {
+    let (Some(key), Some(domain)) = (key, domain::proven_domain(tx, peer)?) else {
         return Ok(false);
     };
-    let Some(key) = key else { return Ok(true) };
-    if row.domain == domain && row.published_keys.contains(&key) {
-        return Ok(false);
+
+    let now = tx.wall();
+    let stored = RestoreCheckRow::load(tx, peer.id)?.filter(|row| row.domain == domain);
+    let mut row = stored.unwrap_or(RestoreCheckRow {
+        domain,
+        ..RestoreCheckRow::default()
+    });
+    if row.names(&key, now) {
+        return Ok(true);
     }
 
-    if !row.is_offer_waiting {
-        row.is_offer_waiting = true;
-        // What the same domain named stays, or a thief's offers would wipe it before the true one
-        // is repeated.
-        if row.domain != domain {
-            row.domain = domain;
-            row.published_keys.clear();
-        }
+    if row.watched_until.since(now) < WATCHED_FOR / 2 {
+        row.watched_until = now.after(WATCHED_FOR);
         tx.put(&RestoreCheckRow::key(peer.id), &row);
         watch_event::emit_for_case(tx, peer, "restore_signed", row.domain);
     }
-    Ok(true)
+    Ok(false)
 }
 
-/// Stores which domain may vouch for a restored peer's new log, and the restore's `key` that its
-/// file has to name. The first check is due at once. Call it before any entry of that log is
-/// applied. For `follows_another`, see [`vouching_domain`].
-pub(crate) fn begin_check(
-    tx: &mut Tx<'_>,
-    peer: &Relationship,
-    follows_another: bool,
-    key: Option<[u8; 32]>,
-) -> StoreResult<()> {
-    let former = RestoreCheckRow::load(tx, peer.id)?;
-    let Some(domain) = vouching_domain(tx, peer, follows_another)? else {
-        if former.is_some() {
-            tx.delete(&RestoreCheckRow::key(peer.id));
-        }
-        return Ok(());
-    };
-
-    let was_confirmed = former
-        .as_ref()
-        .is_some_and(RestoreCheckRow::has_ever_confirmed);
-    let named = match former {
-        Some(row) if row.domain == domain => row.published_keys,
-        _ => Vec::new(),
-    };
-    let row = RestoreCheckRow {
-        domain,
-        key,
-        check_count: 0,
-        next_check_at: tx.wall(),
-        until: peer.doubts.paused_until.unwrap_or_default(),
-        confirmed: None,
-        was_confirmed,
-        is_offer_waiting: false,
-        published_keys: named,
-    };
-
-    tx.put(&RestoreCheckRow::key(peer.id), &row);
-    if row.may_end_pause(peer) {
-        watch_event::emit_for_case(tx, peer, "restore_signed", row.domain);
+/// Records that the peer's domain has confirmed its restore, and stops watching the file.
+pub(crate) fn record_confirmation(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    if let Some(row) = RestoreCheckRow::load(tx, peer)? {
+        let row = RestoreCheckRow {
+            domain: row.domain,
+            confirmed: Some(tx.wall()),
+            ..RestoreCheckRow::default()
+        };
+        tx.put(&RestoreCheckRow::key(peer), &row);
     }
     Ok(())
 }
 
-/// Whether the peer's present log was accepted because its domain named its key. A rival whose key
-/// is not named does not contest it.
-pub(crate) fn was_published_in_advance(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(RestoreCheckRow::load(tx, peer)?
-        .is_some_and(|row| row.key.is_some_and(|key| row.published_keys.contains(&key))))
-}
-
-/// Whether the peer's domain has confirmed its restore, and so ended a pause that would otherwise
-/// still be running.
-pub(crate) fn was_pause_ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(RestoreCheckRow::load(tx, peer)?
-        .is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
-}
-
-/// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed
-/// one.
+/// The domain that can confirm a claim to be this peer, or that has lately confirmed one.
 pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreCheckView>> {
+    let now = tx.wall();
+    if peer.doubts.has_claim(now) {
+        let mut claims = peer.doubts.open_claims(now);
+        if claims.all(|claim| claim.contest == Some(Contest::PresentHome)) {
+            return Ok(None);
+        }
+        let domain = domain::proven_domain(tx, peer)?;
+        return Ok(domain.map(|domain| RestoreCheckView {
+            domain,
+            confirmed: None,
+        }));
+    }
+
     let Some(row) = RestoreCheckRow::load(tx, peer.id)? else {
         return Ok(None);
     };
-    if !peer.may_notify() || peer.state == PeerState::Closed {
-        return Ok(None);
-    }
-
-    let is_awaited = peer.doubts.paused_until.is_some()
-        || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
-    let confirmed = match row.confirmed {
-        _ if is_awaited => None,
-        Some(at) if tx.wall().since(at) < FORMER_KEYS_RETENTION => Some(at),
-        _ => return Ok(None),
-    };
-    Ok(Some(RestoreCheckView {
+    let is_recent = row
+        .confirmed
+        .is_some_and(|at| now.since(at) < FORMER_KEYS_RETENTION);
+    let is_running = peer.may_notify() && peer.state != PeerState::Closed;
+    Ok((is_recent && is_running).then_some(RestoreCheckView {
         domain: row.domain,
-        confirmed,
+        confirmed: row.confirmed,
     }))
 }
 
-/// Drops the rows of a relationship that is erased.
+/// Forgets the checks of a peer's restores.
 pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.delete(&RestoreCheckRow::key(peer));
 }
@@ -371,8 +295,9 @@ impl Task for NextKeyCheck {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<KeyCheck>> {
         let mut checks = Vec::new();
         for (key, row) in tx.scan_all::<RestoreCheckRow>(&RestoreCheckRow::prefix())? {
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
-            if !row.may_end_pause(&peer) && !row.is_offer_waiting {
+            let peer = RelationshipId::from_bytes(key.last_id());
+            // A company sees who fetches its file.
+            if row.watched_until <= tx.wall() || QuietStart::covers(tx, peer)? {
                 continue;
             }
 
@@ -382,7 +307,7 @@ impl Task for NextKeyCheck {
                 wait = Duration::ZERO;
             }
             checks.push(KeyCheck {
-                peer: peer.id,
+                peer,
                 domain: row.domain,
                 wait,
             });
@@ -413,7 +338,7 @@ impl Task for RecordKeyCheck {
         let Some(mut peer) = Relationship::find(tx, check.peer)? else {
             return Ok(());
         };
-        // Another copy may have taken the peer's place while the file was fetched.
+        // A claim may have been believed while the file was fetched.
         let Some(mut row) =
             RestoreCheckRow::load(tx, peer.id)?.filter(|row| row.domain == check.domain)
         else {
@@ -421,21 +346,22 @@ impl Task for RecordKeyCheck {
         };
         let now = tx.wall();
 
-        if row.may_end_pause(&peer) && row.key.is_some_and(|key| named.contains(&key)) {
-            row.confirmed = Some(now);
-            // The pause ends as it does by itself: once the former homes have been called, and none
-            // has answered.
-            peer.doubts.paused_until = Some(now);
-            peer.save(tx);
-            tx.note(Note::PauseDue);
-        }
-        if std::mem::take(&mut row.is_offer_waiting) {
-            if named.iter().any(|key| Some(*key) != row.key) {
-                // The offer is judged again when it is repeated.
-                tx.note_has_news(peer.id);
+        let mut is_expected = false;
+        for claim in &mut peer.doubts.claims {
+            let is_named = claim.restore_key.is_some_and(|key| named.contains(&key));
+            if is_named && claim.contest != Some(Contest::PresentHome) {
+                claim.is_expected = true;
+                is_expected = true;
             }
-            row.published_keys = named;
         }
+        if is_expected {
+            // The offer is believed when it is repeated.
+            row.watched_until = now;
+            peer.save(tx);
+            tx.note(Note::ClaimantExpected(peer.id));
+        }
+        row.published_keys = named;
+        row.fetched_at = now;
 
         // The time is random, so that the customers of one company don't all ask at once.
         let [random] = tx.random_bytes();

@@ -149,10 +149,6 @@ fn check_new_grant(
     relationship: &Relationship,
     terms: &GrantTerms,
 ) -> StepResult<Platform> {
-    if relationship.doubts.paused_until.is_some() {
-        let peer = relationship.petname.clone();
-        return Err(Refusal::PeerPaused { peer }.into());
-    }
     if tx.has(&Key::device(relationship.id))? {
         let peer = relationship.petname.clone();
         return Err(Refusal::LendingToDevice { peer }.into());

@@ -59,6 +59,7 @@ impl Relationship {
         }
         self.opened_markets
             .retain(|market| *market != address.market);
+        self.doubts.restart_pauses();
         self.save(tx);
 
         Postings::update(tx, self.id, Postings::mark_not_stored)?;

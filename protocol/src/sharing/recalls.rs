@@ -239,7 +239,7 @@ impl Recalls {
             return Ok(None);
         };
         let is_needless =
-            !peer.is_doubted() && log::load_own(tx, peer)?.is_acknowledged(open.next_entry);
+            !peer.is_contested() && log::load_own(tx, peer)?.is_acknowledged(open.next_entry);
         Ok(if is_needless { None } else { Some(open) })
     }
 
@@ -253,7 +253,7 @@ impl Recalls {
         // peer that may be a thief proves nothing about the real holder. And a holder that has
         // dropped a grant confirms it again when our log reaches it, so our log must be
         // acknowledged, unless the holder has switched to another copy of our home.
-        let has_answered = !peer.is_doubted()
+        let has_answered = !peer.is_contested()
             && (peer.is_superseded() || !log::load_own(tx, peer)?.has_unacknowledged());
 
         let mut open = Vec::new();

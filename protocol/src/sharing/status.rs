@@ -25,7 +25,7 @@ pub(crate) struct DeliveryEvidence {
     own_log: OwnLog,
     /// The sequence up to which a market stores our present log for the peer.
     stored_through: u64,
-    is_doubted: bool,
+    is_contested: bool,
     pub(crate) recalls: Recalls,
     /// Whether another copy of our home may have sent values that this one knows nothing of.
     pub(crate) may_lack_grants: bool,
@@ -35,14 +35,14 @@ impl DeliveryEvidence {
     /// Loads what the peer and the markets have acknowledged of our log and our recalls.
     pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         let mut own_log = log::load_own(tx, peer)?;
-        if peer.is_doubted() {
+        if peer.is_contested() {
             // The peer may be a thief with a backup, so its acknowledgements are ignored.
             own_log.acknowledged = 0;
         }
 
         let uses_market = own_log.has_unacknowledged()
             && peer.boxes.has_shared_market()
-            && !peer.is_doubted()
+            && !peer.is_contested()
             && !peer.is_superseded();
         let stored_through = if uses_market {
             Postings::load_or_default(tx, peer.id)?.stored_through
@@ -53,7 +53,7 @@ impl DeliveryEvidence {
         Ok(Self {
             own_log,
             stored_through,
-            is_doubted: peer.is_doubted(),
+            is_contested: peer.is_contested(),
             recalls,
             may_lack_grants: recalls::may_lack_grants(tx, peer)?,
         })
@@ -117,7 +117,7 @@ impl DeliveryEvidence {
         let has_expired_anyway = matches!(grant.ended, Some(Ended::Expired { at }) if at <= now);
         let is_early = grant.revoked_in.is_some() || grant.ended_early(now);
         let is_awaited = grant.direction == Direction::Given && grant.purge == PurgeState::Awaited;
-        let is_unknown_to_holder = grant.is_purge_lost() && !self.is_doubted;
+        let is_unknown_to_holder = grant.is_purge_lost() && !self.is_contested;
         is_awaited
             && has_copy
             && is_early

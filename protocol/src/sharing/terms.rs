@@ -208,16 +208,6 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
     Ok(())
 }
 
-/// Finds a peer by name, and refuses unless we may sign with it now.
-fn find_signing_peer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
-    let peer = Relationship::resolve_paired(tx, name)?;
-    if peer.may_receive_values() {
-        Ok(peer)
-    } else {
-        Err(Refusal::PeerPaused { peer: peer.petname }.into())
-    }
-}
-
 /// Signs these clauses and proposes them to the company with the petname `peer`. If the same
 /// proposal is still open, it returns that one instead.
 ///
@@ -230,7 +220,7 @@ fn propose(
     ask: Option<AskId>,
     until: Option<Timestamp>,
 ) -> StepResult<Proposal> {
-    let peer = find_signing_peer(tx, peer)?;
+    let peer = Relationship::resolve_paired(tx, peer)?;
     check_parties(tx, &peer)?;
     let proposals = Proposal::load_all_with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {

@@ -611,8 +611,17 @@ commands! {
         /// The peer's petname.
         peer: String,
     } -> Vec<GrantView>;
-    /// Accepts a peer's restored backup that waits for our person's approval.
+    /// Says yes to a node that claims to be this peer, restored from a backup. It is believed when
+    /// it next connects.
     AcceptBackup {
+        /// The peer's petname.
+        peer: String,
+        /// The six words that the claimant shows. They may be empty unless the claim is contested.
+        words: String,
+    } -> ();
+    /// Says no to all nodes that claim to be this peer. Only the peer's domain, or a yes with the
+    /// claimant's words, can then let one in.
+    DeclineBackup {
         /// The peer's petname.
         peer: String,
     } -> ();

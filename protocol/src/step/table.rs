@@ -156,7 +156,7 @@ tables! {
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
     /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0),
-    /// since when it says that it does not know us (1), and the sweeps of both sides (2).
+    /// and the sweeps of both sides (2).
     Concerns = b'f', Unpadded;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Unpadded;
@@ -173,8 +173,8 @@ tables! {
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours we announced to a
-    /// peer (1). The keys of our restores (2), and what may end a peer's pause (3). Earlier
-    /// releases used 4. The company key that a peer has proven (5), and which of ours it knows (6).
+    /// peer (1). The keys of our restores (2), and those that a peer's domain names (3). The
+    /// company key that a peer has proven (5), and which of ours it knows (6).
     Domains = b'8', Unpadded;
     /// The asks that a rule answered.
     AsksAnsweredByRules = b'9', Unpadded;
@@ -603,8 +603,6 @@ keys! {
         BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
-    /// Since when the peer says that it does not know us.
-    unrecognised(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
     lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];

@@ -111,8 +111,8 @@ pub enum Note {
     ProfileReceived(RelationshipId),
     /// The key of its hints may have changed.
     Rekeyed(RelationshipId),
-    /// A pause has reached its end sooner than planned.
-    PauseDue,
+    /// We expect to believe a node that claims to be this peer, so that node is to be dialled.
+    ClaimantExpected(RelationshipId),
     /// The profile that we announce to peers has changed.
     ProfileChanged,
     /// A market of ours was added, changed or removed.
@@ -122,8 +122,6 @@ pub enum Note {
     Ended(RelationshipId),
     /// The recall for this peer has changed, or the routes that it can take.
     RecallChanged(RelationshipId),
-    /// This peer has ended the pause that followed our restore.
-    PauseLifted(RelationshipId),
     /// One of our limits was reached, by this peer if it is known.
     LimitReached(Limit, Option<RelationshipId>),
     /// Something may be due for this wish.

@@ -5,20 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::time::Timestamp;
 
-/// An entry that tells the reader whether the writer doubts it. The newest one counts, and it is
-/// only displayed.
+/// An entry that tells the reader that another node uses its name. The newest one counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Doubt {
-    /// The writer lends again.
-    Lifted,
-    /// A second node claimed to be the reader, and was refused.
+    /// A second node claims to be the reader, and the writer goes on with the reader.
     Rival,
-    /// The reader was restored, and gets no values for now.
-    Paused {
-        /// When the pause ends.
-        until: Timestamp,
-    },
-    /// Two nodes claim to be the reader, and the writer has frozen the relationship.
+    /// Two nodes have proved to be the reader, and the writer has frozen the relationship.
     Contested,
 }
 
@@ -26,12 +18,17 @@ pub enum Doubt {
 /// to write it in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Objection {
-    /// The offer is ignored, because another node is connected under the current keys.
-    InUse = 0,
-    /// The offer waits for a person's approval.
-    NeedsYes = 1,
+    /// The offer waits for a person's yes, or for the claimant's domain.
+    NeedsYes,
+    /// The offer is contested, and waits for a yes that names its six words.
+    NeedsWords,
     /// A restore has replaced the keys of this session.
-    Replaced = 2,
+    Replaced,
+    /// The offer waits for a yes, or for the end of a pause that nobody contests.
+    Paused {
+        /// The earliest end of the pause.
+        until: Timestamp,
+    },
 }
 
 impl Objection {
@@ -40,15 +37,31 @@ impl Objection {
     /// The plaintext that a session sends in place of a sync message.
     #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
-        [Self::PREFIX, &[self as u8]].concat()
+        let mut bytes = Self::PREFIX.to_vec();
+        match self {
+            Self::NeedsYes => bytes.push(0),
+            Self::NeedsWords => bytes.push(1),
+            Self::Replaced => bytes.push(2),
+            Self::Paused { until } => {
+                bytes.push(3);
+                bytes.extend(until.as_millis().to_le_bytes());
+            }
+        }
+        bytes
     }
 
     /// Reads a plaintext, if it is an objection.
     #[must_use]
     pub fn from_bytes(plain: &[u8]) -> Option<Self> {
-        let code = plain.strip_prefix(Self::PREFIX)?;
-        [Self::InUse, Self::NeedsYes, Self::Replaced]
-            .into_iter()
-            .find(|objection| code == [*objection as u8])
+        match plain.strip_prefix(Self::PREFIX)? {
+            [0] => Some(Self::NeedsYes),
+            [1] => Some(Self::NeedsWords),
+            [2] => Some(Self::Replaced),
+            [3, until @ ..] => {
+                let until = Timestamp::from_millis(u64::from_le_bytes(until.try_into().ok()?));
+                Some(Self::Paused { until })
+            }
+            _ => None,
+        }
     }
 }

@@ -339,15 +339,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             Body::Rekey,
         ),
         one("Closed", Closed {}, Body::Closed),
-        one("Doubt: lifted", Doubt::Lifted, Body::Doubt),
         one("Doubt: rival", Doubt::Rival, Body::Doubt),
-        one(
-            "Doubt: paused",
-            Doubt::Paused {
-                until: at(1_795_259_200_000),
-            },
-            Body::Doubt,
-        ),
         one("Doubt: contested", Doubt::Contested, Body::Doubt),
         one(
             "Resumed",

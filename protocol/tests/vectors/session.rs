@@ -546,10 +546,19 @@ fn requests(log: &Log) -> Vec<Value> {
             "taken",
         ),
         (
-            "objection 3",
+            "objection 3 without its time",
             10_010,
             says(10_010, b"allod/objection/1\x03"),
             "malformed",
+        ),
+        (
+            "objection 3",
+            10_020,
+            says(
+                10_020,
+                b"allod/objection/1\x03\x00\x00\x00\x00\xa2\x01\x00\x00",
+            ),
+            "taken",
         ),
         (
             "a dismissal for an hour",

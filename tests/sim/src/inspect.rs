@@ -48,8 +48,6 @@ pub struct KnownPeer {
     pub state: PeerState,
     /// This side was restored, and has not heard the peer since.
     pub waits: bool,
-    /// The peer was restored, and gets no values for now.
-    pub paused: bool,
     /// Entries of ours that it has not acknowledged.
     pub queued: u64,
     /// Where the peer said that it can be dialled.
@@ -163,7 +161,6 @@ impl World {
                     state: relationship.state,
                     waits: intact(Incarnation::load(tx, &relationship))
                         .is_some_and(|row| row.awaits_peer()),
-                    paused: relationship.doubts.paused_until.is_some(),
                     addresses: relationship.addresses(),
                     queued: own.next_sequence - 1 - own.acknowledged,
                 }

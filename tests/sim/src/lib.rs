@@ -33,6 +33,7 @@
 
 pub mod action;
 pub mod attacker;
+mod claims;
 pub mod connector;
 pub mod disk;
 pub mod disk_attacker;

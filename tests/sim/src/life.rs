@@ -404,7 +404,7 @@ impl Life {
             self.world.crash(victim);
             check_commits(&mut self.world, &mut self.model);
             self.model.learn_pseudonyms(&self.world, victim);
-            self.world.restore(victim, backup.disk.clone());
+            self.world.restore_unannounced(victim, backup.disk.clone());
             self.model.record_restore(&self.world, victim, &backup);
             self.world.start(victim);
             self.world
@@ -412,7 +412,7 @@ impl Life {
         }
     }
 
-    /// Resumes the suspended grants to each peer.
+    /// Says yes to the restores that a node is asked about, and resumes its suspended grants.
     fn resume(&mut self, node: NodeId) {
         if !self.world.is_running(node) {
             return;
@@ -424,45 +424,16 @@ impl Life {
             node,
             allod_protocol::operations::review::Approve("gifts".to_owned()),
         );
+        for restored in self.restores.keys() {
+            self.world.say_yes_to(node, *restored);
+        }
         for known in self.world.known_peers(node) {
-            if self.is_asked_about_backup(node, &known.tag) && self.world.is_running(node) {
-                self.world.command(
-                    node,
-                    command::AcceptBackup {
-                        peer: known.petname.clone(),
-                    },
-                );
-            }
-
-            // One command resumes our own grants, and another ends the peer's pause.
-            for is_due in [known.state == PeerState::Restored, known.paused] {
-                if is_due && self.world.is_running(node) {
-                    self.world.command(
-                        node,
-                        command::Resume {
-                            peer: known.petname.clone(),
-                        },
-                    );
-                    self.world.note_fault("what a restore suspended goes on");
-                }
+            if known.state == PeerState::Restored && self.world.is_running(node) {
+                let peer = known.petname;
+                self.world.command(node, command::Resume { peer });
+                self.world.note_fault("what a restore suspended goes on");
             }
         }
-    }
-
-    /// Whether the peer with this tag was restored, and waits for a yes at this node.
-    fn is_asked_about_backup(&self, node: NodeId, tag: &Hash) -> bool {
-        let side = self.world.side_of(node, tag);
-        let doubts = side.map(|side| side.shown.doubts).unwrap_or_default();
-        doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits")
-    }
-
-    fn is_anybody_asked_about_backup(&self) -> bool {
-        self.ids().into_iter().any(|node| {
-            let peers = self.world.known_peers(node);
-            peers
-                .iter()
-                .any(|known| self.is_asked_about_backup(node, &known.tag))
-        })
     }
 
     fn play_back(&mut self, victim: NodeId) {
@@ -559,19 +530,17 @@ impl Life {
             self.world.recover(id);
         }
 
+        for restored in self.restores.keys() {
+            self.world.announce_restore(*restored);
+        }
         self.have_vendors_meet();
         // Heads signed in the future are accepted only when their time has come.
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
         self.resume_all();
-        // One offer waits at a time. So a yes may have gone to a restore that a second one has
-        // replaced, which is asked about within the hour.
-        if self.is_anybody_asked_about_backup() {
-            self.resume_all();
-        }
         if market_faults_for_seed(self.world.seed).is_some() {
             self.wait_for_posts();
-            // Two restored peers may meet only during that wait, and then pause each other.
+            // Two restored peers may meet only during that wait, and have loans to resume.
             self.resume_all();
         }
 

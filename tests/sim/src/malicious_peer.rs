@@ -13,9 +13,17 @@ use allod_protocol::{
         id::{Exchange, Link, LogId},
     },
     operations::restore,
-    peer::{case::Case, incarnation::Incarnation, log, relationship::Relationship},
+    peer::{
+        case::Case, doubts::ClaimId, incarnation::Incarnation, log, relationship::Relationship,
+    },
     sharing::grant::Grant,
-    step::{command::Direction, effect::Channel, store::StoreFault, table::Key, tx::Tx},
+    step::{
+        command::{AcceptBackup, Direction},
+        effect::Channel,
+        store::StoreFault,
+        table::Key,
+        tx::Tx,
+    },
     wire::{
         body::Acknowledged,
         doubt::Objection,
@@ -85,14 +93,46 @@ impl MaliciousPeer {
     }
 
     /// Stops a node, restores its home from its current state, and says hello under the restore
-    /// keys.
+    /// keys. The victim has said yes to its offer, and takes it with the next message.
     ///
     /// # Panics
     /// If the two never met.
     pub fn take_over_restored(world: &mut World, node: NodeId, victim: NodeId) -> Option<Self> {
         world.stop(node);
         let backup = world.nodes[node.0].disk.clone();
-        world.restore(node, backup);
+        world.restore_unannounced(node, backup);
+
+        Self::calls_with_offer(world, node, victim)?.get_yes(world)
+    }
+
+    /// Makes its claim, has the victim say yes to it, and says hello again with the same offer. The
+    /// victim takes the offer with the next message.
+    pub fn get_yes(mut self, world: &mut World) -> Option<Self> {
+        let claim = SyncMessage {
+            have: Vec::new(),
+            ..self.message(world, self.entries(world, 1..=1))
+        };
+        if let Reaction::Objection(_) = self.send_sync(world, &claim) {
+            let (log, chain) = self.offer?;
+            let tag = self.read(world, |_, relationship| Ok(relationship.tag));
+            let words = ClaimId::of(&tag, &LogOffer { log, chain }).words();
+            let peers = world
+                .inspect(self.victim, |tx| Relationship::load_all(tx))
+                .ok()?;
+            let yes = AcceptBackup {
+                peer: peers.into_iter().find(|peer| peer.tag == tag)?.petname,
+                words: words.join(" "),
+            };
+            world.submit(self.victim, yes);
+        }
+
+        let mut again = Self::calls(world, self.node, self.victim, true)?;
+        again.offer = self.offer;
+        Some(again)
+    }
+
+    /// Says hello under the restore keys, with the offer of a stopped node that was restored.
+    fn calls_with_offer(world: &mut World, node: NodeId, victim: NodeId) -> Option<Self> {
         let mut evil = Self::calls(world, node, victim, true)?;
         evil.offer = evil.read(world, |tx, relationship| {
             let own = log::load_own(tx, relationship)?.log;

@@ -213,14 +213,12 @@ impl World {
         self.run_ok(node, command::Resume { peer })
     }
 
-    /// Ends the pause of a restored peer by a node's yes, and lets what waited arrive. If the node
-    /// was restored too, this also resumes its grants to the peer.
+    /// Says yes to a restore that nobody has announced, with the words that the restored node
+    /// shows, and lets the two meet.
     pub fn confirm_restore(&mut self, node: NodeId, restored: NodeId) {
-        if self.peer(node, restored).state == command::PeerState::Restored {
-            self.resume(node, restored);
-        }
-        self.resume(node, restored);
-        self.settle();
+        self.say_yes_to(node, restored);
+        // A claimant that can't be dialled calls again within five minutes.
+        self.run_for(std::time::Duration::from_secs(330));
     }
 
     /// Stops a node, and restores it from a backup.

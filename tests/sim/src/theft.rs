@@ -1,27 +1,36 @@
 //! A life of one customer and one shop, with a thief of either's backups, a phone that stays
 //! closed, and markets that lose their data or end.
 //!
-//! - After every step: if she reads "confirmed" on any of her devices, the shop has no key of that
-//!   loan.
-//! - At the end, when the faults have stopped: each revocation has arrived if there is a route.
+//! After every step:
+//!
+//! - If she reads "confirmed" on any of her devices, the shop has no key of that loan.
+//! - No device of hers believes the shop's thief, whom neither she nor the domain confirms.
+//! - The shop believes her thief only by its yes, or after 72 hours in which her device that it
+//!   believed has not answered the warning.
+//! - A thief who is not believed has at most the first entry of a log, which a restored side offers.
+//!
+//! At the end, when the faults have stopped:
+//!
+//! - Each revocation has arrived if there is a route.
 //! - A replayed "take back everything" has ended no later loan.
 //!
-//! The first two have two exceptions, each with a thief who was believed. That device has believed
-//! a thief of the shop's backup after a whole pause. Or it has disconnected, and the shop was then
-//! restored and has believed a thief of her backup.
+//! A revocation has one exception. The shop was restored after it, and then believes a copy of her
+//! home that proves its live key and has never heard of that revocation.
+
+mod belief;
 
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
-    model::id::{GrantId, LogId},
-    operations::view,
+    model::id::GrantId,
+    operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
-        log,
         markets::ManageMarkets,
         pairing::invitation_boxes::ListCounterBoxes,
         platform::Platform,
         relationship::Relationship,
+        restore_key::{self, RecordKeyCheck},
         routes::FollowMarkets,
     },
     step::{
@@ -30,6 +39,7 @@ use allod_protocol::{
     },
 };
 
+use self::belief::Beliefs;
 use crate::{
     action::purpose,
     disk::SimDisk,
@@ -43,6 +53,8 @@ use crate::{
     world::{World, micros},
 };
 
+/// How long she has her phone's app open.
+const GLANCE: Duration = Duration::from_secs(60);
 const ACTIONS: u64 = 40;
 const FIELDS: [&str; 3] = ["contact/me/city", "contact/me/street", "contact/me/phone"];
 const MARKETS: [&str; 2] = ["one", "two"];
@@ -65,14 +77,13 @@ pub struct Theft {
     /// The loans that nobody has taken back.
     running: BTreeSet<GrantId>,
     confirmed: BTreeSet<(NodeId, GrantId)>,
-    /// The logs that the shop had in its backups.
-    shops_logs: BTreeSet<LogId>,
-    thiefs_logs: BTreeSet<LogId>,
-    /// The devices that have believed the thief, or whose place he has taken.
-    deceived: BTreeSet<NodeId>,
-    /// The devices that had disconnected when the shop was restored. They never call it again, so
-    /// it can't learn from them what its backup lacks.
-    gone_before_restore: BTreeSet<NodeId>,
+    /// Whether she closes the app a minute after each use.
+    is_glancing: bool,
+    beliefs: Beliefs,
+    /// The loans that were taken back before a restore of the shop, whose backup may still have them.
+    revoked_before_restore: BTreeSet<GrantId>,
+    /// Those of them that a copy of her home has lent on, since it never heard of their end.
+    lent_on: BTreeSet<GrantId>,
     /// How many of the world's watch events have been looked at.
     seen: usize,
 }
@@ -90,7 +101,8 @@ impl Theft {
         };
         let shop = world.node("shop", NodeKind::Company, shop_reach);
         let ana = world.node("ana", NodeKind::Person, Reach::Private);
-        if rng.below(2) == 0 {
+        let is_phone = rng.below(2) == 0;
+        if is_phone {
             world.stop(ana);
             world.nodes[ana.0].platform = Platform::Phone;
             world.nodes[ana.0].reach = Reach::Nobody;
@@ -98,6 +110,7 @@ impl Theft {
         }
 
         Self {
+            is_glancing: is_phone && rng.below(3) > 0,
             world,
             rng,
             shop,
@@ -109,10 +122,9 @@ impl Theft {
             revoked: Vec::new(),
             running: BTreeSet::new(),
             confirmed: BTreeSet::new(),
-            shops_logs: BTreeSet::new(),
-            thiefs_logs: BTreeSet::new(),
-            deceived: BTreeSet::new(),
-            gone_before_restore: BTreeSet::new(),
+            beliefs: Beliefs::default(),
+            revoked_before_restore: BTreeSet::new(),
+            lent_on: BTreeSet::new(),
             seen: 0,
         }
     }
@@ -128,8 +140,15 @@ impl Theft {
         } else {
             MarketFaults::default()
         };
+        if self.rng.below(3) == 0 {
+            self.restore_both();
+        }
+
         for _ in 0..ACTIONS {
             self.act();
+            if self.is_glancing {
+                self.close_apps();
+            }
             let longest_s = *self
                 .rng
                 .pick(&[1, 20, 20, 900, 900, 900, 20_000, 150_000])
@@ -173,7 +192,7 @@ impl Theft {
 
     fn act(&mut self) {
         let device = *self.rng.pick(&self.devices).expect("she has one");
-        match self.rng.below(40) {
+        match self.rng.below(48) {
             0..=6 => self.lend(device),
             7..=12 => self.take_back(device),
             13 | 14 => self.take_back_everything(device),
@@ -196,8 +215,88 @@ impl Theft {
             34 => self.end_first_market(),
             35 | 36 => self.follow_markets(device),
             37 => self.resume(device),
+            38 | 39 => self.confirm_shop(device),
+            40 | 41 => self.read_restore_keys(device),
+            42 | 43 => self.confirm_customer(device),
+            44 => self.thief_says_yes(),
             _ => self.open(device),
         }
+    }
+
+    fn close_apps(&mut self) {
+        self.run_for(GLANCE);
+        for device in self.devices.clone() {
+            self.world.stop(device);
+        }
+    }
+
+    /// She ends a loan that both backups have, and then both sides lose their disks.
+    fn restore_both(&mut self) {
+        self.world.note_fault("both sides are restored");
+        let ana = self.devices[0];
+        self.lend(ana);
+        self.run_for(GLANCE);
+        self.back_up();
+        self.take_back(ana);
+        self.run_for(GLANCE);
+
+        self.world.stop(ana);
+        self.restore_shop();
+        self.restore_her();
+    }
+
+    /// The real shop has told her its words.
+    fn confirm_shop(&mut self, device: NodeId) {
+        self.open(device);
+        self.run_for(GLANCE);
+        self.world.say_yes_to(device, self.shop);
+    }
+
+    /// Her app reads the shop's file, which names the key of the real shop's restore.
+    fn read_restore_keys(&mut self, device: NodeId) {
+        self.open(device);
+        self.run_for(GLANCE);
+        let Ok(Some(check)) = self.world.would_answer(device, restore_key::NextKeyCheck) else {
+            return;
+        };
+
+        let keys = self
+            .world
+            .inspect(self.shop, |tx| intact(restore_key::load_recent(tx)));
+        let published_keys = keys.iter().map(|restore| restore.key).collect();
+        self.world.run_ok(
+            device,
+            RecordKeyCheck {
+                check,
+                published_keys,
+            },
+        );
+    }
+
+    /// The shop says yes to her restored device, or now and then to her thief.
+    fn confirm_customer(&mut self, device: NodeId) {
+        let claimant = match self.thief_of(NodeKind::Person) {
+            Some(thief) if self.rng.below(3) == 0 => {
+                self.beliefs.note_yes(self.own_log(thief));
+                thief
+            }
+            _ => device,
+        };
+        self.world.say_yes_to(self.shop, claimant);
+    }
+
+    /// A thief believes everybody.
+    fn thief_says_yes(&mut self) {
+        let Some(thief) = self.thief else { return };
+        for other in self.devices.clone().into_iter().chain([self.shop]) {
+            self.world.say_yes_to(thief, other);
+        }
+    }
+
+    /// The thief, if he has the backups of a node of this kind.
+    fn thief_of(&self, kind: NodeKind) -> Option<NodeId> {
+        self.thief
+            .filter(|thief| self.world.nodes[thief.0].kind == kind)
     }
 
     fn open(&mut self, device: NodeId) {
@@ -317,8 +416,6 @@ impl Theft {
     }
 
     fn back_up(&mut self) {
-        self.shops_logs
-            .insert(self.inspect_peer(self.shop, |tx, peer| intact(log::load_own(tx, peer)).log));
         self.her_backups
             .push(self.world.nodes[self.devices[0].0].backup());
         self.shop_backups
@@ -352,21 +449,18 @@ impl Theft {
         if self.rng.below(4) == 0 {
             self.world.nodes[thief.0].disk = stolen;
         } else {
-            self.world.restore(thief, stolen);
+            self.world.restore_unannounced(thief, stolen);
+            self.note_theft(thief);
         }
+        self.note_stolen_logs(thief);
         if is_shop && self.rng.below(3) == 0 {
             self.world.nodes[thief.0].took_over = self.world.nodes[self.shop.0].addresses();
         }
 
         self.world.start(thief);
         if !is_shop {
-            self.run_for(Duration::from_secs(60));
-            self.world.command(
-                thief,
-                command::Resume {
-                    peer: "shop".to_owned(),
-                },
-            );
+            self.world
+                .command(thief, ResumeWhenHeard("shop".to_owned()));
         }
     }
 
@@ -386,7 +480,7 @@ impl Theft {
             .pick(&self.her_backups)
             .expect("one was made at the beginning")
             .clone();
-        self.world.stop_and_restore(device, backup);
+        self.world.stop_and_restore_unannounced(device, backup);
         self.devices.push(device);
     }
 
@@ -396,33 +490,24 @@ impl Theft {
             .pick(&self.shop_backups)
             .expect("one was made at the beginning")
             .clone();
-        for device in self.devices.clone() {
-            if self.inspect_peer(device, |_, peer| peer.state == PeerState::Closed) {
-                self.gone_before_restore.insert(device);
-            }
-        }
+        let revoked = self.revoked.iter().chain(&self.confirmed);
+        self.revoked_before_restore
+            .extend(revoked.map(|(_, grant)| *grant));
 
-        self.world.stop_and_restore(self.shop, backup);
+        self.world.stop_and_restore_unannounced(self.shop, backup);
         if self.has_first_market_ended {
             self.world.add_market(self.shop, MARKETS[1]);
         }
     }
 
-    /// She lets her own loans go on after a restore. She never vouches for the shop.
+    /// She lets her own loans go on after a restore.
     fn resume(&mut self, device: NodeId) {
         self.open(device);
-        if self
-            .world
-            .known_peers(device)
-            .iter()
-            .any(|known| known.state == PeerState::Restored)
-        {
-            self.world.command(
-                device,
-                command::Resume {
-                    peer: "shop".to_owned(),
-                },
-            );
+        let peer = "shop".to_owned();
+        let waits = self.world.try_run(device, ResumeWhenHeard(peer.clone()));
+        let is_restored = self.inspect_peer(device, |_, peer| peer.state == PeerState::Restored);
+        if waits == Ok(false) && is_restored {
+            self.world.command(device, command::Resume { peer });
         }
     }
 
@@ -484,6 +569,7 @@ impl Theft {
         let mut checked = None;
         while self.world.step_before(until_us) {
             self.note_confirmations();
+            self.check_beliefs();
 
             // Only a commit of the shop or a further confirmation can change the outcome.
             let shop_commits = self.world.nodes[self.shop.0].disk.commits;
@@ -496,8 +582,7 @@ impl Theft {
     }
 
     fn note_confirmations(&mut self) {
-        // Both a confirmation and the end of a pause are announced, or else lead to an
-        // announcement.
+        // A confirmation is announced, or else leads to an announcement.
         if self.seen != self.world.happened.len() {
             self.seen = self.world.happened.len();
             for device in self.devices.clone() {
@@ -506,23 +591,31 @@ impl Theft {
         }
     }
 
-    fn check_confirmations(&self) {
-        for (device, grant) in &self.confirmed {
-            let is_excused = self.deceived.contains(device);
-            let name = self.world.name(*device);
+    fn check_confirmations(&mut self) {
+        for (device, grant) in self.confirmed.clone() {
             assert!(
-                is_excused || !self.is_readable(*grant),
-                "{name} reads \"confirmed\", and the shop can read {grant}"
+                !self.is_readable(grant) || self.is_lent_on(grant),
+                "{} reads \"confirmed\", and the shop can read {grant}",
+                self.world.name(device)
             );
         }
     }
 
-    fn look_at(&mut self, device: NodeId) {
-        let is_replaced = self.gone_before_restore.contains(&device) && self.shop_believes_thief();
-        if self.believes_thief(device) || is_replaced {
-            self.deceived.insert(device);
+    /// Whether the shop has this loan again because its restore lost the revocation, and the copy of
+    /// her home that it follows has proved its live key and never heard of it.
+    fn is_lent_on(&mut self, grant: GrantId) -> bool {
+        if self.revoked_before_restore.contains(&grant)
+            && let Some(lender) = self.followed_by_shop()
+            && self.has_answered_shops_restore(lender)
+            && self.given(lender).contains(&grant)
+        {
+            self.world.note_fault("a copy lends on what another ended");
+            self.lent_on.insert(grant);
         }
+        self.lent_on.contains(&grant)
+    }
 
+    fn look_at(&mut self, device: NodeId) {
         let listing = view::ListGrants {
             direction: Some(Direction::Given),
             peer: None,
@@ -544,46 +637,6 @@ impl Theft {
         }
     }
 
-    /// Whether a device takes a log of the shop's thief, and does not doubt him.
-    fn believes_thief(&mut self, device: NodeId) -> bool {
-        let Some(thief) = self
-            .thief
-            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Company)
-        else {
-            return false;
-        };
-
-        // A backup that he runs as it is has the shop's log, and not one of his.
-        let log = self.inspect_peer(thief, |tx, peer| intact(log::load_own(tx, peer)).log);
-        if !self.shops_logs.contains(&log) {
-            self.thiefs_logs.insert(log);
-        }
-
-        self.inspect_peer(device, |tx, peer| {
-            !peer.is_doubted()
-                && self
-                    .thiefs_logs
-                    .contains(&intact(log::load_peer(tx, peer)).log)
-        })
-    }
-
-    /// Whether the shop takes the log of her thief, and does not doubt him.
-    fn shop_believes_thief(&self) -> bool {
-        let Some(thief) = self
-            .thief
-            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Person)
-        else {
-            return false;
-        };
-
-        let log = self.inspect_peer(thief, |tx, peer| intact(log::load_own(tx, peer)).log);
-        self.inspect_peer(self.shop, |tx, peer| {
-            peer.state == PeerState::Paired
-                && !peer.is_doubted()
-                && intact(log::load_peer(tx, peer)).log == log
-        })
-    }
-
     /// Looks at the one relationship that each node of this life has.
     fn inspect_peer<T>(&self, node: NodeId, look: impl FnOnce(&Tx<'_>, &Relationship) -> T) -> T {
         self.world
@@ -600,21 +653,20 @@ impl Theft {
         // The simulated counter has one reader, which may have been the thief.
         self.world.stop(self.shop);
         self.world.start(self.shop);
+        self.world.announce_restore(self.shop);
         for device in self.devices.clone() {
             self.follow_markets(device);
         }
         self.run_for(CALM);
     }
 
-    fn check_arrivals(&self) {
-        for (device, grant) in &self.revoked {
-            if !self.deceived.contains(device) {
-                let name = self.world.name(*device);
-                assert!(
-                    !self.is_readable(*grant),
-                    "{name} took back {grant}, and the shop can still read it"
-                );
-            }
+    fn check_arrivals(&mut self) {
+        for (device, grant) in self.revoked.clone() {
+            assert!(
+                !self.is_readable(grant) || self.is_lent_on(grant),
+                "{} took back {grant}, and the shop can still read it",
+                self.world.name(device)
+            );
         }
     }
 

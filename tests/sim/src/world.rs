@@ -187,6 +187,10 @@ pub struct World {
     may_be_damaged: BTreeSet<NodeId>,
     /// Nodes whose disk is nearly full.
     short_of_room: BTreeSet<NodeId>,
+    /// The nodes whose owners tell everybody of their restores.
+    pub(crate) announced: BTreeSet<NodeId>,
+    /// The words to which each process was told to say yes.
+    pub(crate) said_yes: BTreeSet<(Process, String)>,
 }
 
 impl World {
@@ -218,6 +222,8 @@ impl World {
             strays: StrayAnswers::default(),
             may_be_damaged: BTreeSet::new(),
             short_of_room: BTreeSet::new(),
+            announced: BTreeSet::new(),
+            said_yes: BTreeSet::new(),
         }
     }
 
@@ -363,7 +369,7 @@ impl World {
     }
 
     /// Restores a stopped node from a backup, as the program does. Later data is lost, and each
-    /// relationship starts a new log.
+    /// relationship starts a new log. Its peers say yes to it as soon as they are asked.
     ///
     /// # Panics
     /// If the backup is inconsistent.
@@ -397,6 +403,7 @@ impl World {
     pub fn restore_unreviewed(&mut self, id: NodeId, backup: SimDisk) {
         assert!(!self.is_running(id), "a home in use is not put back");
         self.note_fault("restore");
+        self.announced.insert(id);
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
         self.trace.log(now_us, || {
@@ -565,10 +572,12 @@ impl World {
             Coming::Run(id) => {
                 self.nodes[id.0].run_at = None;
                 self.run(id);
+                self.say_yes_to_announced(id);
             }
             Coming::Tick(id) => {
                 self.nodes[id.0].tick_at = None;
                 self.run(id);
+                self.say_yes_to_announced(id);
             }
             Coming::Dialled {
                 from,

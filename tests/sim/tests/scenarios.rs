@@ -25,6 +25,7 @@ mod scenarios {
     mod grants;
     mod imports;
     mod invitations;
+    mod lost_customer;
     mod malicious_peers;
     mod market_relay;
     mod message_threads;
@@ -63,7 +64,6 @@ mod scenarios {
     mod terms;
     mod unauthorized_entries;
     mod uniform_refusals;
-    mod unrecognised_customer;
     mod version_privacy;
     mod wishes;
 }

@@ -98,6 +98,16 @@ fn put_back(world: &World, mut lost: Node, backup: &Path, engine: Engine) -> Nod
     back
 }
 
+/// Waits until a restored `peer` claims to be itself, and says yes to that claim.
+pub fn confirm_restore(node: &Node, peer: &str) {
+    until("the claim has arrived", 90, || {
+        node.try_run("sync").is_ok()
+            && node
+                .try_run(&format!("resume '{peer}' --backup --yes"))
+                .is_ok()
+    });
+}
+
 fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
@@ -119,14 +129,16 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
 
     let back = put_back(&world, alice, &file, engine);
-    until("the shop was heard", 30, || {
-        back.try_run("resume shop --yes").is_ok()
-    });
-    assert_eq!(state_of(&back, "shop"), "paired");
-    shop.wait_for_refusal("contact/me/city", from, "lease_over");
-    let resumed = shop.run_text(&format!("resume '{from}' --yes"));
+    let resumed = back.run_text("resume shop --yes");
     let said = resumed.expect_success().stdout_text();
-    assert!(said.contains("is no longer paused"), "{said}");
+    assert!(said.contains("as soon as it has confirmed"), "{said}");
+    until("the shop has stored her claim", 30, || {
+        back.run("peers show shop")["doubts"][0]["id"] == "doubt-we-are-paused"
+    });
+    // Her old loans run on until the shop believes her.
+    shop.wait_for_value("contact/me/city", from, "Lyon");
+    assert_eq!(state_of(&back, "shop"), "restored");
+    confirm_restore(&shop, from);
     // The state is that of the backup, except for what was revoked or lent since.
     shop.wait_for_value("contact/me/city", from, "Paris");
     for gone in ["phone", "email"] {
@@ -169,8 +181,6 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let back = put_back(&world, alice, &file, engine);
     assert_eq!(state_of(&back, "shop"), "restored");
 
-    let refused = back.expect_refusal("resume shop --yes");
-    assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
     let refused = back.expect_refusal("grant shop contact/me/email --purpose care --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (1, "conflict"));
 
@@ -185,7 +195,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     back.run(&format!("revoke {given} --yes"));
     shop.start();
     shop.wait_for_refusal("contact/me/city", &names.inviter, "revoked");
-    shop.run(&format!("resume '{}' --yes", names.inviter));
+    confirm_restore(&shop, &names.inviter);
     back.wait_for_value("offer/one/price", "shop", "9");
     until("nothing waits any more", 20, || {
         state_of(&back, "shop") == "paired"
@@ -204,8 +214,8 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
     alice.run("set contact/me/city=Lyon");
-    until("alice has paused", 60, || {
-        alice.run("peers show shop")["doubts"][0]["id"] == "doubt-paused"
+    until("alice is asked", 60, || {
+        alice.run("peers show shop")["doubts"][0]["id"] == "doubt-backup-waits"
     });
 
     for line in ["doctor", "peers show shop", "doctor --lang fr"] {
@@ -214,17 +224,20 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
                 .run_text(line)
                 .expect_success()
                 .stdout_text()
-                .contains("allod resume shop"),
+                .contains("allod resume shop --backup"),
             "{line}"
         );
     }
-    assert_eq!(
-        alice.expect_refusal("resume shop --backup --yes").code,
-        "conflict"
+    assert_eq!(alice.expect_refusal("resume shop --yes").code, "conflict");
+    assert!(
+        alice.try_run("resume shop --backup").is_err(),
+        "nobody said yes"
     );
-    assert!(alice.try_run("resume shop").is_err(), "nobody said yes");
+    let wrong = alice.expect_refusal("resume shop --backup --words 'not its words' --yes");
+    assert!(wrong.attempt.contains("spelling"), "{wrong:?}");
+    assert!(back.read_lent("contact/me/city", from).is_err());
 
-    super::page::presses(&alice, "/", "/companies/shop/resume");
+    confirm_restore(&alice, "shop");
     back.wait_for_value("contact/me/city", from, "Lyon");
     back.wait_for_value("contact/me/email", from, "alice@example.org");
     assert_eq!(state_of(&back, from), "paired");

@@ -147,7 +147,7 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
 }
 
 #[test]
-fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
+fn a_restored_company_is_believed_after_publishing_its_new_file() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
     let ana = home(&world, &web, "ana", "person")
@@ -188,7 +188,7 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
         (&before["key"], &false.into()),
         "{after}"
     );
-    until("she pauses", 60, || {
+    until("she has its claim", 60, || {
         ana.run("peers show shop")["restore_check"]["domain"] == "shop.example"
     });
     let shown = ana
@@ -204,7 +204,7 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
 
     publish(&after).unwrap();
     assert_eq!(shop.run("domain")["restore"]["is_published"], true);
-    until("the pause has ended", 120, || {
+    until("she believes it", 120, || {
         !ana.run("peers show shop")["restore_check"]["confirmed"].is_null()
     });
     shop.wait_for_value("contact/me/city", "ana", "Lyon");

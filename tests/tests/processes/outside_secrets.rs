@@ -430,10 +430,10 @@ fn a_mirror_without_its_url_holds_back_the_confirmation_of_a_deletion_until_it_h
     shop.kill();
     let (back, _) = restore(&world, &backup, &shop.phrase);
     back.run("review --approve all");
+    crate::backup::confirm_restore(&ana, "shop");
     until("she is heard", 60, || {
         back.run("peers show ana")["state"] == "paired"
     });
-    ana.run("resume shop --yes");
     ana.run(&format!("revoke {grant}"));
     until("the shop has the revocation", 60, || {
         back.run(&format!("grants show {grant}"))["state"] == "revoked"

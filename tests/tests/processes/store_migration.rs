@@ -402,9 +402,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     .expect_success();
     back.start();
     assert_eq!(back.run("status")["store"]["engine"], "sled");
-    until("the pause is ended", 90, || {
-        ana.try_run("sync").is_ok() && ana.try_run("resume shop --yes").is_ok()
-    });
+    crate::backup::confirm_restore(&ana, "shop");
     awaits(&ana, &back, "city", "Arles");
 }
 
@@ -506,7 +504,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
             .run_text("store restored --yes")
             .expect_success()
             .stdout_text()
-            .contains("72 hours")
+            .contains("your verified website")
     );
 
     shop.start();
@@ -515,9 +513,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
         5
     );
     until("the mirror is empty", 90, || mirrored().is_empty());
-    until("the pause is ended", 90, || {
-        ana.try_run("sync").is_ok() && ana.try_run("resume shop --yes").is_ok()
-    });
+    crate::backup::confirm_restore(&ana, "shop");
     awaits(&ana, &shop, "city", "Auch");
     until("the mirror has what is lent", 60, || {
         mirrored() == r#"{"city": "Auch"}"#

@@ -1,6 +1,6 @@
 //! Checks the domains that peers claim, on demand and whenever the engine says that a check is due.
 //!
-//! The same file can end the pause after a company's restore, so it is also read for that.
+//! The same file can confirm a company's restore, so it is also read for that.
 
 use std::time::Duration;
 
@@ -62,7 +62,7 @@ async fn check_claims_forever(api: &Api) {
 }
 
 /// Fetches the restore keys that a company publishes at its domain, and passes them to the engine.
-/// A published key can end the pause that follows the company's restore from a backup.
+/// A published key confirms the company's restore from a backup.
 async fn check_restore_key(api: &Api, look: KeyCheck) -> Reply<()> {
     let named = fetch_restores(api.system().environment(), &look.domain).await;
     api.run(RecordKeyCheck {

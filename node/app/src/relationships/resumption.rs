@@ -26,7 +26,6 @@ async fn resume_loans(api: Api, request: ResumeLoans) -> Reply<ResumptionJson> {
             continue;
         }
 
-        // In any other state, `Resume` would vouch for a peer that has restored a backup itself.
         let view = api.output(command::Peer { name: peer.clone() }).await?;
         if view.state == PeerState::Restored {
             api.output(command::Resume { peer }).await?;

@@ -1,10 +1,10 @@
 //! The routes that end or resume everything that is lent to a peer.
 
 use allod_api::{
-    AcceptBackup, ForgetPeer, ForgottenJson, GrantJson, RecipientJson, ResumePeer, ResumedJson,
-    RevokePeer, convert_all, deliveries_json,
+    AcceptBackup, DeclineBackup, DoneJson, ForgetPeer, ForgottenJson, GrantJson, RecipientJson,
+    ResumePeer, ResumedJson, RevokePeer, convert_all, deliveries_json,
 };
-use allod_protocol::step::command;
+use allod_protocol::{operations::restore::early_resume::ResumeWhenHeard, step::command};
 
 use crate::server::{Api, Reply, Routes, input::parse_selectors};
 
@@ -15,6 +15,7 @@ pub fn routes() -> Routes {
             forget,
             resume,
             accept_backup,
+            decline_backup,
             revoke_peer = |request: RevokePeer| Ok(command::RevokePeer {
                 peer: request.name,
                 selectors: parse_selectors(&request.selectors)?
@@ -44,20 +45,27 @@ async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJso
 
 /// Handles `POST /v1/peers/{name}/resume`, which resumes the suspended grants to a peer.
 async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {
-    let grants = api.output(command::Resume { peer: name.clone() }).await?;
+    let when_heard = api.output(ResumeWhenHeard(name.clone())).await?;
+    let grants = if when_heard {
+        Vec::new()
+    } else {
+        api.output(command::Resume { peer: name.clone() }).await?
+    };
     Ok(ResumedJson {
         peer: name,
         resumed: convert_all(grants),
+        when_heard,
     })
 }
 
-/// Handles `POST /v1/peers/{name}/accept-backup`, by which the user accepts a peer that was
-/// restored from a backup and waits for approval. What is lent goes to it when it next connects.
-async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {
-    api.run(command::AcceptBackup { peer: name.clone() })
-        .await?;
-    Ok(ResumedJson {
-        peer: name,
-        resumed: Vec::new(),
-    })
+/// Handles `POST /v1/peers/{name}/accept-backup`.
+async fn accept_backup(api: Api, AcceptBackup { name, words }: AcceptBackup) -> Reply<DoneJson> {
+    api.run(command::AcceptBackup { peer: name, words }).await?;
+    Ok(DoneJson::done())
+}
+
+/// Handles `POST /v1/peers/{name}/decline-backup`.
+async fn decline_backup(api: Api, DeclineBackup { name }: DeclineBackup) -> Reply<DoneJson> {
+    api.run(command::DeclineBackup { peer: name }).await?;
+    Ok(DoneJson::done())
 }

@@ -173,7 +173,6 @@ async fn show_peer_access(session: &Session, args: AccessArgs) -> CliResult {
     if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
         print(&descriptions::introduce(&peer))?;
-        descriptions::warn_if_unrecognised(&peer)?;
         descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     }
 

@@ -16,8 +16,7 @@ use crate::terminal::{
     CliResult, Session,
     formatting::{describe_selectors, format_day_in, print_with_hint, safe_text},
     screen::{
-        eprint_message, format_local_time, has_message, labelled, print, print_message, translate,
-        zone,
+        eprint_message, format_local_time, has_message, labelled, print_message, translate, zone,
     },
 };
 
@@ -114,11 +113,10 @@ pub fn require_can_receive_grant(peer: &PeerJson) -> CliResult {
     let PeerJson {
         state, knows_newer, ..
     } = peer;
-    let doubt = doubts::overriding_state(&peer.doubts);
+    let is_contested = doubts::is_contested(&peer.doubts);
     let peer = plain(&peer.peer);
     let refusal = match state.known() {
-        _ if doubt == Some(doubts::OverridingState::Paused) => Refusal::PeerPaused { peer },
-        _ if doubt.is_some() => Refusal::Contested { peer },
+        _ if is_contested => Refusal::Contested { peer },
         Some(PeerState::Pending) => Refusal::PeerPending { peer },
         Some(PeerState::Closed) => Refusal::PeerClosed { peer },
         Some(PeerState::Frozen) if *knows_newer => Refusal::OlderCopy { peer },
@@ -205,27 +203,10 @@ pub fn print_peer_doubts(name: &str, details: &PeerJson) -> CliResult {
     print_message(msg!("loans-all-taken-back", peer = name, day))
 }
 
-/// Prints that a company may have lost the relationship, what that means, and what to do about it.
-pub fn warn_if_unrecognised(details: &PeerJson) -> CliResult {
-    let peer = &details.peer;
-    let Some(notice) = &details.unrecognised else {
+/// Says how to connect again to a company that does not answer, since it may have lost her.
+pub fn print_reconnect_advice(details: &PeerJson) -> CliResult {
+    if !details.may_have_lost_us() {
         return Ok(());
-    };
-
-    let is_open = details.state != PeerState::Closed;
-    let title = translate(msg!("unrecognised-title", peer));
-    let reason = translate(msg!("unrecognised-why", peer, since = notice.since));
-    print(&format!("{title}. {reason}"))?;
-    if notice.has_loans {
-        print_message(msg!("unrecognised-loans", peer))?;
     }
-    if notice.has_request {
-        print_message(msg!("unrecognised-request", peer))?;
-    }
-
-    match &notice.successor {
-        _ if !is_open => Ok(()),
-        Some(successor) => print_with_hint(msg!("unrecognised-successor", peer, successor)),
-        None => print_with_hint(msg!("unrecognised-connect", peer)),
-    }
+    print_with_hint(msg!("peer-no-answer", peer = &details.peer))
 }

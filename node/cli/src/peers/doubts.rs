@@ -8,29 +8,24 @@ use crate::terminal::{error::CliResult, formatting::print_with_hint, screen::pri
 /// The sentence of a doubt.
 #[must_use]
 pub fn doubt_message(peer: &str, doubt: &DoubtJson) -> Message {
+    let words = doubt.words.join(" ");
     match doubt.at.timestamp() {
-        Some(at) => msg!(doubt.id, peer, at),
-        None => msg!(doubt.id, peer, at = "?"),
+        Some(at) => msg!(doubt.id, peer, words, at),
+        None => msg!(doubt.id, peer, words, at = "?"),
     }
 }
 
-/// A state that a doubt puts a relationship in.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum OverridingState {
-    Contested,
-    Paused,
-}
-
-/// Returns the state that replaces a peer's own if a doubt is more important.
+/// Whether one side has stopped sharing because two nodes use the other's name.
 #[must_use]
-pub fn overriding_state(doubts: &[DoubtJson]) -> Option<OverridingState> {
-    doubts.iter().find_map(|doubt| match doubt.id.as_str() {
-        "doubt-contested" | "doubt-we-are-replaced" | "doubt-we-are-contested" => {
-            Some(OverridingState::Contested)
-        }
-        DoubtJson::PAUSED => Some(OverridingState::Paused),
-        _ => None,
-    })
+pub fn is_contested(doubts: &[DoubtJson]) -> bool {
+    let contests = [
+        "doubt-contested",
+        "doubt-we-are-replaced",
+        "doubt-we-are-contested",
+    ];
+    doubts
+        .iter()
+        .any(|doubt| contests.contains(&doubt.id.as_str()))
 }
 
 /// Prints each doubt, and what to do about it.
@@ -40,7 +35,7 @@ pub fn print_doubts(peer: &str, doubts: &[DoubtJson]) -> CliResult {
         .try_for_each(|doubt| print_with_hint(doubt_message(peer, doubt)))
 }
 
-/// Prints that a company's website can end the pause after its restore, or that it has.
+/// Prints that a company's website can confirm its restore, or that it has.
 pub fn print_restore_check(peer: &str, check: Option<&RestoreCheckJson>) -> CliResult {
     let Some(check) = check else { return Ok(()) };
     match check.confirmed.timestamp() {

@@ -17,6 +17,7 @@ use std::{
 };
 
 use allod_api::CustomerNameJson;
+use allod_api::DoubtJson;
 use allod_app::{index::customer_numbers::link_queued, server::Api};
 use allod_core::failure::Failure;
 use allod_protocol::{
@@ -180,10 +181,10 @@ impl Standing {
 
         // After a relationship has closed, only its rights requests still need an answer.
         if let Some(peer) = open_peer {
-            standing.is_doubted = peer
-                .doubts
-                .views(tx.wall())
-                .any(|doubt| doubt.id != "doubt-we-are-paused");
+            // After the company's own restore every customer doubts it, which the review counts.
+            let doubts = peer.doubts.views(None, tx.wall());
+            let settled = [DoubtJson::APPROVED, DoubtJson::DECLINED];
+            standing.is_doubted = doubts.iter().any(|doubt| !settled.contains(&doubt.id));
             standing.has_open_proposal = Proposal::load_open_with(tx, id)?
                 .iter()
                 .any(Proposal::is_our_turn);

@@ -43,7 +43,7 @@ use crate::{
         parts::*,
     },
     markets,
-    peers::{doubt_notice, lost_relationship},
+    peers::{Place, doubt_notice},
     threads,
 };
 
@@ -242,11 +242,10 @@ fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) 
 /// Renders all that is unusual about the relationship as one notice.
 fn render_notice(context: &PageContext, peer: &PeerJson) -> Markup {
     let notices = [
-        lost_relationship::notice(peer),
-        doubt_notice(context, peer),
+        doubt_notice(context, peer, Place::OwnPage),
         state_notice(context, peer),
     ];
-    html! { (Notice::render_joined(notices.into_iter().flatten())) (lost_relationship::explanation_fold(peer)) }
+    Notice::render_joined(notices.into_iter().flatten())
 }
 
 /// Returns a notice if the relationship's state is unusual. That a customer is offline is not.

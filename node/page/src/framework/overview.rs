@@ -31,8 +31,6 @@ pub struct CompanySummary {
     pub is_restored: bool,
     /// It acts on nothing of ours until it has confirmed our restore.
     pub has_paused_us: bool,
-    /// It takes this restored device only once its session with the old one is over.
-    pub has_old_device: bool,
     /// It has named a market that the person has not accepted.
     pub has_other_markets: bool,
     /// It names a site. The result of the check is not cached, since it changes without a revision.
@@ -52,8 +50,7 @@ impl CompanySummary {
             is_device: peer.device,
             is_doubted: !peer.device && has_notable_doubts(peer),
             is_restored: peer.state == PeerState::Restored,
-            has_paused_us: peer.has_doubt(DoubtJson::WE_ARE_PAUSED),
-            has_old_device: peer.has_doubt(DoubtJson::WE_ARE_CONNECTED),
+            has_paused_us: peer.objection().is_some(),
             has_other_markets: !peer.other_markets.is_empty(),
             claims_site: peer.domain.is_some(),
             may_hold_unlisted: peer.needs_sweep(),
@@ -249,12 +246,13 @@ impl Overview {
     }
 }
 
-/// Whether a company's doubts belong on the first screen. After our own restore every company
-/// pauses, and may first wait for the old device to go, which is no alarm.
+/// Whether a company's doubts belong among the urgent items of the first screen. These don't: that
+/// it has yet to believe our own restore, a claim that she has answered, and one that its verified
+/// site can confirm.
 pub fn has_notable_doubts(peer: &PeerJson) -> bool {
-    let usual = [DoubtJson::WE_ARE_PAUSED, DoubtJson::WE_ARE_CONNECTED];
-    let mut ids = peer.doubts.iter().map(|doubt| doubt.id.as_str());
-    let has_doubts = ids.any(|id| !usual.contains(&id));
-    let is_unrecognised = peer.unrecognised.is_some() && peer.state != PeerState::Closed;
-    has_doubts || is_unrecognised
+    let answered = [DoubtJson::APPROVED, DoubtJson::DECLINED];
+    peer.doubts.iter().any(|doubt| {
+        let is_left_to_site = doubt.is_claim() && peer.awaits_domain();
+        !doubt.is_objection() && !is_left_to_site && !answered.contains(&doubt.id.as_str())
+    })
 }

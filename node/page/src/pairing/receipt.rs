@@ -207,7 +207,18 @@ impl Receipt<'_> {
     /// What holds up the company's loans besides the network.
     fn obstacle(&self) -> Option<Notice> {
         resume::waiting_notice(self.company)
-            .or_else(|| peers::doubt_notice(self.context, self.company))
+            .or_else(|| peers::doubt_notice(self.context, self.company, peers::Place::BesideLoan))
+    }
+
+    /// Renders the way out at a company that has lost her. With a verified site, that is only on
+    /// the company's page.
+    fn reconnect_link(&self) -> Markup {
+        let path = peers::claims::reconnect_path(self.company);
+        html! {
+            @if self.company.may_have_lost_us() && self.company.domain.is_none() {
+                (link_line(path, "page-again-ask"))
+            }
+        }
     }
 
     fn take_back_button(&self) -> Markup {
@@ -253,6 +264,7 @@ impl Receipt<'_> {
             (card(&self.loans.facts))
             (lapse::line_for_lender(context, lapse::first(&self.loans.grants)))
             @if let Some(obstacle) = self.obstacle() { (obstacle) }
+            (self.reconnect_link())
             (context.section(Section::OnReceipt(self.company)).await?)
             (decision(Markup::default(), self.take_back_button(), done))
         })
@@ -270,6 +282,7 @@ impl Receipt<'_> {
                 (unsent_header(keep_open()))
             }
             (card(html! { (to) (self.loans.facts) }))
+            (self.reconnect_link())
             (decision(Markup::default(), self.take_back_button(), again))
             (leave_link())
         })

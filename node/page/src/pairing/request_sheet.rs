@@ -109,7 +109,8 @@ impl Sheet {
     /// Renders what holds up a known company's loans.
     fn render_notices(&self, context: &PageContext) -> Markup {
         let doubt = self.company.as_ref().and_then(|company| {
-            resume::waiting_notice(company).or_else(|| peers::doubt_notice(context, company))
+            resume::waiting_notice(company)
+                .or_else(|| peers::doubt_notice(context, company, peers::Place::BesideLoan))
         });
         Notice::render_joined(doubt)
     }

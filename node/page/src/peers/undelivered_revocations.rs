@@ -43,12 +43,7 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
     };
 
     let text = html! {
-        // Such a company is not unreachable, and may have no copy left.
-        @if peer.unrecognised.is_some() {
-            (say_about("unrecognised-taken", name))
-        } @else {
-            (describe_delivery(peer, untold)) " " (describe_access(untold)) " " (say_about("page-untold-do", name))
-        }
+        (describe_delivery(peer, untold)) " " (describe_access(untold)) " " (say_about("page-untold-do", name))
     };
     let mut notice = Notice::new(Icon::Clock, text).title(msg!(
         title_id,
@@ -95,9 +90,7 @@ fn untold_item(peer: &PeerJson, untold: &UntoldJson) -> NewsItem {
     };
     let progress = Progress::from_undelivered(untold).with_peer_state(peer);
     let line = html! {
-        @if peer.unrecognised.is_some() {
-            (say_about("unrecognised-taken", name))
-        } @else if progress.is_unreached() {
+        @if progress.is_unreached() {
             (say("told-keep-open")) " " (describe_access(untold))
         } @else {
             (describe_delivery(peer, untold)) " " (describe_access(untold))

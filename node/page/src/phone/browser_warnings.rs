@@ -104,7 +104,7 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
         overview
             .companies
             .get(*name)
-            .is_some_and(|it| !it.is_doubted && !it.has_paused_us && !it.has_old_device)
+            .is_some_and(|it| !it.is_doubted && !it.has_paused_us)
     });
 
     Ok(html! {

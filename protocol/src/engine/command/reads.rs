@@ -66,11 +66,6 @@ impl EngineState {
         }
 
         let outcome = self.read_from_lender(tx, ticket, &paths, &peer, &why);
-        if let Err(StepError::Refused(Refusal::LeaseOver { .. })) = outcome
-            && let Some(until) = relationship.doubts.paused_until
-        {
-            return Err(Refusal::LenderPaused { peer, until }.into());
-        }
 
         // A lease that has expired although the lender is connected may be due to a wrong clock.
         match outcome {
@@ -299,14 +294,8 @@ impl EngineState {
         Ok(())
     }
 
-    /// Refuses a live read from a lender that is paused or not connected.
+    /// Refuses a live read from a lender that is not connected.
     fn require_live_lender(&self, lender: &Relationship, name: &str) -> Result<(), Refusal> {
-        if let Some(until) = lender.doubts.paused_until {
-            return Err(Refusal::LenderPaused {
-                peer: name.to_owned(),
-                until,
-            });
-        }
         if !self.sessions.is_connected(lender.id) {
             return Err(Refusal::NoLiveAnswer {
                 peer: name.to_owned(),

@@ -263,8 +263,8 @@ impl EngineState {
         Ok(deliveries.into_values().collect())
     }
 
-    /// The reason to report if a changed value has not reached this peer. A freeze, a restore or a
-    /// pause takes precedence over the state of the connection.
+    /// The reason to report if a changed value has not reached this peer. A freeze or a restore
+    /// takes precedence over the state of the connection.
     fn value_hindrance(&self, relationship: &Relationship) -> DeliveryObstacle {
         match (relationship.state, relationship.frozen) {
             (_, Some(Freeze::WeAreOlder)) => DeliveryObstacle::OlderCopy,
@@ -274,9 +274,7 @@ impl EngineState {
             }
             _ if relationship.is_contested_by_peer() => DeliveryObstacle::Contested,
             (PeerState::Restored, None) => DeliveryObstacle::Suspended,
-            _ if relationship.doubts.paused_until.is_some() => DeliveryObstacle::Paused,
-            _ if relationship.is_paused_by_peer() => DeliveryObstacle::PausedThere,
-            _ => self.connection_hindrance(relationship.id),
+            _ => self.connection_hindrance(relationship),
         }
     }
 

@@ -362,7 +362,7 @@ impl EngineState {
 
         let is_away = matches!(
             delivery.hindrance,
-            DeliveryObstacle::Offline | DeliveryObstacle::Unrecognised | DeliveryObstacle::Market
+            DeliveryObstacle::Offline | DeliveryObstacle::Paused | DeliveryObstacle::Market
         );
         // Without an entry to wait for, the recall is the only carrier of the revocation.
         let relies_on_recall = delivery.sequence.is_none();
@@ -374,7 +374,7 @@ impl EngineState {
             } else {
                 PostStage::Skipped
             },
-            awaits_receipt: relies_on_recall && (!is_away || peer.doubts.objection.is_some()),
+            awaits_receipt: relies_on_recall && !is_away,
         });
         Ok(delivery)
     }

@@ -218,7 +218,7 @@ impl SeenPreview {
         for peer in Relationship::load_all(tx)? {
             if (by_code.contains(&peer.id) || has_same_domain_key(&peer))
                 && !company_key::has_proven_key(tx, peer.id)?
-                && company_key::can_return_to(tx, &peer)?
+                && company_key::can_return_to(&peer)
             {
                 found.push(peer);
             }

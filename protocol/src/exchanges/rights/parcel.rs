@@ -107,11 +107,11 @@ pub struct Parcel {
 impl Coded for Parcel {}
 
 /// Whether the values of a parcel must be held back from this peer for now, for example because the
-/// relationship is frozen or the peer's identity is in doubt. Being closed is no reason: a closed
+/// relationship is frozen. Being closed is no reason: a closed
 /// relationship still gets the answers to its requests.
 pub(crate) fn is_withheld(peer: &Relationship) -> bool {
     if peer.state == PeerState::Closed {
-        peer.frozen.is_some() || peer.is_doubted()
+        peer.frozen.is_some()
     } else {
         !peer.may_receive_values()
     }

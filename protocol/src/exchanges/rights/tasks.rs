@@ -57,12 +57,13 @@ pub struct RequestView {
     pub copies_remain: bool,
 }
 
-/// Whether a peer's identity is in doubt: the relationship is frozen, or the peer was recently
-/// restored from a backup, which a thief could have done.
+/// Whether a peer's identity is in doubt: the relationship is frozen, or it is closed and the
+/// peer was recently restored from a backup. Its former home then has no reason to call, and so
+/// would not contest a thief.
 pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     // A peer's former keys are stored for thirty days after its restore.
     let is_restored = peer.state == PeerState::Closed && tx.has(&Key::former_keys(peer.id))?;
-    Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
+    Ok(peer.frozen.is_some() || is_restored)
 }
 
 /// Whether an erasure was answered while the purge of a grant is still unconfirmed.

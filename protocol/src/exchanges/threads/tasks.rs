@@ -63,13 +63,7 @@ impl Task for WriteMessage {
             .into());
         }
 
-        let is_paused = peer.is_doubted();
-        let waiting = if is_paused {
-            thread.unsent.len()
-        } else {
-            thread.unacknowledged(tx, &peer)?.len()
-        };
-        if waiting >= MESSAGES_WAITING_MAX {
+        if thread.unacknowledged(tx, &peer)?.len() >= MESSAGES_WAITING_MAX {
             return Err(Refusal::MessagesWait {
                 peer: peer.petname,
                 most: MESSAGES_WAITING_MAX as u64,
@@ -85,13 +79,7 @@ impl Task for WriteMessage {
             text,
             sent_in: None,
         };
-        if is_paused {
-            thread.unsent.push(number);
-            tx.note_has_news(peer.id);
-        } else {
-            thread.send(tx, &peer, &mut message)?;
-        }
-
+        thread.send(tx, &peer, &mut message)?;
         thread.add(tx, peer.id, &message)?;
         Ok(number)
     }

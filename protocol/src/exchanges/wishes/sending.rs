@@ -85,9 +85,6 @@ impl Task for SendWish {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::find_open(tx, &self.wish)?;
         let peer = find_company(tx, &self.peer)?;
-        if !peer.may_receive_values() {
-            return Err(Refusal::PeerPaused { peer: peer.petname }.into());
-        }
 
         let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
         if let Some(copy) = PeerWish::load_open(tx, &wish.copies)?

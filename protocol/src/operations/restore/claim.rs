@@ -1,45 +1,43 @@
 //! Decides whether to believe a node that claims to be our peer, restored from a backup
 //! (`docs/protocol/restore.md` §7.3).
 //!
-//! A thief of the backup can make the same claim, so these rules apply:
+//! A thief of the backup can make the same claim. So its offer of a new log is not taken until it
+//! is believed. Until then it is a stored [`Claim`], and the relationship goes on under its present
+//! keys, which no backup has. An offer is believed for one of these reasons:
 //!
-//! - While the peer is connected under the current keys, an offer is ignored.
-//! - A very old backup, or one restore too many, waits for our user's approval. So does any restore
-//!   that the peer's domain does not confirm, once it has confirmed one or replaced its key
-//!   ([`restore_key`]).
-//! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its
-//!   domain confirms the restore. It gets no values, its entries wait, and its acknowledgements
-//!   confirm nothing. Only its recalls act.
-//! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live
-//!   key.
-//! - If the old home shows up within 30 days, the relationship is frozen and both claimants are
-//!   notified.
+//! - Our person has said yes to it.
+//! - The peer's domain names the key that signed it ([`restore_key`]).
+//! - It is a person's, and nobody has contested it during a pause of 72 hours.
+//! - We are restored ourselves, and it answers our own offer under the peer's live key.
+//!
+//! The present home contests a claim by showing that it still runs, and then only a yes counts. A
+//! second claim contests it too, unless the domain decides between them.
+
+use std::time::Duration;
 
 use super::{
-    first_entry::{self, FirstEntry},
+    first_entry::FirstEntry,
     former_keys::{FormerHome, FormerKeys},
 };
 use crate::{
-    exchanges::{rights, threads},
+    exchanges::threads,
     model::{
-        limits::{
-            BACKUP_AGE_MAX, RESTORE_OFFER_HOLD, RESTORE_PAUSE, RESTORES_AHEAD_MAX,
-            RIVAL_NOTICE_INTERVAL,
-        },
+        limits::{BACKUP_AGE_MAX, CLAIMS_MAX, RESTORE_PAUSE, RIVAL_NOTICE_INTERVAL},
         refusal::Refusal,
         time::Timestamp,
     },
+    operations::revision::Revision,
     peer::{
         capabilities::ignore_peer_too_old,
-        doubts::{Doubts, WaitingOffer},
+        doubts::{Approval, Claim, ClaimId, Contest, Doubts, Pause},
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
-        incarnation::Incarnation,
+        incarnation::{self, Incarnation},
         log,
         relationship::{Freeze, Relationship},
         restore_key, watch_event,
     },
     step::{
-        command::PeerState,
+        command::{NodeKind, PeerState},
         store::StoreResult,
         tx::{Note, StepResult, Tx},
     },
@@ -50,127 +48,242 @@ use crate::{
     },
 };
 
-/// A restored peer's offer of a new log that we accept, with what has to be recorded of it once the
-/// keys are replaced.
-pub(crate) struct Admitted {
-    former: FormerKeys,
-    /// The home whose keys the offer replaces.
-    replaces: FormerHome,
-    is_approved_by_user: bool,
-    restore_key: Option<[u8; 32]>,
+/// A claim's repetition is stored at most this often, so that a claimant causes few writes.
+const REPETITION_NOTED_EVERY: Duration = Duration::from_secs(3_600);
+
+/// Why an offer of a new log is believed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Reason {
+    Approval,
+    Domain,
+    Pause,
+    /// It comes from the home that our backup believed.
+    KnownHome,
 }
 
-/// Decides whether to accept the new log that a node offers when it claims to be our peer, restored
-/// from a backup. `first` is that log's first entry, and `is_connected` is whether the peer has a
-/// session under the current keys.
-///
-/// Returns the objection to send if the peer is still connected, or if our user has to approve the
-/// restore first. In that case the offer is stored for the user.
+/// What the engine knows of the peer's present home when an offer arrives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PresentHome {
+    /// It has a session, which may have died unnoticed.
+    Connected,
+    /// It has none, and something that it has sent may still be unread.
+    Away,
+    /// It has none, and we have just read all that it has sent.
+    Silent,
+}
+
+/// The decision on an offer of a new log.
+pub(crate) enum Verdict {
+    Believed(Belief),
+    Doubted(Objection),
+}
+
+/// An offer that we believe, with what has to be recorded once the keys are replaced.
+pub(crate) struct Belief {
+    reason: Reason,
+    /// The home whose keys the offer replaces, if it may still contest that.
+    replaces: Option<FormerHome>,
+}
+
+impl Belief {
+    /// For a restored side, the belief in an offer by the home that its backup believed.
+    pub(crate) const KNOWN_HOME: Self = Self {
+        reason: Reason::KnownHome,
+        replaces: None,
+    };
+
+    /// Ends all doubts about the peer. It keeps the replaced keys, unless our person has chosen
+    /// this home: that erases all former keys, and ends a freeze.
+    ///
+    /// Call it after the keys are replaced, and before any entry of the new log is applied.
+    pub(crate) fn apply(self, tx: &mut Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
+        let former = FormerKeys::load_or_default(tx, peer.id)?;
+        if let Some(home) = self.replaces {
+            former.add_and_save(tx, peer.id, home);
+        } else {
+            former.expire(tx, peer.id, Timestamp::NEVER);
+        }
+
+        if peer.is_contested() {
+            peer.state = match (peer.state, peer.frozen) {
+                (PeerState::Closed, _) => PeerState::Closed,
+                (_, Some(Freeze::ContestedWhileRestored)) => PeerState::Restored,
+                _ => PeerState::Paired,
+            };
+            peer.frozen = None;
+        }
+        peer.doubts = Doubts::default();
+        peer.save(tx);
+
+        if self.reason == Reason::Domain {
+            restore_key::record_confirmation(tx, peer.id)?;
+        } else {
+            restore_key::erase(tx, peer.id);
+        }
+        // Our backup has the peer's former live key, so a restore from it would end all loans.
+        Revision::count_edit(tx)
+    }
+}
+
+/// Decides on the new log that a node offers when it claims to be our peer. `first` is that log's
+/// first entry. An offer that is not believed is stored as a claim.
 pub(crate) fn judge_offer(
     tx: &mut Tx<'_>,
-    relationship: &mut Relationship,
+    peer: &mut Relationship,
     offer: &LogOffer,
     first: &FirstEntry,
-    is_connected: bool,
-) -> StepResult<Result<Admitted, Objection>> {
-    let is_contested = relationship.is_contested();
-    if is_connected && !is_contested {
-        return Ok(Err(Objection::InUse));
+    present_home: PresentHome,
+) -> StepResult<Verdict> {
+    let now = tx.wall();
+    let are_we_restored = incarnation::awaits_peer(tx, peer)?;
+    if are_we_restored && first.is_from_live_home {
+        return Ok(Verdict::Believed(Belief::KNOWN_HOME));
     }
 
-    let acknowledged = first.acknowledged;
-    let verified_at = verified_backup_time(tx, relationship, &acknowledged)?;
-    let backup_at = verified_at.unwrap_or(relationship.since);
-
-    let mut former = FormerKeys::load_or_default(tx, relationship.id)?;
-    let is_first_restore = former.newest_backup.is_none();
-    let log_start = Acknowledged {
-        log: log::load_own(tx, relationship)?.log,
-        sequence: 0,
-        hash: [0; 32],
-    };
-    let newest = former.newest_backup.get_or_insert(log_start);
-    let is_newer_backup = verified_at.is_some()
-        && acknowledged.log == newest.log
-        && acknowledged.sequence > newest.sequence;
-    if is_newer_backup {
-        *newest = acknowledged;
+    let id = ClaimId::of(&peer.tag, offer);
+    if peer.doubts.is_approved(id, now) {
+        return Ok(Verdict::Believed(Belief {
+            reason: Reason::Approval,
+            replaces: None,
+        }));
     }
 
-    // A thief who restores one backup again and again must not lock out the owner's newer one.
-    let spare = if is_newer_backup && !is_first_restore {
-        RESTORES_AHEAD_MAX
+    let claim = record_claim(tx, peer, id, first)?;
+    let is_named = restore_key::is_named_or_check(tx, peer, claim.restore_key)?;
+    let is_pause_over = claim.pause_end().is_some_and(|end| end <= now);
+    let may_replace_home = present_home != PresentHome::Connected
+        && claim.contest != Some(Contest::PresentHome)
+        && !is_restored_too_often(tx, peer)?;
+
+    let reason = if may_replace_home && is_named {
+        Reason::Domain
+    } else if may_replace_home && is_pause_over && present_home == PresentHome::Silent {
+        Reason::Pause
     } else {
-        0
+        return Ok(Verdict::Doubted(claim.objection()));
     };
-    let is_too_often = Incarnation::load(tx, relationship)?
-        .is_some_and(|row| row.has_too_many_restores(tx, relationship, spare));
 
-    // A closed relationship lends nothing, and the restored side has to learn that it is closed.
-    let is_too_old =
-        tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
-    let is_approved = relationship
-        .doubts
-        .waiting_offer
-        .is_some_and(|waiting| waiting.log == offer.log && waiting.is_accepted);
-    let follows_another = !former.homes.is_empty();
-    let needs_approval = is_contested || is_too_often || is_too_old;
-    if !is_approved
-        && (needs_approval
-            || restore_key::hold_back_if_unpublished(
-                tx,
-                relationship,
-                follows_another,
-                first.restore_key,
-            )?)
-    {
-        let waiting = WaitingOffer {
-            log: offer.log,
-            backup_at,
-            last_offered: tx.wall(),
-            is_accepted: false,
-        };
-        queue_for_approval(tx, relationship, waiting);
-        return Ok(Err(Objection::NeedsYes));
-    }
-
-    let replaces = FormerHome::capture(relationship, tx.wall());
-    Ok(Ok(Admitted {
-        former,
-        replaces,
-        is_approved_by_user: is_approved,
-        restore_key: first.restore_key,
-    }))
+    // A restored home has no keys under which another home could call.
+    let replaces = if are_we_restored {
+        None
+    } else {
+        Some(FormerHome::capture(tx, peer, claim.first_offered)?)
+    };
+    Ok(Verdict::Believed(Belief { reason, replaces }))
 }
 
-/// Decides on the peer's offer of a new log while we are restored ourselves. The offer is always
-/// accepted. Returns `None` if we trust its sender, and otherwise the value that starts a pause
-/// when it is applied.
-///
-/// `first` is the log's first entry, or `None` if our backup already had this log.
-pub(crate) fn judge_offer_while_restored(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    first: Option<&FirstEntry>,
-) -> StoreResult<Option<Admitted>> {
-    let is_believed = match first {
-        // Another implementation may have no live key.
-        Some(first) => first.is_from_live_home || relationship.their_live.is_none(),
-        None => Incarnation::load(tx, relationship)?.is_none_or(|row| !row.was_doubted),
+/// Whether the peer has begun new logs more often than real restores could explain.
+fn is_restored_too_often(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    Ok(Incarnation::load(tx, peer)?.is_some_and(|row| row.has_too_many_restores(tx, peer)))
+}
+
+/// Stores an offer as a claim, or notes that its claim was repeated. Returns the claim.
+fn record_claim(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    id: ClaimId,
+    first: &FirstEntry,
+) -> StepResult<Claim> {
+    let now = tx.wall();
+    peer.doubts.drop_lapsed_claims(now);
+    let Some(claim) = peer.doubts.claims.iter_mut().find(|claim| claim.id == id) else {
+        return add_claim(tx, peer, id, first);
     };
-    if is_believed {
-        return Ok(None);
+
+    let before = claim.clone();
+    claim.is_expected = false;
+    if now.since(claim.last_offered) >= REPETITION_NOTED_EVERY {
+        claim.last_offered = now;
     }
 
-    Ok(Some(Admitted {
-        former: FormerKeys::default(),
-        replaces: FormerHome {
-            sets: Vec::new(),
-            ..FormerHome::capture(relationship, tx.wall())
-        },
-        is_approved_by_user: false,
-        restore_key: first.and_then(|first| first.restore_key),
-    }))
+    let claim = claim.clone();
+    if claim != before {
+        peer.save(tx);
+    }
+    Ok(claim)
+}
+
+/// Stores a new claim, and warns the present home. If there are other claims, all contest each
+/// other.
+fn add_claim(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    id: ClaimId,
+    first: &FirstEntry,
+) -> StepResult<Claim> {
+    let now = tx.wall();
+    let backup_at = verified_backup_time(tx, peer, &first.acknowledged)?.unwrap_or(peer.since);
+    let is_first = peer.doubts.claims.is_empty();
+    let contest = if peer.is_contested() {
+        Some(Contest::PresentHome)
+    } else if is_first {
+        None
+    } else {
+        Some(Contest::OtherClaim)
+    };
+
+    let mut boxes = first.boxes.clone();
+    boxes.retain(|address| peer.boxes.access_to(&address.market).is_some());
+    let claim = Claim {
+        id,
+        backup_at,
+        first_offered: now,
+        last_offered: now,
+        next_entry: log::load_own(tx, peer)?.next_sequence,
+        restore_key: first.restore_key,
+        boxes,
+        contest,
+        pause: initial_pause(tx, peer, backup_at)?,
+        // She is asked once, however often a thief restores his backup.
+        is_declined: peer.doubts.claims.iter().any(|other| other.is_declined),
+        is_expected: false,
+    };
+
+    if peer.doubts.claims.iter().all(|other| !other.needs_words()) {
+        emit_doubt_event(tx, peer);
+    }
+    for other in &mut peer.doubts.claims {
+        other.contest.get_or_insert(Contest::OtherClaim);
+    }
+    make_room_for_claim(&mut peer.doubts, now);
+    peer.doubts.claims.push(claim.clone());
+
+    // A restored home has no log that the present home reads.
+    if peer.may_notify()
+        && !incarnation::awaits_peer(tx, peer)?
+        && (is_first || is_rival_notice_due(peer, now))
+    {
+        peer.doubts.rival_at = Some(now);
+        send_doubt(tx, peer, Doubt::Rival)?;
+    }
+    peer.save(tx);
+    Ok(claim)
+}
+
+/// Drops the oldest claim if the list is full, but never one that is about to be believed.
+fn make_room_for_claim(doubts: &mut Doubts, now: Timestamp) {
+    if doubts.claims.len() < CLAIMS_MAX {
+        return;
+    }
+    let is_spare = |claim: &Claim| !claim.is_expected && !doubts.is_approved(claim.id, now);
+    let oldest = doubts.claims.iter().position(is_spare).unwrap_or_default();
+    doubts.claims.remove(oldest);
+}
+
+/// The pause of a new claim. Only a person's recent backup has one that ends, and only at a side
+/// that was not restored itself.
+fn initial_pause(tx: &Tx<'_>, peer: &Relationship, backup_at: Timestamp) -> StoreResult<Pause> {
+    let has_timer = peer.their_profile.kind == NodeKind::Person
+        && tx.wall().since(backup_at) <= BACKUP_AGE_MAX
+        && !incarnation::awaits_peer(tx, peer)?
+        && !is_restored_too_often(tx, peer)?;
+    Ok(if !has_timer {
+        Pause::Endless
+    } else if peer.boxes.has_shared_market() {
+        Pause::AwaitsWarning
+    } else {
+        Pause::Until(tx.wall().after(RESTORE_PAUSE))
+    })
 }
 
 /// Dates a restored peer's backup by the last entry of ours that it acknowledges, and returns when
@@ -196,105 +309,134 @@ fn verified_backup_time(
     )
 }
 
-/// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so
-/// that the approval goes to the backup whose date our user saw.
-fn queue_for_approval(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
-    match relationship.doubts.waiting_offer {
-        Some(waiting) if waiting.log == offer.log => {}
-        Some(waiting) if tx.wall().since(waiting.last_offered) < RESTORE_OFFER_HOLD => return,
-        _ => emit_doubt_event(tx, relationship),
-    }
-    relationship.doubts.waiting_offer = Some(offer);
-    relationship.save(tx);
+/// What shows that the peer's present home has run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum SignOfLife {
+    /// It has just completed a handshake.
+    Session,
+    /// It has acknowledged our log up to this sequence.
+    Acknowledged(u64),
+    /// It has written a new post at this time.
+    Post(Timestamp),
 }
 
-impl Admitted {
-    /// Records an accepted restore of the peer. It stores the replaced keys and starts the pause in
-    /// which the peer gets no values, unless our user approved the restore. If two nodes claimed to
-    /// be the peer, it unfreezes the relationship instead.
-    ///
-    /// Call it after the keys are replaced, and before any entry of the new log is applied.
-    pub(crate) fn apply(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
-        let follows_another = !self.former.homes.is_empty();
-        let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
-        let rival_at = relationship.doubts.rival_at;
-        relationship.doubts = Doubts::default();
-        if relationship.is_contested() {
-            // Our user chose between the claimants, so the others can't freeze the relationship
-            // again.
-            self.former.expire(tx, relationship.id, Timestamp::NEVER);
-            if relationship.state != PeerState::Closed {
-                relationship.state = if was_restored {
-                    PeerState::Restored
-                } else {
-                    PeerState::Paired
-                };
-            }
-            relationship.frozen = None;
-        } else {
-            self.former.add_and_save(tx, relationship.id, self.replaces);
-            if !self.is_approved_by_user {
-                relationship.doubts.rival_at = rival_at;
-                relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
-            }
+/// Lets the present home contest the claims that were made before this sign of its life.
+pub(crate) fn contest(tx: &mut Tx<'_>, peer: &mut Relationship, sign: SignOfLife) {
+    let mut is_news = false;
+    for claim in &mut peer.doubts.claims {
+        let is_after_claim = match sign {
+            SignOfLife::Session => true,
+            SignOfLife::Acknowledged(sequence) => sequence >= claim.next_entry,
+            SignOfLife::Post(at) => at > claim.first_offered,
+        };
+        if is_after_claim && claim.contest != Some(Contest::PresentHome) {
+            claim.contest = Some(Contest::PresentHome);
+            claim.is_expected = false;
+            is_news = true;
         }
+    }
 
-        relationship.save(tx);
-        restore_key::begin_check(tx, relationship, follows_another, self.restore_key)
+    if is_news {
+        peer.save(tx);
+        emit_doubt_event(tx, peer);
     }
 }
 
-/// Records our user's approval of the peer's restore that waits for it. It takes effect when the
-/// peer next offers its new log.
-pub(crate) fn approve_waiting_offer(
-    tx: &mut Tx<'_>,
-    relationship: &mut Relationship,
-) -> StepResult<()> {
-    let Some(waiting) = &mut relationship.doubts.waiting_offer else {
-        return Err(Refusal::NoBackupWaits {
-            peer: relationship.petname.clone(),
-        }
-        .into());
-    };
-    waiting.is_accepted = true;
-    relationship.save(tx);
+/// Draws the conclusions from how far the peer's present home has our log: it may contest claims,
+/// and it may have believed our own restore.
+pub(crate) fn on_acknowledged(tx: &mut Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
+    let acknowledged = log::load_own(tx, peer)?.acknowledged;
+    contest(tx, peer, SignOfLife::Acknowledged(acknowledged));
+    if acknowledged > 0 && peer.doubts.objection.take().is_some() {
+        peer.save(tx);
+    }
     Ok(())
 }
 
-/// Ends the pause that followed the peer's restore, tells the peer, and sends the parcels and
-/// messages that were held back. Returns whether a pause was ended.
-pub(crate) fn lift_pause(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
-    if !relationship.may_notify() || relationship.doubts.paused_until.take().is_none() {
-        return Ok(false);
+/// Begins the pauses of the claims whose warning a market has stored, in a post that carries our
+/// log up to the sequence `through`.
+pub(crate) fn begin_pauses(tx: &mut Tx<'_>, peer: &mut Relationship, through: u64) {
+    let mut has_begun = false;
+    for claim in &mut peer.doubts.claims {
+        if claim.pause == Pause::AwaitsWarning && through >= claim.next_entry {
+            claim.pause = Pause::Until(tx.wall().after(RESTORE_PAUSE));
+            has_begun = true;
+        }
     }
-
-    relationship.doubts.rival_at = None;
-    first_entry::adopt_live_key(tx, relationship)?;
-    relationship.save(tx);
-    send_doubt(tx, relationship, Doubt::Lifted)?;
-    rights::parcel::send_withheld_parts(tx, relationship)?;
-    threads::send_unsent(tx, relationship)?;
-    if relationship.state == PeerState::Paired {
-        watch_event::emit_for_peer(tx, relationship, "resumed");
+    if has_begun {
+        peer.save(tx);
     }
-    Ok(true)
 }
 
-/// Records that two nodes claim to be the peer: the connected one answered after another offered to
-/// replace it.
-pub(crate) fn record_rival(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if relationship.doubts.paused_until.is_some()
-        && !restore_key::was_published_in_advance(tx, relationship.id)?
-    {
-        // The connected node was itself just restored from a backup, so its claim is no better.
-        return freeze_as_contested(tx, relationship);
+/// Records our person's yes to a claim. It takes effect when that offer is repeated.
+///
+/// `words` are the six words that the claimant shows. They may be left out for a claim that
+/// nobody contests.
+pub(crate) fn approve(tx: &mut Tx<'_>, peer: &mut Relationship, words: &str) -> StepResult<()> {
+    let now = tx.wall();
+    let name = peer.petname.clone();
+    peer.doubts.drop_lapsed_claims(now);
+    let claims = &mut peer.doubts.claims;
+    let Some(newest) = claims.last() else {
+        return Err(Refusal::NoBackupWaits { peer: name }.into());
+    };
+
+    let mut words = parse_words(words);
+    if words.is_empty() {
+        if newest.needs_words() {
+            return Err(Refusal::ClaimNeedsWords { peer: name }.into());
+        }
+        words = newest.id.words();
     }
 
-    let is_notice_due = relationship
-        .doubts
-        .rival_at
-        .is_none_or(|at| tx.wall().since(at) >= RIVAL_NOTICE_INTERVAL);
-    if is_notice_due && is_active(relationship) {
+    let named = claims.iter().find(|claim| claim.id.words() == words);
+    let named = named.map(|claim| claim.id);
+    // A flood of claims may have pushed out the one that has these words.
+    let may_be_unlisted = claims.len() == CLAIMS_MAX && allod_crypto::Sas::are_words(&words);
+    if named.is_none() && !may_be_unlisted {
+        return Err(Refusal::ClaimWordsDiffer { peer: name }.into());
+    }
+
+    for claim in claims {
+        claim.is_expected = Some(claim.id) == named;
+    }
+    peer.doubts.approval = Some(Approval {
+        words,
+        claim: named,
+        at: now,
+    });
+    peer.save(tx);
+    tx.note(Note::ClaimantExpected(peer.id));
+    Ok(())
+}
+
+/// Splits what a person has typed into lower-case words.
+fn parse_words(text: &str) -> Vec<String> {
+    text.split(|letter: char| !letter.is_alphabetic())
+        .filter(|word| !word.is_empty())
+        .map(str::to_lowercase)
+        .collect()
+}
+
+/// Records our person's no to all open claims. It stops a pause, and takes back an earlier yes.
+pub(crate) fn decline(tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()> {
+    if !peer.doubts.has_claim(tx.wall()) {
+        let peer = peer.petname.clone();
+        return Err(Refusal::NoBackupWaits { peer }.into());
+    }
+
+    for claim in &mut peer.doubts.claims {
+        claim.is_declined = true;
+        claim.is_expected = false;
+    }
+    peer.doubts.approval = None;
+    peer.save(tx);
+    Ok(())
+}
+
+/// Records that two copies of the peer's home run, and tells the peer.
+pub(crate) fn record_rival(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
+    if is_rival_notice_due(relationship, tx.wall()) && is_active(relationship) {
         relationship.doubts.rival_at = Some(tx.wall());
         relationship.save(tx);
         emit_doubt_event(tx, relationship);
@@ -303,8 +445,14 @@ pub(crate) fn record_rival(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-/// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which
-/// is genuine.
+fn is_rival_notice_due(peer: &Relationship, now: Timestamp) -> bool {
+    peer.doubts
+        .rival_at
+        .is_none_or(|at| now.since(at) >= RIVAL_NOTICE_INTERVAL)
+}
+
+/// Freezes the relationship, because a home that we have replaced still runs, and we cannot tell
+/// which of the two is genuine.
 pub(crate) fn freeze_as_contested(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -314,8 +462,10 @@ pub(crate) fn freeze_as_contested(
     }
 
     send_doubt(tx, relationship, Doubt::Contested)?;
-    relationship.doubts.paused_until = None;
     relationship.doubts.rival_at = None;
+    for claim in &mut relationship.doubts.claims {
+        claim.contest = Some(Contest::PresentHome);
+    }
     let reason = if relationship.state == PeerState::Restored {
         Freeze::ContestedWhileRestored
     } else {
@@ -328,28 +478,25 @@ pub(crate) fn freeze_as_contested(
     Ok(())
 }
 
-/// Handles the peer's reason for not serving our session. If a restored copy has replaced us,
-/// freezes the relationship. If we are that copy and are not accepted yet, stores the reason to
-/// show to the user.
+/// Handles the peer's reason for not serving our session. If a restored copy has replaced us, it
+/// freezes the relationship. If the peer does not believe our offer, it stores the reason for the
+/// user.
 pub(crate) fn on_objection(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     objection: Objection,
 ) -> StoreResult<()> {
-    let are_we_restored = super::awaits_peer(tx, relationship)?;
-    match objection {
-        Objection::Replaced if !are_we_restored && relationship.may_notify() => {
+    if objection == Objection::Replaced {
+        if relationship.may_notify() {
             relationship.doubts = Doubts::default();
             relationship.freeze(tx, Freeze::Replaced);
             emit_doubt_event(tx, relationship);
         }
-        Objection::InUse | Objection::NeedsYes
-            if are_we_restored && relationship.doubts.objection != Some(objection) =>
-        {
-            relationship.doubts.objection = Some(objection);
-            relationship.save(tx);
-        }
-        _ => {}
+    } else if relationship.doubts.objection != Some(objection)
+        && incarnation::open_offer(tx, relationship)?.is_some()
+    {
+        relationship.doubts.objection = Some(objection);
+        relationship.save(tx);
     }
     Ok(())
 }
@@ -375,20 +522,14 @@ fn emit_doubt_event(tx: &mut Tx<'_>, relationship: &Relationship) {
 
 impl EntryHandler for Doubt {
     type Row = ();
-    const LINES: LogMessages = &[
-        ("log-doubt-lifted", &[]),
-        ("log-doubt-rival", &[]),
-        ("log-doubt-paused", &[]),
-        ("log-doubt-contested", &[]),
-    ];
+    const LINES: LogMessages = &[("log-doubt-rival", &[]), ("log-doubt-contested", &[])];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
     fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    /// Stores what the peer reports about its doubt of our identity, and reacts: while it doubts
-    /// us, revocations have to go as recalls.
+    /// Stores that the peer has met another node in our name.
     fn apply(
         entry: &Authorized<Self>,
         (): (),
@@ -398,27 +539,18 @@ impl EntryHandler for Doubt {
         let doubt = *entry.body();
         peer.doubts.peer_doubt = Some((doubt, tx.wall()));
         peer.save(tx);
-        match doubt {
-            // Our revocations no longer get through in the log.
-            Doubt::Paused { .. } | Doubt::Contested => tx.note(Note::RecallChanged(peer.id)),
-            Doubt::Lifted => tx.note(Note::PauseLifted(peer.id)),
-            Doubt::Rival => {}
-        }
         if doubt == Doubt::Contested {
-            // The peer may still acknowledge our messages, but shows none of them.
+            // The peer takes no more entries, so our revocations have to go as recalls.
+            tx.note(Note::RecallChanged(peer.id));
             threads::withdraw_waiting(tx, peer)?;
         }
-        if matches!(doubt, Doubt::Rival | Doubt::Contested) {
-            emit_doubt_event(tx, peer);
-        }
+        emit_doubt_event(tx, peer);
         Ok(())
     }
 
     fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(match self {
-            Self::Lifted => "log-doubt-lifted",
             Self::Rival => "log-doubt-rival",
-            Self::Paused { .. } => "log-doubt-paused",
             Self::Contested => "log-doubt-contested",
         }))
     }

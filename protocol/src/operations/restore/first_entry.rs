@@ -1,22 +1,20 @@
 //! Writes and reads the extras of `Resumed`, the first entry of a log after a restore
 //! (`docs/protocol/restore.md` §7.2).
 //!
-//! It is the only entry that is accepted from a paused peer. So it carries all that may end the
-//! pause, and the mailboxes at which the peer is reached meanwhile.
+//! It is the only entry that a restored side sends before it believes its peer. So it carries all
+//! that may prove who wrote it, and the mailboxes at which its writer is reached.
 
 use allod_crypto::SigningIdentity;
 
 use crate::{
     dispatch::capability_entries,
+    model::market::BoxAddress,
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     sharing::sweeps,
-    step::{
-        store::StoreResult,
-        tx::{Misbehaviour, StepResult, Tx},
-    },
+    step::tx::{Misbehaviour, StepResult, Tx},
     wire::{
         body::{Acknowledged, Resumed, WireBody},
-        extras::{Extras, LiveProof, RestoreProof},
+        extras::{BoxList, Extras, LiveProof, RestoreProof},
         header::WireEntry,
         kind::EntryKind,
         session::LogOffer,
@@ -77,7 +75,9 @@ pub(crate) struct FirstEntry {
     /// The key of a restore that has signed this offer.
     pub(super) restore_key: Option<[u8; 32]>,
     /// Whether it was signed for our present log by the home whose live key we know.
-    pub(super) is_from_live_home: bool,
+    pub(crate) is_from_live_home: bool,
+    /// The boxes of its writer.
+    pub(super) boxes: Vec<BoxAddress>,
 }
 
 impl FirstEntry {
@@ -100,35 +100,14 @@ impl FirstEntry {
             (Some(proof), Some(key)) => proof.is_signed_for(&key, &peer.tag, role, logs),
             _ => false,
         };
+        let BoxList(boxes) = extras.get().unwrap_or_default();
         Ok(Self {
             acknowledged: body.acknowledged,
             restore_key: restore_proof.map(|proof| proof.key),
             is_from_live_home,
+            boxes,
         })
     }
-}
-
-/// Takes over the peer's new live key from the first entry of its current log. The live key is in
-/// no backup, and signs for the running home. Call this only once the restored peer is trusted. The
-/// caller saves the relationship.
-pub(super) fn adopt_live_key(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
-    if let Some(extras) = load_first_extras(tx, peer)? {
-        peer.their_live = extras.get();
-    }
-    Ok(())
-}
-
-/// Whether the first entry of the peer's current log announces a live key other than the one that
-/// we trust. That shows a restored home that we have not accepted as genuine yet.
-pub(crate) fn names_another_live_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let extras = load_first_extras(tx, peer)?;
-    Ok(extras.is_some_and(|extras| extras.get() != peer.their_live))
-}
-
-/// The extras of the `Resumed` entry that the peer's present log begins with, if it does.
-fn load_first_extras(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Extras>> {
-    let first = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)?;
-    Ok(first.as_ref().and_then(resumed_extras))
 }
 
 fn resumed_extras(body: &WireBody) -> Option<Extras> {

@@ -1,6 +1,6 @@
 //! Retains the session keys that a peer's restore replaced.
 //!
-//! They are retained for 30 days, only to detect that the peer's old home is still in use.
+//! They are retained for 30 days, only to detect that the peer's former home is still in use.
 
 use allod_crypto::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -8,13 +8,22 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::{RelationshipId, RouteId},
+        id::{LogId, RelationshipId, RouteId},
         limits::{FORMER_HOMES_MAX, FORMER_KEYS_RETENTION},
         time::Timestamp,
     },
-    peer::relationship::{KeySet, PeerRef, Relationship},
-    step::{secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
-    wire::body::Acknowledged,
+    peer::{
+        log,
+        postings::Postings,
+        relationship::{KeySet, PeerRef, Relationship},
+    },
+    step::{
+        secret::StoredKey,
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+    wire::kept::{KeptBinding, KeptMessage},
 };
 
 /// The keys of the homes that a peer's recent restores replaced, oldest first. The row is created
@@ -22,9 +31,6 @@ use crate::{
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct FormerKeys {
     pub(crate) homes: Vec<FormerHome>,
-    /// The furthest position that any restored backup acknowledged, in the log of ours that the
-    /// first of these restores ended.
-    pub(super) newest_backup: Option<Acknowledged>,
 }
 
 impl Coded for FormerKeys {}
@@ -32,29 +38,56 @@ impl Coded for FormerKeys {}
 /// The keys and addresses of a home that a restore replaced.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FormerHome {
-    /// One set, or two during a key rotation. The first is the one that our hellos used. A restored
-    /// home has none.
-    pub(crate) sets: Vec<KeySet>,
+    /// One set, or two during a key rotation.
+    sets: Vec<KeySet>,
+    /// The keys of its posts, likewise.
+    forward_keys: Vec<StoredKey>,
+    /// The two logs to which its posts are bound.
+    its_log: LogId,
+    our_log: LogId,
+    /// A post that is dated later shows that it has outlived the restore.
+    silent_since: Timestamp,
     pub(crate) addresses: Vec<String>,
     /// When its keys are deleted.
-    pub(crate) until: Timestamp,
+    until: Timestamp,
 }
 
 impl FormerHome {
-    /// Captures the peer's keys and addresses before its offer is accepted.
-    pub(super) fn capture(relationship: &Relationship, now: Timestamp) -> Self {
-        let mut sets: Vec<KeySet> = relationship
-            .key_sets
+    /// Captures the peer's keys and addresses before we take the offer that was first made at
+    /// `claimed_at`.
+    pub(super) fn capture(
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        claimed_at: Timestamp,
+    ) -> StoreResult<Self> {
+        // Its clock may be ahead of ours, and a replay of its last post must not count.
+        let last_post_at = Postings::load_or_default(tx, peer.id)?.last_received_at;
+        let forward_keys = peer.forward_keys();
+        Ok(Self {
+            sets: peer.key_sets.iter().map(KeySet::duplicate).collect(),
+            forward_keys: forward_keys
+                .map(|(_, key)| StoredKey::from_key(&key))
+                .collect(),
+            its_log: log::load_peer(tx, peer)?.log,
+            our_log: log::load_own(tx, peer)?.log,
+            silent_since: claimed_at.max(last_post_at),
+            addresses: peer.addresses(),
+            until: tx.wall().after(FORMER_KEYS_RETENTION),
+        })
+    }
+
+    /// Whether this home wrote the post after it was said to be lost.
+    fn wrote_since_restore(&self, peer: &Relationship, post: &[u8]) -> bool {
+        let binding = KeptBinding {
+            tag: peer.tag,
+            writer: peer.side.role().other(),
+            writers_log: self.its_log,
+            readers_log: self.our_log,
+        };
+        self.forward_keys
             .iter()
-            .map(KeySet::duplicate)
-            .collect();
-        // `false` sorts first, so the set that our hellos used leads.
-        sets.sort_by_key(|set| set.generation != relationship.hello_generation);
-        Self {
-            sets,
-            addresses: relationship.addresses(),
-            until: now.after(FORMER_KEYS_RETENTION),
-        }
+            .filter_map(|key| KeptMessage::open(post, &key.key(), &binding))
+            .any(|message| message.at > self.silent_since)
     }
 }
 
@@ -63,11 +96,29 @@ impl FormerKeys {
         Ok(tx.get(&Key::former_keys(id))?.unwrap_or_default())
     }
 
-    /// Replaces all keys with random bytes, on the way into a backup.
+    /// Removes all keys or replaces them with random bytes, on the way into a backup.
     pub(crate) fn blank_keys(&mut self, rng: &mut dyn CryptoRng) {
-        for set in self.homes.iter_mut().flat_map(|home| &mut home.sets) {
-            set.psk = StoredKey::random(rng);
+        for home in &mut self.homes {
+            home.forward_keys.clear();
+            for set in &mut home.sets {
+                set.psk = StoredKey::random(rng);
+            }
         }
+    }
+
+    /// Whether a post shows that a former home of this peer still runs.
+    pub(crate) fn is_sign_of_life(&self, peer: &Relationship, post: &[u8], now: Timestamp) -> bool {
+        self.homes
+            .iter()
+            .any(|home| now < home.until && home.wrote_since_restore(peer, post))
+    }
+
+    /// Deletes the expired keys of all peers.
+    pub(crate) fn expire_all(tx: &mut Tx<'_>) -> StoreResult<()> {
+        for (key, row) in tx.scan_all::<Self>(&Key::table(Table::FormerKeys))? {
+            row.expire(tx, key.relationship_id(), tx.wall());
+        }
+        Ok(())
     }
 
     /// The keys that a hello with this route and generation may be made with.

@@ -1,14 +1,11 @@
 //! Decides whether a restored company's gifts and grants to a customer resume without a command for
 //! that customer.
 //!
-//! They do once the company has approved that in its review, and the customer has answered the
-//! restore. A restored side can't judge another's restore (`claim.rs`), so a customer who may be a
-//! thief with her backup is left to the owner.
+//! They do once the company has approved that in its review, and has taken the customer's new log.
 
 use crate::{
     peer::{
-        incarnation::Incarnation,
-        log,
+        incarnation,
         relationship::Relationship,
         unreviewed::{SharingReview, Unreviewed},
     },
@@ -36,35 +33,13 @@ impl ResumeStatus {
             return Ok(Self::Manual);
         }
 
-        let review = Unreviewed::load_or_default(tx)?.sharing;
-        let undoubted = Incarnation::load(tx, peer)?.filter(|row| !row.was_doubted);
-        Ok(match (review, undoubted) {
-            (SharingReview::Unreviewed, _) => Self::Unreviewed,
-            (SharingReview::Approved, Some(row)) if row.awaits_peer => Self::AwaitingCustomer,
-            (SharingReview::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::Ready,
-            _ => Self::Manual,
+        Ok(match Unreviewed::load_or_default(tx)?.sharing {
+            SharingReview::Unreviewed => Self::Unreviewed,
+            SharingReview::Approved if incarnation::awaits_peer(tx, peer)? => {
+                Self::AwaitingCustomer
+            }
+            SharingReview::Approved => Self::Ready,
+            SharingReview::ByHand => Self::Manual,
         })
     }
-}
-
-/// Whether a restored company must resume sharing with this customer by hand, even if it gives them
-/// nothing yet. That is so if the customer may be a thief with a backup: they were in doubt when
-/// our backup was made, or were restored themselves. A thief's statement ends the gifts that the
-/// stolen backup does not know, and the next invoice would make them again.
-pub(super) fn needs_manual_resume(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    if Unreviewed::load_or_default(tx)?.sharing == SharingReview::ByHand {
-        return Ok(false);
-    }
-
-    let was_doubted = Incarnation::load(tx, peer)?.is_some_and(|row| row.was_doubted);
-    Ok(was_doubted || !answers_our_restore(tx, peer)?)
-}
-
-/// Whether the peer began its current log in answer to our restore, which its first entry shows by
-/// acknowledging our current log. A peer that was itself restored began its log without knowing
-/// ours.
-fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let own_log = log::load_own(tx, peer)?.log;
-    let first = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)?;
-    Ok(first.is_some_and(|first| first.acknowledged.log == own_log))
 }

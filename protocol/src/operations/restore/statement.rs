@@ -3,10 +3,7 @@
 //! A case that only one side knows either ends or is resent in ordinary entries. A statement can
 //! only end things or ask for what is lent anyway, so it does not have to be trusted.
 
-use super::{
-    early_resume, first_entry,
-    giving::{ResumeStatus, needs_manual_resume},
-};
+use super::{early_resume, first_entry, giving::ResumeStatus};
 use crate::{
     dispatch::cases,
     exchanges::{breach, rights, threads},
@@ -19,9 +16,9 @@ use crate::{
         relationship::Relationship,
         watch_event,
     },
-    sharing::{grant::Grant, grant_case::resend_values, sweeps},
+    sharing::{grant::Grant, grant_case::resend_values, holding, revocation::revoke, sweeps},
     step::{
-        command::PeerState,
+        command::{Mode, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -80,7 +77,7 @@ pub(crate) fn apply_statement(
         breach::resend_after(tx, relationship, known)?;
     }
 
-    if is_restored && !is_lending_to(tx, relationship)? && !needs_manual_resume(tx, relationship)? {
+    if is_restored && !is_lending_to(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
     }
@@ -120,23 +117,37 @@ pub(crate) fn resume_grants(
 }
 
 /// Stores the live key and the market boxes that the peer announced in the first entry of its new
-/// log. While its identity is in doubt, only boxes at markets that we already use are taken.
-fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
-    if let Some(BoxList(mut mailboxes)) = extras.get() {
-        if peer.is_doubted() {
-            mailboxes.retain(|mailbox| peer.boxes.access_to(&mailbox.market).is_some());
-        }
+/// log.
+fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) {
+    peer.their_live = extras.get();
+    if let Some(BoxList(mailboxes)) = extras.get() {
         peer.replace_their_boxes(mailboxes, tx.wall());
     }
-
-    if !peer.is_doubted() {
-        first_entry::adopt_live_key(tx, peer)?;
-        if let Some(CounterList(counter)) = extras.get() {
-            peer.their_counter = counter;
-        }
+    if let Some(CounterList(counter)) = extras.get() {
+        peer.their_counter = counter;
     }
     peer.save(tx);
-    Ok(())
+}
+
+/// Ends all loans in both directions, because neither side has proved its live key. Either backup
+/// may then lack a revocation. Gifts go on, since nobody takes those back. Returns whether a loan
+/// of ours ended.
+pub(crate) fn end_all_loans(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
+    let mut has_own_ended = false;
+    for mut grant in Grant::load_open_with(tx, peer.id)? {
+        if grant.is_over() || grant.mode == Mode::Give {
+            continue;
+        }
+
+        let indexes = grant.live_indexes();
+        if grant.is_ours() {
+            revoke(tx, peer, &mut grant, &indexes)?;
+            has_own_ended = true;
+        } else {
+            holding::end_selectors(tx, peer, &mut grant, &indexes, tx.wall())?;
+        }
+    }
+    Ok(has_own_ended)
 }
 
 impl EntryHandler for Resumed {
@@ -160,7 +171,7 @@ impl EntryHandler for Resumed {
         capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
         sweeps::mark_spent(tx, peer.id, &spent)?;
-        adopt_new_home(tx, peer, entry.extras())?;
+        adopt_new_home(tx, peer, entry.extras());
         apply_statement(tx, peer, entry.body())?;
         if ResumeStatus::load(tx, peer)? == ResumeStatus::Ready {
             resume_grants(tx, peer)?;

@@ -24,10 +24,7 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{
-        arrival::Arrival, company_key, domain, platform::Platform, relationship::Relationship,
-        unrecognised::UnrecognisedRow,
-    },
+    peer::{arrival::Arrival, company_key, domain, platform::Platform, relationship::Relationship},
     step::{
         command::{NodeKind, PeerState},
         shared,
@@ -76,16 +73,14 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     }
 }
 
-/// Refuses a counter code by which we are connected already, unless another petname is requested or
-/// the company says that it does not know us. Erases what an earlier scan left if our person never
-/// confirmed it.
+/// Refuses a counter code by which we are connected already, unless another petname is requested.
+/// Erases what an earlier scan left if our person never confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
     erase_unconfirmed_scans(tx, code)?;
     for id in Arrival::peers_from_code(tx, &code.name())? {
         let peer = Relationship::load(tx, id)?;
         match peer.state {
             PeerState::Closed => {}
-            _ if UnrecognisedRow::load(tx, id)?.is_some() => {}
             _ if petname.is_some_and(|requested| requested != peer.petname) => {}
             PeerState::Pending => {
                 return Err(Refusal::PeerPending { peer: peer.petname }.into());

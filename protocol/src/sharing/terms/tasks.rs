@@ -1,8 +1,7 @@
 //! Tasks that make, answer, show and list proposals of terms.
 
 use super::{
-    AgreementId, LIST_COMMAND, NegotiationState, Proposal, Verb, choice, find_signing_peer,
-    pending_index, propose,
+    AgreementId, LIST_COMMAND, NegotiationState, Proposal, Verb, choice, pending_index, propose,
 };
 use crate::{
     model::{id::AskId, refusal::Refusal, time::Timestamp},
@@ -153,7 +152,10 @@ impl Reply {
             return Err(Refusal::OtherSidesStep { id, verb }.into());
         }
 
-        let peer = find_signing_peer(tx, &Relationship::load(tx, proposal.relationship)?.petname)?;
+        let peer = Relationship::resolve_paired(
+            tx,
+            &Relationship::load(tx, proposal.relationship)?.petname,
+        )?;
         let step = match self.response {
             Response::Accept => Verb::Accept,
             Response::Decline => Verb::Decline,

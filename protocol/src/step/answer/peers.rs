@@ -76,8 +76,6 @@ pub struct DeliveryStatus {
 pub enum DeliveryObstacle {
     /// It is not connected.
     Offline,
-    /// What answers in its place says that it does not know us.
-    Unrecognised,
     /// It is connected, but did not acknowledge in time.
     Unanswered,
     /// This home was restored, and its person has not resumed its grants.
@@ -86,11 +84,11 @@ pub enum DeliveryObstacle {
     OlderCopy,
     /// The peer showed two histories: nothing more is lent to it.
     Forked,
-    /// The peer was restored from a backup, and gets no values for now.
+    /// It is not connected, and a node that we don't believe says that it is the peer, restored.
     Paused,
     /// Two nodes claim to be the same side.
     Contested,
-    /// This home was restored, and the peer takes nothing but revocations from it for now.
+    /// This home was restored, and the peer takes nothing but revocations until it believes that.
     PausedThere,
     /// The peer is not connected, and no market took the post for it.
     Market,
@@ -401,23 +399,6 @@ pub struct PeerView {
     pub concerns: Vec<Concern>,
     /// Our revocations that it has not received.
     pub undelivered_revocations: Option<UndeliveredRevocations>,
-    /// Set while it says that it does not know us.
-    pub unrecognised: Option<Unrecognised>,
-}
-
-/// What answers in a company's place keeps saying that it does not know us. Anybody could, so
-/// nothing has ended.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unrecognised {
-    /// When it first said so.
-    pub since: Timestamp,
-    /// Whether we lend it anything.
-    pub has_grants: bool,
-    /// Whether a rights request of ours is open.
-    pub has_request: bool,
-    /// The petname of a peer that calls itself the same, and was paired after this one was last
-    /// heard.
-    pub successor: Option<String>,
 }
 
 /// Revocations that a peer has not received.
@@ -438,7 +419,8 @@ pub struct UndeliveredRevocations {
     pub failing_markets: Vec<MarketUrl>,
     /// The markets through which they can't leave until their proxy has its login again.
     pub markets_lacking_login: Vec<MarketUrl>,
-    /// Whether the peer is paused after a restore, so that its answer does not count yet.
+    /// Whether a node that we don't believe says that it is the peer, restored. Its answer does not
+    /// count.
     pub is_paused: bool,
     /// Whether the peer takes the log of another copy of this home, which may get the answer in our
     /// place.
@@ -558,20 +540,32 @@ pub struct DomainView {
     pub moved: Option<Timestamp>,
 }
 
-/// The domain that can end the pause after a company's restore, or that has ended it.
+/// The domain that can confirm a company's restore, or that has confirmed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestoreCheckView {
     /// The domain's name.
     pub domain: String,
-    /// When it confirmed the restore; none while the pause lasts.
+    /// When it confirmed the restore; none while the restore is not believed.
     pub confirmed: Option<Timestamp>,
 }
 
 /// One doubt as a person is shown it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DoubtView {
     /// Its id in the catalogues. Those that begin with `doubt-we-` are the peer's doubts about us.
     pub id: &'static str,
     /// The date of the backup, the end of the pause, or when the second node was seen.
     pub at: Option<Timestamp>,
+    /// The six words of the claim, where this side may show them.
+    pub words: Vec<String>,
+}
+
+impl DoubtView {
+    pub(crate) const fn new(id: &'static str, at: Option<Timestamp>) -> Self {
+        Self {
+            id,
+            at,
+            words: Vec::new(),
+        }
+    }
 }

@@ -173,7 +173,6 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut MaliciousPeer) {
 pub(super) fn old_home(world: &mut World, peer: &mut MaliciousPeer) {
     let over = over(world, peer);
     peer.undo_revocations(world);
-    // An offer is ignored while the old session lives.
     world.break_link(peer.link());
     let Some(mut back) = MaliciousPeer::take_over_restored(world, peer.node, peer.victim) else {
         return;

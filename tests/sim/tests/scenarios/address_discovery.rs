@@ -262,16 +262,17 @@ fn a_company_that_moved_by_a_backup_is_found_too() {
     let backup = world.nodes[shop.0].disk.clone();
     world.stop(shop);
     world.nodes[shop.0].moved += 1;
-    world.stop_and_restore(shop, backup);
+    world.stop_and_restore_unannounced(shop, backup);
     world.revoke(alice, &grant);
     seek(&mut world, alice, shop).unwrap();
     world.settle();
-    assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
+    assert_eq!(world.refused(shop, alice, CITY), Code::LeaseOver);
     assert!(
         world.peer(alice, shop).undelivered_revocations.is_some(),
-        "the word of a paused peer confirms nothing"
+        "the word of a claimant confirms nothing"
     );
     world.confirm_restore(alice, shop);
+    assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
 }
 

@@ -120,7 +120,7 @@ fn works_after_restore(
     world.verify(alice);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Lyon");

@@ -622,7 +622,7 @@ fn she_is_recognised_after_a_restore_of_either_side() {
 
     world.run_for(MINUTE);
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     world.run_ok(alice, tap(&seen));
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, alice, PHONE), "0600");

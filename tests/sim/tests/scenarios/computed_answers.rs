@@ -115,7 +115,6 @@ fn a_holder_that_was_restored_gets_the_month_that_it_was_lent() {
     world.run_ok(alice, PinAnswers(computed(&world, alice, 2, 9_000)));
     world.stop_and_restore(shop, earlier);
     world.run_for(HOUR);
-    world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, YEARLY), "3000");
 }

@@ -377,7 +377,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     world.run_for(Duration::from_secs(800));
     for customer in [ana, ben] {
         world.resume(shop, customer);
-        world.confirm_restore(customer, shop);
+        world.settle();
     }
 
     world.run_ok(

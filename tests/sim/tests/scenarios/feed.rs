@@ -385,7 +385,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
     assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
 
-    world.confirm_restore(alice, shop);
+    world.settle();
     crm.follow(&mut world);
     assert_eq!(
         (purge(&mut world, alice, &grant), holds(&crm, "Paris")),

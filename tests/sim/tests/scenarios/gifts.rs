@@ -183,7 +183,7 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.stop_and_restore(alice, backup(&world, alice));
     world.run_for(Duration::from_secs(400));
     world.resume(alice, bank);
-    world.confirm_restore(bank, alice);
+    world.settle();
     assert_eq!(world.column(bank, alice, "invoice", "total"), ["5"]);
 }
 

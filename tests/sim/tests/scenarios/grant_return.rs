@@ -68,7 +68,7 @@ fn giving_back_reaches_the_lender_although_a_restore_lost_the_entry() {
     world.stop_and_restore(shop, backup(&world, shop));
     world.start(alice);
     world.run_for(A_WHILE);
-    world.confirm_restore(alice, shop);
+    world.settle();
     let view = world.grant_of(alice, &grant);
     assert_eq!((view.given_back, view.purge), (true, PurgeState::Confirmed));
 }

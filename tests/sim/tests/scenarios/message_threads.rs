@@ -323,12 +323,12 @@ fn what_waits_at_a_restore_or_at_the_peers_end_is_never_called_delivered() {
     let kept = backup(&world, alice);
     world.stop(alice);
     write(&mut world, shop, "alice", "Two.").unwrap();
-    world.stop_and_restore(alice, kept);
-    world.run_for(A_WHILE);
-    write(&mut world, alice, "shop", "Back.").unwrap();
+    world.stop_and_restore_unannounced(alice, kept);
     world.run_for(A_WHILE);
     assert_eq!(states(&mut world, shop, "alice"), [Delivered, Waiting]);
     world.confirm_restore(shop, alice);
+    write(&mut world, alice, "shop", "Back.").unwrap();
+    world.settle();
     assert_eq!(
         states(&mut world, shop, "alice"),
         [Delivered, Delivered, Received]

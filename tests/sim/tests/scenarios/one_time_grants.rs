@@ -98,7 +98,6 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
     world.stop_and_restore(alice, backup);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);

@@ -326,7 +326,7 @@ fn a_line_taken_back_after_a_restore_keeps_the_whole_address_from_resuming() {
     world.revoke_fields(alice, shop, &["contact/me/postcode"]);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     assert_eq!(settled(&mut world, shop), NOTHING);
     assert_eq!(world.text(shop, alice, PHONE), "06");
 }
@@ -700,7 +700,7 @@ fn each_loan_has_its_address_after_a_restore_of_either_side() {
 
     world.stop_and_restore(shop, early);
     world.run_for(Duration::from_secs(800));
-    world.confirm_restore(alice, shop);
+    world.settle();
     assert_eq!(sorted(&mut world), [BRISTOL, LYON]);
 
     let (mut world, alice, shop) = in_lyon(94_008);
@@ -715,7 +715,7 @@ fn each_loan_has_its_address_after_a_restore_of_either_side() {
     world.stop_and_restore(alice, disk);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     assert_eq!(
         by_loan(&mut world, shop),
         [BRISTOL],
@@ -792,7 +792,7 @@ fn her_history_has_a_change_of_address_and_no_other_delivery() {
     let disk = backup(&world, shop);
     world.stop_and_restore(shop, disk);
     world.run_for(Duration::from_secs(800));
-    world.confirm_restore(alice, shop);
+    world.settle();
     assert_eq!(changes(&mut world), 1, "all lines are sent again");
 }
 

@@ -12,7 +12,7 @@ use allod_protocol::{
         restore_key::{self, NextKeyCheck, RecordKeyCheck},
     },
     peer::{incarnation::Incarnation, log, relationship::Relationship},
-    step::command::PeerState,
+    step::command::{self, PeerState},
     step::{table::Key, tx::Tx},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId};
@@ -133,7 +133,7 @@ fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> 
 
 fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
     let thief = world.company("thief");
-    world.stop_and_restore(thief, stolen);
+    world.stop_and_restore_unannounced(thief, stolen);
     world.run_for(A_WHILE);
     thief
 }
@@ -147,18 +147,23 @@ fn doubts(world: &mut World, node: NodeId, peer: NodeId) -> Vec<&'static str> {
         .collect()
 }
 
-/// Checks that the thief is let in, and that he reads nothing for as long as he would without any
-/// file.
+/// Checks that the thief is not believed, and reads nothing, long after a person's pause would have
+/// ended.
 fn gains_nothing(world: &mut World, (alice, shop): (NodeId, NodeId), thief: NodeId, files: &Files) {
     world.set(alice, CITY, "Lyon");
-    looks_for(world, alice, RESTORE_PAUSE - 8 * A_WHILE, files);
-    assert_eq!(doubts(world, alice, shop), ["doubt-paused"]);
-    assert_eq!(doubts(world, thief, alice), ["doubt-we-are-paused"]);
+    looks_for(world, alice, RESTORE_PAUSE + 8 * A_WHILE, files);
+    let hers = doubts(world, alice, shop);
+    assert!(
+        hers == ["doubt-backup-waits"] || hers == ["doubt-claim-twice"],
+        "{hers:?}"
+    );
+    assert_eq!(world.peer(thief, alice).state, PeerState::Restored);
     assert_eq!(world.peek(thief, alice, CITY), None);
 }
 
 #[test]
-fn a_published_key_ends_the_pause_within_ten_minutes_and_brings_back_nothing_that_was_taken_back() {
+fn a_published_key_confirms_the_restore_within_ten_minutes_and_brings_back_nothing_that_was_taken_back()
+ {
     let (mut world, alice, shop) = proven(5_400);
     world.set(alice, PHONE, "1");
     let taken = world.grant(alice, shop, [PHONE]);
@@ -167,7 +172,7 @@ fn a_published_key_ends_the_pause_within_ten_minutes_and_brings_back_nothing_tha
     world.revoke(alice, &taken);
     world.set(alice, CITY, "Lyon");
     world.settle();
-    world.stop_and_restore(shop, yesterday);
+    world.stop_and_restore_unannounced(shop, yesterday);
     world.run_for(A_WHILE);
 
     let looks = looks_for(
@@ -210,7 +215,7 @@ fn one_key_serves_all_customers_of_a_restore() {
         proves(&mut world, shop, SITE, *customer);
     }
 
-    world.stop_and_restore(shop, backup(&world, shop));
+    world.stop_and_restore_unannounced(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     let files = [(SITE, keys_of(&world, shop))];
     assert_eq!(files[0].1.len(), 1);
@@ -229,8 +234,8 @@ fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
         let thief = world.company("thief");
         world.stop(shop);
         world.stop(thief);
-        world.restore(shop, stolen.clone());
-        world.restore(thief, stolen);
+        world.restore_unannounced(shop, stolen.clone());
+        world.restore_unannounced(thief, stolen);
         if replays {
             // He has a later backup too, with the true log's id and signature, and begins that log
             // under his own chain.
@@ -249,7 +254,7 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
     for restores in [false, true] {
         let (mut world, alice, shop) = proven(5_403);
         world.stop(alice);
-        world.stop_and_restore(shop, backup(&world, shop));
+        world.stop_and_restore_unannounced(shop, backup(&world, shop));
         world.run_for(A_WHILE);
         let files = [(SITE, keys_of(&world, shop))];
         let stolen = backup(&world, shop);
@@ -257,7 +262,7 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         world.stop(shop);
         world.stop(thief);
         if restores {
-            world.restore(thief, stolen);
+            world.restore_unannounced(thief, stolen);
         } else {
             world.nodes[thief.0].disk = stolen;
         }
@@ -291,13 +296,13 @@ fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
         assert_eq!(
             claimed.as_deref(),
             had_one.then_some(SITE),
-            "the profile of a paused peer waits"
+            "a claimant's profile is not read"
         );
         let files = [("thief.example", keys_of(&world, thief))];
         looks_for(&mut world, alice, TEN_MINUTES, &files);
-        assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
+        assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
 
-        world.stop_and_restore(thief, backup(&world, thief));
+        world.stop_and_restore_unannounced(thief, backup(&world, thief));
         let files = [("thief.example", keys_of(&world, thief))];
         gains_nothing(&mut world, (alice, shop), thief, &files);
     }
@@ -309,7 +314,7 @@ fn a_backup_that_a_thief_made_of_his_copy_does_not_get_his_key_published() {
     let stolen = backup(&world, shop);
     world.stop(shop);
     let thief = thief_with(&mut world, stolen);
-    world.restore(shop, backup(&world, thief));
+    world.restore_unannounced(shop, backup(&world, thief));
     let files = [(SITE, keys_of(&world, shop))];
     assert_eq!(files[0].1.len(), 1);
     gains_nothing(&mut world, (alice, shop), thief, &files);
@@ -331,7 +336,7 @@ fn a_domain_that_the_company_gave_up_confirms_nothing() {
 fn a_file_that_was_fetched_for_the_true_shop_does_not_let_in_who_took_its_place_meanwhile() {
     let (mut world, alice, shop) = proven(5_406);
     let stolen = backup(&world, shop);
-    world.stop_and_restore(shop, stolen.clone());
+    world.stop_and_restore_unannounced(shop, stolen.clone());
     world.run_for(A_WHILE);
     let look = world
         .run_ok(alice, NextKeyCheck)
@@ -361,16 +366,23 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
         world.set(alice, CITY, "Lyon");
         if is_back_first {
             world.start(shop);
+            world.run_for(A_WHILE);
         }
 
         looks_for(&mut world, alice, TEN_MINUTES, &files);
         assert_eq!(world.peek(thief, alice, CITY).is_none(), is_back_first);
-        if !is_back_first {
-            world.start(shop);
-            world.run_for(6 * A_WHILE);
+        if is_back_first {
+            assert_eq!(doubts(&mut world, alice, shop), ["doubt-claim-home-runs"]);
+            world.stop(shop);
+            looks_for(&mut world, alice, 6 * A_WHILE, &files);
+            assert_eq!(world.peek(thief, alice, CITY), None, "only a yes counts");
+            continue;
         }
-        assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
 
+        world.start(shop);
+        world.run_ok(shop, command::Sync { peer: None });
+        world.run_for(A_WHILE);
+        assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
         let frozen = world.peer(alice, shop);
         assert_eq!(
             (frozen.state, frozen.restore_check),
@@ -382,7 +394,7 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
 #[test]
 fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
     let (mut world, alice, shop) = proven(5_408);
-    world.stop_and_restore(shop, backup(&world, shop));
+    world.stop_and_restore_unannounced(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     looks_for(&mut world, alice, A_WHILE, &[]);
     let mut looks = 0;
@@ -394,7 +406,7 @@ fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
 }
 
 #[test]
-fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself() {
+fn a_thiefs_claim_does_not_keep_out_the_restore_that_the_domain_names() {
     let (mut world, alice, shop) = proven(5_420);
     let stolen = backup(&world, shop);
     world.run_ok(shop, ManageDomain::ProveWithNewKey(SITE.to_owned()));
@@ -419,7 +431,7 @@ fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself()
     );
     assert_eq!(world.peek(thief, alice, CITY), None);
 
-    world.stop_and_restore(shop, own);
+    world.stop_and_restore_unannounced(shop, own);
     let files = [(SITE, keys_of(&world, shop))];
     looks_for(&mut world, alice, 4 * A_WHILE, &files);
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
@@ -430,7 +442,7 @@ fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself()
 fn after_a_confirmed_restore_another_one_needs_the_domain_or_her_yes() {
     let (mut world, alice, shop) = proven(5_410);
     let old = backup(&world, shop);
-    world.stop_and_restore(shop, old.clone());
+    world.stop_and_restore_unannounced(shop, old.clone());
     world.run_for(A_WHILE);
     let files = [(SITE, keys_of(&world, shop))];
     looks_for(&mut world, alice, TEN_MINUTES, &files);
@@ -444,9 +456,26 @@ fn after_a_confirmed_restore_another_one_needs_the_domain_or_her_yes() {
     assert_eq!(world.peek(thief, alice, CITY), None);
 
     // The true shop is restored again and publishes its key, while the thief goes on asking.
-    world.stop_and_restore(shop, old);
+    world.stop_and_restore_unannounced(shop, old);
     let files = [(SITE, keys_of(&world, shop))];
     looks_for(&mut world, alice, 4 * A_WHILE, &files);
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
     assert_eq!(world.peek(thief, alice, CITY), None);
+}
+
+#[test]
+fn a_phone_that_opens_for_a_minute_believes_the_domain_after_months() {
+    let (mut world, alice, shop, _) = super::recalls::phone_and_shop(5_411);
+    proves(&mut world, shop, SITE, alice);
+    world.stop(alice);
+    world.stop_and_restore_unannounced(shop, backup(&world, shop));
+    world.stop(shop);
+    world.run_for(Duration::from_secs(60 * 86_400));
+    world.start(shop);
+    world.run_for(A_WHILE);
+
+    let files = [(SITE, keys_of(&world, shop))];
+    world.start(alice);
+    looks_for(&mut world, alice, Duration::from_secs(60), &files);
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
 }

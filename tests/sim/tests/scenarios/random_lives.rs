@@ -64,6 +64,7 @@ fn taking_back_holds_beside_thieves_closed_phones_and_lost_markets() {
         "a device stays closed",
         "market lost its disk",
         "a market ends",
+        "both sides are restored",
     ] {
         assert!(
             reports

@@ -9,7 +9,7 @@ use allod_protocol::{
         limits::RESTORE_PAUSE,
         refusal::{Code, Refusal},
     },
-    operations::view,
+    operations::{restore::early_resume::ResumeWhenHeard, view},
     peer::{
         domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
         markets::ManageMarkets,
@@ -34,7 +34,7 @@ const PHONE: &str = "contact/me/phone";
 const A_WHILE: Duration = Duration::from_secs(800);
 
 /// A phone that has lent its city to a shop, which it reaches only through the market `one`.
-fn phone_and_shop(seed: u64) -> (World, NodeId, NodeId, String) {
+pub fn phone_and_shop(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
     let shop = world.node("shop", NodeKind::Company, Reach::Private);
     world.add_market(shop, "one");
@@ -50,7 +50,7 @@ fn phone_and_shop(seed: u64) -> (World, NodeId, NodeId, String) {
 }
 
 /// A phone that is closed.
-fn phone(world: &mut World, name: &str) -> NodeId {
+pub fn phone(world: &mut World, name: &str) -> NodeId {
     let phone = world.node(name, NodeKind::Person, Reach::Nobody);
     world.stop(phone);
     world.nodes[phone.0].platform = Platform::Phone;
@@ -59,7 +59,7 @@ fn phone(world: &mut World, name: &str) -> NodeId {
 
 fn restored_as(world: &mut World, name: &str, kind: NodeKind, backup: SimDisk) -> NodeId {
     let node = world.node(name, kind, Reach::Anyone);
-    world.stop_and_restore(node, backup);
+    world.stop_and_restore_unannounced(node, backup);
     world.run_for(A_WHILE);
     node
 }
@@ -141,12 +141,12 @@ fn a_backup_that_is_run_without_a_restore_gets_no_session_no_post_and_no_value()
 }
 
 #[test]
-fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() {
+fn a_claimant_confirms_nothing_and_the_real_shop_still_gets_the_revocation() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_501);
     let stolen = backup(&world, shop);
     world.stop(shop);
     let thief = restored_as(&mut world, "thief", NodeKind::Company, stolen);
-    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-paused");
+    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-backup-waits");
 
     let (_, told) = world
         .run_with_delivery(
@@ -171,7 +171,7 @@ fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() 
     assert_eq!(
         world.refused(shop, alice, CITY),
         Code::Revoked,
-        "its former box had the recall"
+        "its box had the recall"
     );
 }
 
@@ -183,52 +183,38 @@ fn a_shop_that_is_reached_only_through_a_market_contests_its_thief() {
     restored_as(&mut world, "thief", NodeKind::Company, stolen);
     world.start(shop);
     world.run_for(Duration::from_secs(2 * 3_600));
-    assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
+    let shop = world.peer(alice, shop);
+    assert_eq!(shop.doubts[0].id, "doubt-claim-home-runs");
+    assert_eq!(shop.state, PeerState::Paired, "nothing freezes");
 }
 
 #[test]
-fn what_a_paused_peer_sends_waits_until_the_pause_is_over() {
+fn what_a_claimant_changes_waits_until_the_pause_is_over() {
     let (mut world, alice, shop, _) = lent(7_503);
     let stolen = backup(&world, alice);
     world.stop(alice);
     let thief = restored_as(&mut world, "thief", NodeKind::Person, stolen);
-    world.resume(thief, shop);
+    world.run_ok(thief, ResumeWhenHeard("shop".to_owned()));
     world.set(thief, CITY, "Nowhere");
-    write(&mut world, thief, "shop", "send it here");
     world.run_for(RESTORE_PAUSE / 2);
-
-    assert_eq!(world.peek(shop, alice, CITY), None);
-    assert_eq!(states(&mut world, shop, "alice"), []);
-    assert_eq!(
-        states(&mut world, thief, "shop")[0].1,
-        MessageState::Waiting
-    );
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
 
     world.run_for(RESTORE_PAUSE);
     assert_eq!(world.text(shop, alice, CITY), "Nowhere");
-    assert_eq!(states(&mut world, shop, "alice").len(), 1);
 }
 
 #[test]
-fn a_restored_person_pauses_a_shop_that_does_not_show_its_live_key() {
+fn a_restored_person_never_believes_a_shop_that_does_not_show_its_live_key() {
     let (mut world, alice, shop, _) = lent(7_504);
     let hers = backup(&world, alice);
     let stolen = backup(&world, shop);
     world.stop(shop);
-    world.stop(alice);
-    world.restore(alice, hers);
-    world.start(alice);
+    world.stop_and_restore(alice, hers);
+    world.run_ok(alice, ResumeWhenHeard("shop".to_owned()));
     let thief = restored_as(&mut world, "thief", NodeKind::Company, stolen);
-    world.run_ok(
-        thief,
-        command::Resume {
-            peer: "alice".to_owned(),
-        },
-    );
 
-    world.resume(alice, shop);
-    world.run_for(RESTORE_PAUSE / 2);
-    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-paused");
+    world.run_for(2 * RESTORE_PAUSE);
+    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-backup-waits");
     assert_eq!(world.peek(thief, alice, CITY), None);
 }
 
@@ -240,10 +226,7 @@ fn her_new_device_takes_back_everything_while_the_stolen_one_is_connected() {
     let unknown = world.grant(alice, shop, [PHONE]);
     world.settle();
     let device = restored_as(&mut world, "new device", NodeKind::Person, hers);
-    assert_eq!(
-        world.peer(device, shop).doubts[0].id,
-        "doubt-we-are-connected"
-    );
+    assert_eq!(world.peer(device, shop).doubts[0].id, "doubt-we-need-words");
 
     assert_eq!(world.peer(device, shop).all_revoked_at, None);
     assert_eq!(
@@ -332,9 +315,6 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         world.run_for(A_WHILE);
         world.recover(alice);
         world.run_for(A_WHILE);
-        if is_restored {
-            world.resume(alice, shop);
-        }
 
         world.grant(alice, shop, [CITY]);
         world.settle();
@@ -394,7 +374,6 @@ fn a_restored_phone_reaches_a_restored_shop_that_has_replaced_its_codes() {
     let hers = backup(&world, alice);
     world.stop_and_restore(shop, backup(&world, shop));
     world.run_for(A_WHILE);
-    world.resume(alice, shop);
     world.run_ok(shop, ReplaceCodes);
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
@@ -426,7 +405,7 @@ fn a_restored_copy_promises_no_end_of_reading_and_does_not_claim_that_nothing_wa
 /// A second phone, on which a backup was restored.
 fn restored_phone(world: &mut World, backup: SimDisk) -> NodeId {
     let device = phone(world, "device");
-    world.stop_and_restore(device, backup);
+    world.stop_and_restore_unannounced(device, backup);
     world.run_for(A_WHILE);
     device
 }
@@ -617,7 +596,7 @@ fn a_market_that_only_the_shops_site_names_takes_one_tap() {
 }
 
 #[test]
-fn messages_that_a_restored_shop_lost_are_sent_again_after_its_pause() {
+fn messages_that_a_restored_shop_lost_are_sent_again_once_it_is_believed() {
     let (mut world, alice, shop, _) = lent(7_512);
     write(&mut world, alice, "shop", "hello");
     world.settle();
@@ -625,7 +604,7 @@ fn messages_that_a_restored_shop_lost_are_sent_again_after_its_pause() {
     write(&mut world, alice, "shop", "cancel my order");
     world.settle();
 
-    world.stop_and_restore(shop, yesterday);
+    world.stop_and_restore_unannounced(shop, yesterday);
     world.run_for(A_WHILE);
     write(&mut world, alice, "shop", "did you get that?");
     world.run_for(A_WHILE);
@@ -638,13 +617,13 @@ fn messages_that_a_restored_shop_lost_are_sent_again_after_its_pause() {
         stages,
         [
             MessageState::Delivered,
-            MessageState::Waiting,
+            MessageState::Delivered,
             MessageState::Waiting
         ]
     );
     assert_eq!(states(&mut world, shop, "alice").len(), 1);
 
-    world.run_for(RESTORE_PAUSE);
+    world.confirm_restore(alice, shop);
     let texts = Vec::from_iter(
         states(&mut world, shop, "alice")
             .into_iter()
@@ -740,23 +719,19 @@ fn a_restored_copy_that_is_not_taken_yet_never_says_that_a_field_is_not_lent() {
 }
 
 #[test]
-fn a_receipt_of_the_real_shop_contests_a_thief_whom_a_restored_person_met_first() {
+fn a_restored_person_who_met_a_thief_first_goes_on_with_the_real_shop() {
     let (mut world, alice, shop, grant) = lent(7_516);
     let stolen = world.nodes[shop.0].backup();
     let hers = world.nodes[alice.0].backup();
     world.stop(shop);
     world.stop_and_restore(alice, hers);
-    let thief = world.company("thief");
-    world.stop_and_restore(thief, stolen);
-    world.run_for(A_WHILE);
-    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-paused");
+    restored_as(&mut world, "thief", NodeKind::Company, stolen);
+    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-backup-waits");
 
     world.start(shop);
     world.revoke(alice, &grant);
-    world.run_for(A_WHILE);
-    assert_eq!(
-        world.grant_of(shop, &grant).state,
-        command::GrantState::Revoked
-    );
-    assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-contested");
+    world.run_for(2 * A_WHILE);
+    assert_eq!(status(&mut world, alice, &grant), Delivery::Confirmed);
+    let seen = world.peer(alice, shop);
+    assert!(seen.online && seen.doubts.is_empty(), "{seen:?}");
 }

@@ -147,7 +147,6 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     );
 
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
@@ -186,7 +185,6 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
 
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.verify(alice);
@@ -209,7 +207,6 @@ fn who_lost_a_grant_is_told_what_was_taken_back_of_it_too() {
 
     world.stop_and_restore(shop, home);
     world.settle();
-    world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
@@ -253,7 +250,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.revoke_fields(alice, shop, &[PHONE]);
     assert_eq!(world.grant_of(alice, &first).purge, PurgeState::Awaited);
 
-    world.stop_and_restore(shop, home);
+    world.stop_and_restore_unannounced(shop, home);
     world.settle();
     assert_eq!(
         world.grant_of(alice, &first).unconfirmed,
@@ -338,7 +335,6 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
 
         world.settle();
         world.run_for(Duration::from_secs(800));
-        world.resume(alice, shop);
         world.settle();
         assert_eq!(world.text(shop, alice, PHONE), "0123");
     }
@@ -398,7 +394,6 @@ fn what_was_taken_back_in_part_and_never_told_is_dropped_once_the_owner_is_put_b
     world.start(shop);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
@@ -420,7 +415,7 @@ fn a_short_lease_is_renewed_again_once_what_was_lent_goes_on() {
     world.stop_and_restore(alice, home);
     world.settle();
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::refusal::{Code, Refusal},
+    model::refusal::Code,
     operations::restore::early_resume::{ListEarlyResumes, ResumeWhenHeard},
     step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, PurgeState},
 };
@@ -63,11 +63,7 @@ fn what_is_lent_is_suspended_until_its_person_says_that_it_goes_on() {
     );
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
-    assert!(matches!(
-        world.read(shop, alice, "contact/me/city"),
-        Err(Refusal::LenderPaused { .. })
-    ));
-    world.confirm_restore(shop, alice);
+    world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
     world.set(alice, "contact/me/city", "Lille");
     world.settle();
@@ -97,7 +93,7 @@ fn what_was_taken_back_after_the_backup_stays_taken_back() {
     assert_eq!(world.grant_of(alice, &both).revoked_selectors.len(), 1);
 
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     world.set(alice, "contact/me/phone", "2");
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -216,7 +212,6 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
     );
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
 
-    world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(
@@ -306,15 +301,12 @@ fn both_sides_can_be_put_back() {
     world.start(shop);
     world.run_for(Duration::from_secs(800));
 
-    // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner
-    // says so.
-    assert_eq!(world.peer(shop, alice).state, PeerState::Restored);
-    world.confirm_restore(alice, shop);
-    world.confirm_restore(shop, alice);
+    // Either backup may lack a revocation, so she has to lend again.
+    assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
     world.set(alice, "contact/me/city", "Nice");
+    world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
-    assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
     world.verify(alice);
     world.verify(shop);
 }
@@ -377,7 +369,7 @@ fn a_crash_at_each_boundary_on_either_side_only_delays_it() {
             );
 
             world.resume(alice, shop);
-            world.confirm_restore(shop, alice);
+            world.settle();
             world.run_for(Duration::from_secs(800));
             assert_eq!(
                 world.text(shop, alice, "contact/me/city"),
@@ -457,7 +449,6 @@ fn asks_go_on_or_end_on_both_sides() {
         Some(AskState::Withdrawn)
     );
 
-    world.resume(alice, shop);
     world.settle();
     world.answer_ask(alice, &before, &[]);
     world.settle();
@@ -489,7 +480,7 @@ fn a_relationship_that_one_side_ended_stays_ended() {
             "her revocation waits for no pause"
         );
 
-        world.confirm_restore(shop, alice);
+        world.settle();
         for (node, other) in [(alice, shop), (shop, alice)] {
             assert_eq!(
                 world.peer(node, other).state,
@@ -519,7 +510,6 @@ fn a_vendor_that_is_put_back_is_found_by_who_cannot_be_dialled() {
     world.set(alice, "contact/me/city", "Lyon");
     world.stop_and_restore(shop, backup);
     world.run_for(Duration::from_secs(1_500));
-    world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
@@ -578,7 +568,7 @@ fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothi
             world.resume(alice, shop);
         }
 
-        world.confirm_restore(short, back);
+        world.settle();
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     }
@@ -656,7 +646,6 @@ fn a_company_restored_while_its_clock_ran_behind_reads_once_the_clock_is_right()
     world.set_clock_ahead(shop, -3_600_000);
     world.stop_and_restore(shop, backup);
     world.run_for(Duration::from_secs(900));
-    world.resume(alice, shop);
     world.run_for(Duration::from_secs(900));
     assert_eq!(
         world.peek(shop, alice, "contact/me/city"),
@@ -693,7 +682,7 @@ fn grants_that_are_resumed_before_the_peer_is_heard_go_on_without_what_ended_sin
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
     assert!(world.run_ok(alice, ListEarlyResumes).is_empty());
 
-    world.confirm_restore(shop, alice);
+    world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     assert!(world.peek(shop, alice, "contact/me/phone").is_none());
 }

@@ -7,7 +7,7 @@ use allod_protocol::{
     model::{
         codec::Coded,
         id::{GrantId, LogId},
-        limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
+        limits::{EPOCH_MAX, RESTORE_PAUSE, RESTORES_AHEAD_MAX, STATED_MAX},
         refusal::Code,
     },
     operations::view,
@@ -72,6 +72,7 @@ fn begins_with(
     let mut evil = MaliciousPeer::take_over_restored(world, node, victim)?;
     evil.begin_log(world, under);
     assert_eq!(evil.append_entry(world, body, None), 1);
+    let evil = evil.get_yes(world)?;
     let said = first_words(world, &evil);
     Some((evil, said))
 }
@@ -327,7 +328,6 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
                 evil.send_sync(&mut world, &said),
                 Reaction::Answer(_)
             ));
-            world.resume(alice, shop);
             evil
         } else {
             MaliciousPeer::take_over(&mut world, shop, alice)
@@ -388,7 +388,6 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     );
 
     world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Nice");
 }
@@ -414,7 +413,6 @@ fn what_lay_ready_in_a_log_that_ended_is_withdrawn() {
     world.run_for(Duration::from_secs(800));
     assert_eq!(ready(&world), 0);
 
-    world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, PHONE), "1");
 }
@@ -477,9 +475,6 @@ fn what_is_read_live_is_suspended_too() {
     world.stop_and_restore(alice, home);
     world.settle();
     assert_eq!(world.grant_of(alice, &live).state, GrantState::Suspended);
-    assert_eq!(world.refused(shop, alice, PHONE), Code::LeaseOver);
-
-    world.confirm_restore(shop, alice);
     assert_eq!(world.refused(shop, alice, PHONE), Code::NoGrant);
     world.resume(alice, shop);
     world.run_for(Duration::from_secs(4_000));
@@ -516,9 +511,9 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
 
         world.start(shop);
         world.run_for(Duration::from_secs(800));
-        world.confirm_restore(shop, alice);
+        world.settle();
         if both {
-            world.confirm_restore(alice, shop);
+            world.settle();
         }
         assert_eq!(stands(&world, alice, "shop"), (false, true), "both: {both}");
         assert_eq!(stands(&world, shop, "alice"), (false, true), "both: {both}");
@@ -536,8 +531,8 @@ fn keys_of_before_a_restore_open_no_session_after_it() {
 
     world.stop(alice);
     let lost = backup(&world, alice);
-    world.stop_and_restore(alice, home);
-    world.run_for(Duration::from_secs(800));
+    world.stop_and_restore_unannounced(alice, home);
+    world.run_for(RESTORE_PAUSE + Duration::from_secs(3_600));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
 
     world.stop(alice);
@@ -603,12 +598,12 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
         "its holder never heard of it"
     );
 
-    world.confirm_restore(alice, shop);
-    world.confirm_restore(shop, alice);
+    assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
+
     world.set(alice, CITY, "Lyon");
+    world.grant(alice, shop, [CITY]);
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
-    assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
     world.verify(alice);
     world.verify(shop);
 }
@@ -709,7 +704,6 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
     };
     assert!(!answer.entries.is_empty());
 
-    world.resume(alice, shop);
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::resolve(tx, "shop").unwrap();
         let own = log::load_own(tx, &relationship).unwrap();
@@ -737,7 +731,7 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
         let later = backup(&world, alice);
         if backup_of_holder {
             // The shop's new home never heard of the grant, or of its end.
-            world.restore(shop, before);
+            world.restore_unannounced(shop, before);
         }
 
         world.start(shop);
@@ -776,7 +770,7 @@ fn a_holder_that_comes_back_from_before_a_grant_has_confirmed_nothing() {
     world.revoke(alice, &grant);
     world.stop_and_restore(shop, before);
     world.run_for(Duration::from_secs(800));
-    world.confirm_restore(alice, shop);
+    world.settle();
     let shown = world.grant_of(alice, &grant);
     assert_eq!(
         (shown.purge, shown.unconfirmed),
@@ -916,27 +910,24 @@ fn who_states_the_grants_of_others_moves_nothing() {
 #[test]
 fn nobody_begins_anew_without_end() {
     let (mut world, alice, shop, _) = lent(4_023);
-    let home = backup(&world, shop);
-    let begins = |world: &mut World| {
-        world.stop(shop);
-        world.nodes[shop.0].disk = home.clone();
-        let mut evil = MaliciousPeer::take_over_restored(world, shop, alice).unwrap();
-        let said = first_words(world, &evil);
-        let met = evil.send_sync(world, &said);
-        world.break_link(evil.link());
-        matches!(met, Reaction::Answer(_))
-    };
-
-    for round in 0..RESTORES_AHEAD_MAX {
-        assert!(begins(&mut world), "round {round}");
+    let home = backup(&world, alice);
+    for _ in 0..RESTORES_AHEAD_MAX {
+        world.stop_and_restore(alice, home.clone());
         world.run_for(Duration::from_secs(400));
+        assert!(world.peer(shop, alice).doubts.is_empty());
     }
-    assert!(!begins(&mut world));
 
-    // After a month, one more restore is allowed.
-    world.run_for(Duration::from_secs(31 * 86_400));
-    assert!(begins(&mut world));
-    world.verify(alice);
+    let shown_for_next_restore = |world: &mut World| {
+        world.stop_and_restore_unannounced(alice, home.clone());
+        world.run_for(Duration::from_secs(400));
+        world.peer(shop, alice).doubts[0].id
+    };
+    assert_eq!(shown_for_next_restore(&mut world), "doubt-backup-waits");
+
+    // After a month that claim has lapsed, and one more restore may be believed by waiting.
+    world.stop(alice);
+    world.run_for(MONTH);
+    assert_eq!(shown_for_next_restore(&mut world), "doubt-paused");
 }
 
 #[test]

@@ -186,30 +186,18 @@ fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later
     for (person, number) in [(ana, 3), (ben, 4), (cleo, 5)] {
         invoice(&mut world, shop, person, number).unwrap();
     }
-    assert_eq!(
-        invoices(&mut world, ana),
-        "1",
-        "a thief could send invoices too"
-    );
+    assert_eq!(invoices(&mut world, ana), "1 3");
+    assert_eq!(back_and_away(&mut world, shop), (1, 2));
+
     world.stop(shop);
     [shop, ben, cleo]
         .into_iter()
         .for_each(|node| world.start(node));
     assert_eq!(
-        [ben, cleo].map(|person| invoices(&mut world, person)),
-        ["2", ""]
-    );
-    assert_eq!(back_and_away(&mut world, shop), (0, 3));
-    world.resume(ana, shop);
-    world.settle();
-    assert_eq!(back_and_away(&mut world, shop), (1, 2));
-    for person in [ben, cleo] {
-        world.confirm_restore(person, shop);
-    }
-    assert_eq!(
         [ana, ben, cleo].map(|person| invoices(&mut world, person)),
         ["1 3", "2 4", "5"]
     );
+    assert_eq!(back_and_away(&mut world, shop), (3, 0));
 }
 
 #[test]
@@ -222,29 +210,24 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
         world.settle();
         let stolen = backup(&world, ana);
         if is_known_to_the_backup {
-            world.stop_and_restore(ana, stolen.clone());
+            world.stop_and_restore_unannounced(ana, stolen.clone());
             world.run_for(A_WHILE);
         }
 
         let copy = backup(&world, shop);
         world.stop(shop);
         if !is_known_to_the_backup {
-            world.stop_and_restore(ana, stolen);
+            world.stop_and_restore_unannounced(ana, stolen);
         }
 
         world.restore_unreviewed(shop, copy);
         world.start(shop);
         world.run_ok(shop, Approve(GIFTS.to_owned()));
         world.run_for(A_WHILE);
-        let refused = invoice(&mut world, shop, ana, 2);
-        assert!(
-            matches!(refused, Err(Refusal::PeerRestored { .. })),
-            "{is_known_to_the_backup}: {refused:?}"
-        );
-
-        world.confirm_restore(shop, ana);
-        world.confirm_restore(ana, shop);
         invoice(&mut world, shop, ana, 2).unwrap();
+        assert_eq!(invoices(&mut world, ana), "1", "{is_known_to_the_backup}");
+
+        world.announce_restore(ana);
         assert_eq!(invoices(&mut world, ana), "1 2");
     }
 }
@@ -265,12 +248,10 @@ fn the_approval_sends_nothing_to_a_thief_whose_backup_is_older_than_her_first_in
     world.run_ok(shop, Approve(ALL.to_owned()));
     invoice(&mut world, shop, ana, 2).unwrap();
 
-    world.stop_and_restore(ana, stolen);
+    world.stop_and_restore_unannounced(ana, stolen);
     assert_eq!(invoices(&mut world, ana), "");
-    assert!(matches!(
-        invoice(&mut world, shop, ana, 3),
-        Err(Refusal::PeerRestored { .. })
-    ));
+    world.run_for(PAST_THE_PAUSE);
+    assert_eq!(invoices(&mut world, ana), "");
 }
 
 #[test]
@@ -316,14 +297,14 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
     world.revoke(alice, &phone);
     world.settle();
     world.stop(alice);
-    world.stop_and_restore(shop, copy);
+    world.stop_and_restore_unannounced(shop, copy);
     assert_eq!(read(&mut world), (true, 2, 0));
 
     world.start(alice);
     world.run_for(A_WHILE);
-    assert_eq!(read(&mut world), (true, 1, 0));
+    assert_eq!(read(&mut world), (true, 2, 0));
 
-    world.run_for(PAST_THE_PAUSE);
+    world.confirm_restore(alice, shop);
     assert_eq!(read(&mut world), (false, 0, 1));
     world.revoke(alice, &city);
     world.settle();
@@ -341,7 +322,7 @@ fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
         },
     );
     world.settle();
-    world.stop_and_restore(shop, backup(&world, shop));
+    world.stop_and_restore_unannounced(shop, backup(&world, shop));
     world.run_for(A_WHILE);
 
     let people = Vec::from_iter(

@@ -1,13 +1,14 @@
 //! Tests that an answer waits for the company's systems, carries their parts, and says no more than
 //! is true.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
     exchanges::rights::{
         Explanation, Reply, RequestId, RequestState, RequestStep, Right, SystemKeeps,
     },
     model::{
+        limits::RESTORE_PAUSE,
         path::{FieldName, Kind},
         refusal::Refusal,
         value::Value,
@@ -26,7 +27,7 @@ use allod_sim::{World, network::NodeId, scenario::full_page};
 
 use super::{
     restore::backup,
-    rights::{restore, show},
+    rights::show,
     rights_answers::{answer, ask, done, marks, with_an_order},
 };
 
@@ -324,8 +325,11 @@ fn a_part_goes_with_its_request_or_its_system_and_no_system_sees_a_request_in_do
     );
 
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
+    world.forget(alice, shop);
+    world.settle();
     let copy = backup(&world, alice);
-    restore(&mut world, alice, copy);
+    world.stop_and_restore_unannounced(alice, copy);
+    world.run_for(RESTORE_PAUSE + Duration::from_secs(3_600));
     assert!(
         show(&mut world, shop, id).in_doubt
             && world

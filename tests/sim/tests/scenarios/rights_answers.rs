@@ -309,28 +309,23 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
         }
 
         let access = ask(&mut world, alice, "shop", Right::Access, &[]);
-        let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
         let before = backup(&world, alice);
         done(&mut world, shop, access);
-        restore(&mut world, alice, before);
-        let later = ask(&mut world, alice, "shop", Right::Object, &[]);
+        world.stop_and_restore_unannounced(alice, before);
+        both_are_off(&mut world, [shop, alice], 0);
+        let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
         assert!(
             world
-                .try_run(shop, answer(later, RequestStep::Done, &[]))
+                .try_run(shop, answer(erase, RequestStep::Done, &[]))
                 .is_err(),
             "it has not been taken yet"
         );
-        assert!(show(&mut world, shop, erase).in_doubt);
-        assert!(matches!(
-            world.try_run(shop, answer(erase, RequestStep::Done, &[])),
-            Err(Refusal::AskerInDoubt { .. })
-        ));
 
         both_are_off(&mut world, [shop, alice], 2);
         assert_eq!(marks(&world, alice).len(), 0);
         both_are_off(&mut world, [shop, alice], 1);
+        world.run_for(Duration::from_secs(900));
         assert_eq!(marks(&world, alice).len(), 1, "{has_left}");
-        done(&mut world, shop, later);
         done(&mut world, shop, erase);
     }
 }
@@ -343,7 +338,7 @@ fn a_restored_company_still_delivers_and_finds_an_undone_erasure_in_its_queue() 
         world.stop(alice);
         done(&mut world, shop, access);
         let answered = backup(&world, shop);
-        world.stop_and_restore(shop, answered);
+        world.stop_and_restore_unannounced(shop, answered);
         both_are_off(&mut world, [shop, alice], 0);
         assert_eq!(marks(&world, alice).len(), 0);
 

@@ -305,7 +305,7 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
             night.world.stop_and_restore(night.alice, copy);
             night.world.run_for(HOUR / 4);
             night.world.resume(night.alice, night.shop);
-            night.world.confirm_restore(night.shop, night.alice);
+            night.world.settle();
         },
         |night| {
             for domain in ["shop.example", "thief.example"] {
@@ -495,7 +495,7 @@ fn a_breach_notice_on_its_way_outlives_a_restore_of_either_side() {
         }
         world.run_for(HOUR);
         if is_shop_restored {
-            world.confirm_restore(alice, shop);
+            world.settle();
         }
 
         // The notice that she had read does not come again.

@@ -282,5 +282,4 @@ fn other_shards_that_do_not_know_her_cause_no_notice_while_her_own_is_down() {
     let listed = file(&world, &shards[..2]);
     assert!(serves_file(&mut world, alice, CheckResult::Named, listed));
     assert!(strays(&mut world, alice, shards[2], 3_600) >= 4);
-    assert_eq!(world.peer(alice, shards[2]).unrecognised, None);
 }

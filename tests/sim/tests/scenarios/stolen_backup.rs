@@ -3,14 +3,19 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    exchanges::threads::WriteMessage,
     model::{
-        limits::{BACKUP_AGE_MAX, FORMER_KEYS_RETENTION, RESTORE_PAUSE, RESTORES_AHEAD_MAX},
+        limits::{
+            BACKUP_AGE_MAX, CLAIM_LIFETIME, CLAIMS_MAX, FORMER_KEYS_RETENTION, RESTORE_PAUSE,
+            RESTORES_AHEAD_MAX,
+        },
         refusal::{Code, Refusal},
     },
     operations::restore::early_resume::ResumeWhenHeard,
     peer::{log, relationship::Relationship},
     step::{
-        command::{self, Delivery, GrantState, Mode, PeerState, PurgeState},
+        command::{self, GrantState, PeerState, PurgeState},
+        effect::Urgency,
         table::{Key, Table},
     },
     wire::session::SyncMessage,
@@ -20,20 +25,62 @@ use allod_sim::{
     disk::SimDisk,
     malicious_peer::{MaliciousPeer, Reaction},
     network::NodeId,
-    scenario::GrantOptions,
 };
 
-use super::restore::{backup, lent};
+use super::{
+    recalls::{phone, phone_and_shop},
+    restore::lent,
+};
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 /// Long enough for every node to dial twice.
 const A_WHILE: Duration = Duration::from_secs(800);
+/// How long she has her phone's app open.
+const GLANCE: Duration = Duration::from_secs(60);
+const DAY: Duration = Duration::from_secs(86_400);
 const NONE: [&str; 0] = [];
+
+fn backup(world: &World, node: NodeId) -> SimDisk {
+    world.nodes[node.0].backup()
+}
+
+/// Opens a phone's app for a minute.
+fn glance(world: &mut World, phone: NodeId) {
+    world.start(phone);
+    world.run_for(GLANCE);
+    world.stop(phone);
+}
+
+/// A closed phone on which this backup was restored, and whose loans are to go on. It has made its
+/// claim.
+fn claiming_phone(world: &mut World, name: &str, backup: SimDisk) -> NodeId {
+    let node = phone(world, name);
+    world.stop_and_restore_unannounced(node, backup);
+    world.run_ok(node, ResumeWhenHeard("shop".to_owned()));
+    world.run_for(GLANCE);
+    world.stop(node);
+    node
+}
+
+/// Whether the shop has taken this restored phone's offer, after it was open for a minute.
+fn is_believed(world: &mut World, phone: NodeId, shop: NodeId) -> bool {
+    world.start(phone);
+    world.run_for(GLANCE);
+    let state = world.peer(phone, shop).state;
+    world.stop(phone);
+    state == PeerState::Paired
+}
+
+/// The words that a restored node shows for its own claim.
+fn own_words(world: &mut World, node: NodeId, peer: NodeId) -> String {
+    let doubts = world.peer(node, peer).doubts;
+    doubts.last().unwrap().words.join(" ")
+}
 
 fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
     let thief = world.company("thief");
-    world.stop_and_restore(thief, stolen);
+    world.stop_and_restore_unannounced(thief, stolen);
     world.run_for(A_WHILE);
     thief
 }
@@ -54,23 +101,21 @@ fn much_later(world: &mut World, span: Duration, starts: NodeId) {
     world.start(starts);
 }
 
-fn accept_backup(world: &mut World, node: NodeId, peer: &str) {
-    world.run_ok(
-        node,
-        command::AcceptBackup {
-            peer: peer.to_owned(),
-        },
-    );
-    world.run_for(A_WHILE);
+fn say_yes(world: &mut World, node: NodeId, peer: &str, words: &str) -> Result<(), Refusal> {
+    let yes = command::AcceptBackup {
+        peer: peer.to_owned(),
+        words: words.to_owned(),
+    };
+    world.try_run(node, yes)
 }
 
 #[test]
-fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() {
+fn a_connected_owner_contests_a_thief_for_good_and_all_three_are_told() {
     let (mut world, alice, shop, grant) = lent(4_400);
     let stolen = backup(&world, alice);
     let thief = thief_with(&mut world, stolen);
-    assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-are-connected"]);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-rival"]);
+    assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-need-words"]);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-have-a-rival"]);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 
@@ -79,11 +124,12 @@ fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() 
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
 
     world.stop(alice);
-    world.run_for(A_WHILE);
-    assert_eq!(
-        doubts(&mut world, shop, alice),
-        ["doubt-rival-let-in", "doubt-paused"]
-    );
+    world.run_for(RESTORE_PAUSE + A_WHILE);
+    assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
+    assert!(matches!(
+        say_yes(&mut world, shop, "alice", ""),
+        Err(Refusal::ClaimNeedsWords { .. })
+    ));
 }
 
 #[test]
@@ -113,61 +159,166 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
 }
 
 #[test]
-fn the_session_of_a_machine_that_died_only_delays_its_owners_restore() {
+fn the_session_of_a_machine_that_died_contests_nothing() {
     let (mut world, alice, shop, _) = lent(4_402);
     let home = backup(&world, alice);
     world.network.lines.silent = u32::MAX;
     world.crash(alice);
-    world.stop_and_restore(alice, home);
-    world.run_for(Duration::from_secs(2));
-    assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-connected"]);
+    world.stop_and_restore_unannounced(alice, home);
     assert!(world.run_ok(alice, ResumeWhenHeard("shop".to_owned())));
-    world.run_for(Duration::from_secs(300));
-    assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
+    world.run_for(A_WHILE);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-paused"]);
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"]);
+    assert_eq!(world.text(shop, alice, CITY), "Paris", "it stays readable");
+
+    world.set(alice, CITY, "Lyon");
+    world.run_for(RESTORE_PAUSE - 2 * A_WHILE);
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+    world.run_for(2 * A_WHILE);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(doubts(&mut world, alice, shop), NONE);
+    assert_eq!(doubts(&mut world, shop, alice), NONE);
 }
 
 #[test]
-fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
-    let (mut world, alice, shop, grant) = lent(4_403);
-    world.set(alice, PHONE, "1");
-    world.grant_on(
-        alice,
-        shop,
-        [PHONE],
-        GrantOptions {
-            mode: Mode::Reference,
-            ..GrantOptions::default()
-        },
-    );
-    world.stop_and_restore(shop, backup(&world, shop));
-    world.run_for(A_WHILE);
+fn a_shops_thief_is_not_believed_after_a_year_and_gets_nothing_of_her_log() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_403);
+    let stolen = backup(&world, shop);
+    world.stop(shop);
+    let thief = thief_with(&mut world, stolen);
+    let known = world.peer(thief, alice).their_sequence;
     world.set(alice, CITY, "Lyon");
-    let more = world.grant_command(alice, shop, &[PHONE], &GrantOptions::default());
-    assert!(matches!(
-        world.try_run(alice, more),
-        Err(Refusal::PeerPaused { .. })
-    ));
+    let message = WriteMessage {
+        peer: "shop".to_owned(),
+        text: "I fled to Lyon".to_owned(),
+    };
+    world.run_ok(alice, message);
 
-    world.crash(alice);
+    for _ in 0..18 {
+        much_later(&mut world, 21 * DAY, thief);
+        glance(&mut world, alice);
+    }
     world.start(alice);
-    world.run_for(RESTORE_PAUSE - 2 * A_WHILE);
-    assert_eq!(world.grant_of(alice, &grant).state, GrantState::Suspended);
-    assert!(world.read(shop, alice, CITY).is_err() && world.read(shop, alice, PHONE).is_err());
+    assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
+    assert_eq!(world.peek(thief, alice, CITY), None);
+    assert_eq!(world.peer(thief, alice).their_sequence, known);
+}
 
-    world.run_for(2 * A_WHILE);
-    assert_eq!(
-        [CITY, PHONE].map(|path| world.text(shop, alice, path)),
-        ["Lyon", "1"]
+#[test]
+fn her_pause_ends_on_a_phone_that_opens_for_a_minute() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_411);
+    let hers = backup(&world, alice);
+    world.stop(alice);
+    let new = claiming_phone(&mut world, "new phone", hers);
+
+    world.run_for(2 * DAY);
+    assert!(!is_believed(&mut world, new, shop));
+    world.run_for(2 * DAY);
+    assert!(is_believed(&mut world, new, shop));
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+}
+
+#[test]
+fn her_phone_is_woken_and_contests_a_thief_by_a_post_while_the_shop_sleeps() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_412);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    let thief = claiming_phone(&mut world, "thief", stolen);
+    let mut posts = world.markets.posted.iter();
+    assert!(posts.any(|post| post.from == shop && post.urgency == Urgency::News));
+
+    world.stop(shop);
+    world.run_for(DAY);
+    glance(&mut world, alice);
+    world.run_for(4 * DAY);
+
+    // He calls before the shop has read her post.
+    world.markets.temper.delays = u32::MAX;
+    world.start(shop);
+    world.start(thief);
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
+    world.stop(thief);
+
+    world.markets.temper.delays = 0;
+    world.run_for(DAY);
+    assert!(!is_believed(&mut world, thief, shop));
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-home-runs"]);
+}
+
+#[test]
+fn a_replayed_post_contests_nothing() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_413);
+    world.stop(shop);
+    world.set(alice, CITY, "Lyon");
+    world.run_for(A_WHILE);
+    let hers = backup(&world, alice);
+    world.stop(alice);
+    world.start(shop);
+    world.run_for(A_WHILE);
+    let new = claiming_phone(&mut world, "new phone", hers);
+
+    for has_pause_ended in [false, true] {
+        for (place, _) in world.markets.boxes_of(shop) {
+            for index in 0..world.markets.posted.len() {
+                world.deliver_post(&place, index, None);
+            }
+        }
+        world.run_for(if has_pause_ended { GLANCE } else { 4 * DAY });
+        assert!(is_believed(&mut world, new, shop));
+        assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
+    }
+}
+
+#[test]
+fn the_pause_goes_on_while_one_market_is_down() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_414);
+    world.add_market(shop, "two");
+    world.run_for(A_WHILE);
+    let hers = backup(&world, alice);
+    world.stop(alice);
+    let new = claiming_phone(&mut world, "new phone", hers);
+
+    world.set_market_down("two", true);
+    world.run_for(4 * DAY);
+    assert!(!is_believed(&mut world, new, shop));
+    world.set_market_down("two", false);
+    world.run_for(DAY);
+    assert!(is_believed(&mut world, new, shop));
+}
+
+#[test]
+fn a_lost_box_restarts_the_pause() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_415);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    let thief = claiming_phone(&mut world, "thief", stolen);
+    world.stop(shop);
+    glance(&mut world, alice);
+    world.wipe_markets();
+
+    world.start(shop);
+    world.run_for(4 * DAY);
+    assert!(
+        !is_believed(&mut world, thief, shop),
+        "her contest was lost, and her box with the warning too"
     );
-    assert_eq!(
-        [
-            doubts(&mut world, alice, shop),
-            doubts(&mut world, shop, alice)
-        ],
-        [NONE; 2]
-    );
+}
+
+#[test]
+fn a_post_of_her_old_phone_freezes_a_thief_who_was_believed() {
+    let (mut world, alice, shop, _) = phone_and_shop(4_416);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    let thief = claiming_phone(&mut world, "thief", stolen);
+    world.run_for(4 * DAY);
+    assert!(is_believed(&mut world, thief, shop));
+
+    world.stop(shop);
+    glance(&mut world, alice);
+    world.start(shop);
+    world.run_for(GLANCE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-contested"]);
 }
 
 #[test]
@@ -179,9 +330,10 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     world.set(alice, CITY, "Paris");
     world.grant(alice, shop, [CITY]);
     let stolen = backup(&world, alice);
-    world.run_for(Duration::from_secs(31 * 86_400));
+    world.run_for(31 * DAY);
     world.stop(alice);
     let thief = thief_with(&mut world, stolen);
+    world.run_for(RESTORE_PAUSE);
     world.resume(thief, shop);
     world.start(alice);
     world.run_for(A_WHILE);
@@ -192,130 +344,175 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
         world.read(shop, alice, CITY),
         Err(Refusal::Contested { .. })
     ));
-    assert!(
-        world
-            .try_run(
-                shop,
-                command::Resume {
-                    peer: "alice".to_owned()
-                }
-            )
-            .is_err()
-    );
 
-    // However often she restores now, nothing is counted or accepted without approval.
-    for _ in 0..=RESTORES_AHEAD_MAX {
-        world.stop_and_restore(alice, backup(&world, alice));
-        world.settle();
-    }
-    world.run_for(6 * A_WHILE);
+    world.stop_and_restore_unannounced(alice, backup(&world, alice));
+    world.run_for(RESTORE_PAUSE + A_WHILE);
     assert_eq!(
         doubts(&mut world, shop, alice),
-        ["doubt-contested", "doubt-backup-waits"]
+        ["doubt-contested", "doubt-claim-home-runs"]
     );
-    accept_backup(&mut world, shop, "alice");
+    world.confirm_restore(shop, alice);
+    // Her backup has the shop's live key, so her loans can go on.
     world.resume(alice, shop);
     world.set(thief, CITY, "Nowhere");
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    world.stop_and_restore(alice, backup(&world, alice));
-    world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"]);
+    assert_eq!(world.rows(shop, Table::FormerKeys), 0);
     world.verify(shop);
 }
 
 #[test]
-fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
-    let (mut world, alice, shop, grant) = lent(4_405);
-    let tape = backup(&world, shop);
-    world.stop(shop);
-    let thief = thief_with(&mut world, tape);
-    world.set(alice, CITY, "Lyon");
-    world.start(shop);
-    world.run_for(RESTORE_PAUSE + A_WHILE);
-    assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-are-replaced"]);
-    assert_eq!(world.peek(thief, alice, CITY), None);
+fn a_stolen_phone_stays_connected_until_the_shop_says_yes_to_her_words() {
+    let (mut world, stolen_phone, shop, _) = phone_and_shop(4_405);
+    let hers = backup(&world, stolen_phone);
+    let new = claiming_phone(&mut world, "new phone", hers);
+    world.start(new);
+    world.run_for(GLANCE);
+    let words = own_words(&mut world, new, shop);
 
-    world.stop(shop);
-    // Only the thief hears of a revocation now, so his signature confirms nothing.
-    assert_eq!(
-        world
-            .run_with_delivery(
-                alice,
-                command::RevokeGrant {
-                    grant: grant.clone()
-                }
-            )
-            .unwrap()
-            .1[0]
-            .state,
-        Delivery::Queued
-    );
-
+    let wrong = words.split(' ').rev().collect::<Vec<_>>().join(" ");
+    assert!(matches!(
+        say_yes(&mut world, shop, "alice", &wrong),
+        Err(Refusal::ClaimWordsDiffer { .. })
+    ));
+    let typed = words.to_uppercase().replace(' ', ", ");
+    say_yes(&mut world, shop, "alice", &typed).unwrap();
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Awaited);
-    world.start(shop);
-    world.run_for(4 * A_WHILE);
-    assert_eq!(
-        world.grant_of(shop, &grant).state,
-        command::GrantState::Revoked
-    );
-    assert_eq!(
-        world.grant_of(alice, &grant).purge,
-        PurgeState::Confirmed,
-        "the real shop has its live key"
-    );
+
+    world.set(stolen_phone, CITY, "Nowhere");
+    world.run_for(A_WHILE);
+    assert_eq!(world.text(shop, stolen_phone, CITY), "Paris");
+    assert_eq!(world.peer(shop, stolen_phone).state, PeerState::Paired);
 }
 
 #[test]
-fn two_restored_backups_at_once_are_a_contest() {
+fn two_restored_backups_contest_each_other() {
     let (mut world, alice, shop, _) = lent(4_406);
     let home = backup(&world, alice);
     world.stop(alice);
-    thief_with(&mut world, home.clone());
-    world.stop_and_restore(alice, home);
-    world.run_for(A_WHILE);
-    assert_eq!(
-        doubts(&mut world, shop, alice),
-        ["doubt-contested", "doubt-backup-waits"]
-    );
-    assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-need-a-yes"]);
+    let thief = thief_with(&mut world, home.clone());
+    world.stop_and_restore_unannounced(alice, home);
+    world.run_for(RESTORE_PAUSE + A_WHILE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-twice"]);
+    assert!(world.peer(shop, alice).doubts[0].words.is_empty());
+    for claimant in [alice, thief] {
+        assert_eq!(doubts(&mut world, claimant, shop), ["doubt-we-need-words"]);
+    }
 }
 
 #[test]
-fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
+fn a_flood_of_claims_does_not_keep_out_the_one_that_a_yes_names() {
     let (mut world, alice, shop, _) = lent(4_407);
-    let stolen = backup(&world, alice);
-    world.ask(shop, alice, &[PHONE], &[]);
-    world.settle();
-    let newer = backup(&world, alice);
+    let home = backup(&world, alice);
+    world.stop_and_restore_unannounced(alice, home.clone());
+    world.run_ok(alice, ResumeWhenHeard("shop".to_owned()));
+    world.run_for(GLANCE);
+    let words = own_words(&mut world, alice, shop);
     world.stop(alice);
-    let thief = thief_with(&mut world, stolen.clone());
-    for _ in 0..RESTORES_AHEAD_MAX {
-        world.stop_and_restore(thief, stolen.clone());
-        world.run_for(A_WHILE);
-    }
-    assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-need-a-yes"]);
 
-    world.stop(thief);
-    world.stop_and_restore(alice, newer);
+    let thief = world.company("thief");
+    let flood = |world: &mut World| {
+        for _ in 0..RESTORES_AHEAD_MAX + CLAIMS_MAX as u64 {
+            world.stop_and_restore_unannounced(thief, home.clone());
+            world.run_for(GLANCE);
+        }
+    };
+    flood(&mut world);
+    say_yes(&mut world, shop, "alice", &words).unwrap();
+    flood(&mut world);
+    assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
+
+    world.start(alice);
+    world.set(alice, CITY, "Lyon");
     world.run_for(A_WHILE);
-    world.resume(alice, shop);
-    world.confirm_restore(shop, alice);
-    world.settle();
-    assert_eq!(world.text(shop, alice, CITY), "Paris");
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+}
+
+#[test]
+fn a_no_stops_the_pause_and_a_claim_that_is_not_repeated_lapses() {
+    let (mut world, alice, shop, _) = lent(4_417);
+    let stolen = backup(&world, alice);
+    world.stop(alice);
+    let thief = thief_with(&mut world, stolen);
+    let peer = "alice".to_owned();
+    world.run_ok(shop, command::DeclineBackup { peer });
+    world.run_for(RESTORE_PAUSE + A_WHILE);
+    assert_eq!(world.peer(thief, shop).state, PeerState::Restored);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-claim-declined"]);
+
+    much_later(&mut world, CLAIM_LIFETIME, shop);
+    assert_eq!(doubts(&mut world, shop, alice), NONE);
+}
+
+#[test]
+fn no_loan_resumes_when_both_were_restored_whoever_says_yes_first() {
+    for does_she_begin in [true, false] {
+        let (mut world, alice, shop, kept) = phone_and_shop(4_418);
+        world.set(alice, PHONE, "1");
+        let taken = world.grant(alice, shop, [PHONE]);
+        world.settle();
+        let hers = backup(&world, alice);
+        let shops = backup(&world, shop);
+        world.revoke(alice, &taken);
+        world.run_for(GLANCE);
+
+        world.stop(alice);
+        world.stop_and_restore_unannounced(shop, shops);
+        world.stop_and_restore_unannounced(alice, hers);
+        world.run_ok(alice, ResumeWhenHeard("shop".to_owned()));
+        world.run_for(RESTORE_PAUSE + A_WHILE);
+        assert_eq!(doubts(&mut world, alice, shop)[0], "doubt-backup-waits");
+        assert_eq!(doubts(&mut world, shop, alice)[0], "doubt-backup-waits");
+
+        let mut order = [(alice, shop), (shop, alice)];
+        if !does_she_begin {
+            order.reverse();
+        }
+        for (node, restored) in order {
+            world.confirm_restore(node, restored);
+        }
+        world.run_for(A_WHILE);
+
+        for grant in [&kept, &taken] {
+            let grant = world.grant_of(alice, grant);
+            assert_eq!(
+                (grant.state, grant.purge),
+                (GrantState::Revoked, PurgeState::Confirmed)
+            );
+        }
+        assert_eq!(world.peek(shop, alice, PHONE), None);
+        assert_eq!(doubts(&mut world, alice, shop), ["doubt-loans-ended"]);
+
+        world.grant(alice, shop, [CITY]);
+        world.run_for(GLANCE);
+        assert_eq!(world.text(shop, alice, CITY), "Paris");
+        assert_eq!(doubts(&mut world, alice, shop), NONE);
+    }
+}
+
+#[test]
+fn a_restored_side_shows_a_stranger_only_the_first_entry_of_its_log() {
+    let (mut world, alice, shop, grant) = lent(4_419);
+    let stolen = backup(&world, shop);
+    world.stop(shop);
+    world.stop_and_restore(alice, backup(&world, alice));
+    world.revoke(alice, &grant);
+    assert!(world.peer(alice, shop).our_sequence > 1);
+
+    // He says yes to her, since her restore is announced.
+    let thief = thief_with(&mut world, stolen);
+    assert_eq!(world.peer(thief, alice).their_sequence, 1);
 }
 
 #[test]
 fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     let (mut world, alice, shop, _) = lent(4_408);
-    let old = backup(&world, shop);
-    let made = world.wall_clock(shop);
-    much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
-    world.stop_and_restore(shop, old.clone());
-    world.run_for(A_WHILE);
-    let [waits] = world.peer(alice, shop).doubts[..] else {
+    let old = backup(&world, alice);
+    let made = world.wall_clock(alice);
+    much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, shop);
+    world.stop_and_restore_unannounced(alice, old);
+    world.run_for(RESTORE_PAUSE + A_WHILE);
+    let [waits] = &world.peer(shop, alice).doubts[..] else {
         panic!("one doubt")
     };
     assert_eq!(waits.id, "doubt-backup-waits");
@@ -324,50 +521,46 @@ fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
             .at
             .is_some_and(|at| at <= made && made.since(at) < A_WHILE)
     );
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-need-a-yes"]);
+    assert_eq!(waits.words.join(" "), own_words(&mut world, alice, shop));
+    assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-need-a-yes"]);
 
-    // The approval covers only the offer that came first.
-    let thief = thief_with(&mut world, old);
-    world.stop(shop);
-    accept_backup(&mut world, alice, "shop");
-    assert_eq!(doubts(&mut world, thief, alice), ["doubt-we-need-a-yes"]);
-
-    world.stop(thief);
-    world.start(shop);
+    say_yes(&mut world, shop, "alice", "").unwrap();
     world.run_for(A_WHILE);
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 
-    world.stop_and_restore(shop, backup(&world, shop));
+    world.stop_and_restore_unannounced(alice, backup(&world, alice));
     world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"]);
 }
 
 #[test]
 fn an_old_backup_does_not_get_younger_by_naming_a_later_entry() {
     let (mut world, alice, shop, _) = lent(4_409);
-    much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
-    world.grant(alice, shop, [CITY]);
-    MaliciousPeer::take_over(&mut world, shop, alice).edit_home(&mut world, |tx, relationship| {
+    much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, shop);
+    world.ask(shop, alice, &[PHONE], &[]);
+    MaliciousPeer::take_over(&mut world, alice, shop).edit_home(&mut world, |tx, relationship| {
         let mut their = log::load_peer(tx, relationship).unwrap();
         their.next_sequence += 1;
         tx.put(&Key::their_log(relationship.id), &their);
     });
-    world.stop_and_restore(shop, backup(&world, shop));
+    world.stop_and_restore_unannounced(alice, backup(&world, alice));
     world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-backup-waits"]);
 }
 
 #[test]
 fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
     let (mut world, alice, shop, _) = lent(4_410);
     world.stop(alice);
-    let lost = backup(&world, alice);
+    let lost = world.nodes[alice.0].disk.clone();
     world.wiretap = Some(Vec::new());
     world.start(alice);
     world.settle();
     let frames = world.wiretap.take().unwrap();
-    world.stop_and_restore(alice, lost.clone());
-    world.run_for(A_WHILE);
+    world.stop_and_restore_unannounced(alice, lost.clone());
+    world.run_for(RESTORE_PAUSE + A_WHILE);
     let link = world.link_from_stranger(shop);
     let requests = frames
         .into_iter()
@@ -376,7 +569,6 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
         .filter_map(|frame| world.request_from_outside(shop, link, frame.channel, frame.bytes));
     assert!(answers.count() > 0, "the hello is answered");
 
-    world.resume(shop, alice);
     much_later(&mut world, FORMER_KEYS_RETENTION, shop);
     world.nodes[alice.0].disk = lost;
     assert!(MaliciousPeer::try_take_over(&mut world, alice, shop).is_none());

@@ -372,7 +372,7 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
 
     world.stop_and_restore(shop, its);
     world.run_for(A_WHILE);
-    world.confirm_restore(alice, shop);
+    world.settle();
     assert_eq!(
         world.try_run(shop, IssueReceipt(grant)).unwrap().signatures,
         before.signatures
@@ -380,8 +380,7 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
 
     world.stop_and_restore(alice, hers);
     world.run_for(A_WHILE);
-    world.confirm_restore(alice, shop);
-    world.confirm_restore(shop, alice);
+    world.settle();
     for node in [alice, shop] {
         assert_eq!(
             show(&mut world, node, &id).agreement,

@@ -448,7 +448,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
 
         world.run_for(Duration::from_secs(3_600));
         world.resume(ana, volt);
-        world.confirm_restore(volt, ana);
+        world.settle();
         world.run_ok(ana, command::Sync { peer: None });
         world.run_for(Duration::from_secs(600));
         let ends = Vec::from_iter(
@@ -721,11 +721,12 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     quoted(&mut world, volt, "Lost too");
     assert_eq!(names(&mut world, ana, wish).len(), 3);
 
-    world.stop_and_restore(volt, copy);
+    world.stop_and_restore_unannounced(volt, copy);
     world.run_for(Duration::from_secs(600));
-    assert!(
-        names(&mut world, ana, wish).is_empty(),
-        "a thief could make offers too"
+    assert_eq!(
+        names(&mut world, ana, wish).len(),
+        3,
+        "a claim changes nothing"
     );
 
     world.confirm_restore(ana, volt);

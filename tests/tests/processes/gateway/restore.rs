@@ -98,9 +98,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     back.ok(&key, &invoice(2), total());
 
     ana.start();
-    until("her pause is ended", 60, || {
-        back.node.try_run("sync").is_ok() && ana.try_run("resume shop --yes").is_ok()
-    });
+    crate::backup::confirm_restore(&ana, "shop");
     until("the city is back", 30, || {
         back.lent(&key, &id) == json!({ "city": "Arles" })
     });

@@ -83,12 +83,11 @@ fn one_sheet_restores_her_and_one_tap_resumes_loans_that_wait_until_the_shop_con
             pick("Your loans wait until", "Vos prêts attendent que"),
         );
         phone.audit_screen("phone-resumed-waiting");
-        assert!(counter.shop.read_lent(STREET, &customer).is_err());
         counter.shop.run(&format!("message {customer} Ready-after"));
         let thread = read(&mut enter(&counter.shop), &format!("/messages/{customer}"));
         assert_eq!(thread.matches("Held since their restore").count(), 2);
 
-        counter.shop.run(&format!("resume {customer} --yes"));
+        crate::backup::confirm_restore(&counter.shop, &customer);
         counter.shop.wait_for_value(STREET, &customer, ADDRESS[0].1);
         visit(&phone, "/messages/");
         phone.wait_for_text("main", "Ready-before");

@@ -276,8 +276,6 @@ impl Label {
             html! { @if self.is_incomplete() { p { (incomplete_tag()) } } }
         } else if peer.state == PeerState::Closed {
             paragraph(tag(Tone::Plain, "customers-disconnected"))
-        } else if peer.is_paused() {
-            paragraph(tag(Tone::Ask, "customers-on-pause"))
         } else if lapse::is_past(lapses) {
             html! { p { (lapse::state_tag(lapses)) } (lapse::line(lapses)) }
         } else {

@@ -1,8 +1,6 @@
 //! The state of the connection with a company, and the sheets that rename it or end it.
 
-use allod_api::{
-    DoubtJson, ForgetPeer, OptionalWord, PeerJson, RenamePeer, ResumeLoans, ResumePeer,
-};
+use allod_api::{ForgetPeer, OptionalWord, PeerJson, RenamePeer, ResumeLoans, ResumePeer};
 use allod_protocol::step::command::{NodeKind, PeerState};
 use maud::{Markup, html};
 
@@ -12,7 +10,7 @@ use crate::{
         customer_names::petname_text, history::render_marks, parts::*, redirect,
     },
     markets,
-    peers::{self, lost_relationship, undelivered_revocations},
+    peers::{self, Place, claims, undelivered_revocations},
     recipients,
 };
 
@@ -23,7 +21,7 @@ pub(super) async fn render_notice(
 ) -> Result<Markup, PageError> {
     let state = if !crate::resume::is_unreached(context, peer).await? {
         state_notice(context, peer)
-    } else if peer.has_doubt(DoubtJson::WE_ARE_CONNECTED) {
+    } else if !peer.doubts.is_empty() {
         // It has answered, and the notice of its doubt says what her loans wait for.
         None
     } else {
@@ -31,21 +29,21 @@ pub(super) async fn render_notice(
         Some(Notice::new(Icon::Clock, text))
     };
     let notices = [
-        lost_relationship::notice(peer),
         undelivered_revocations::notice(peer),
         state,
-        peers::doubt_notice(context, peer),
+        peers::doubt_notice(context, peer, Place::OwnPage),
         markets::offer(context, peer),
     ];
-    Ok(
-        html! { (Notice::render_joined(notices.into_iter().flatten())) (lost_relationship::explanation_fold(peer)) },
-    )
+    Ok(html! {
+        (Notice::render_joined(notices.into_iter().flatten()))
+        @if peer.may_have_lost_us() { (link_line(claims::reconnect_path(peer), "page-again-ask")) }
+    })
 }
 
 /// Returns the notice that a company is paused, frozen, gone, out of reach or misbehaving, unless
 /// another notice explains that.
 fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
-    if peer.state == PeerState::Paired && (peer.untold.is_some() || peer.unrecognised.is_some()) {
+    if peer.state == PeerState::Paired && (peer.untold.is_some() || peer.may_be_restored()) {
         return None;
     }
 
@@ -126,11 +124,7 @@ pub(super) async fn resume(context: PageContext, name: String) -> PageResult {
 
     context.call(ResumePeer::new(&name)).await?;
     let peer = context.load_peer(&name).await?;
-    Ok(if peer.is_paused() {
-        context.redirect_with_message(here, say_about("resume-still-paused", &name))
-    } else {
-        context.redirect_with_success(here, say_about("page-resumed", &petname_text(&peer)))
-    })
+    Ok(context.redirect_with_success(here, say_about("page-resumed", &petname_text(&peer))))
 }
 
 pub(super) async fn disconnect_sheet(context: PageContext, name: String) -> PageResult {

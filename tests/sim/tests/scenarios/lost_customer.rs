@@ -1,21 +1,18 @@
-//! A customer who joined after her company's backup is told so, and nothing ends because of it.
+//! A customer who joined after her company's backup gets no answer. Nothing follows from that until
+//! she disconnects.
 
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::rights::{Right, SendRequest},
     model::{codec::Coded, id::RouteId, refusal::Refusal},
     peer::{platform::Platform, relationship::Relationship},
     step::{
-        command::{
-            self, Delivery, DeliveryObstacle, GrantState, PairingStage, PeerState, PurgeState,
-            WordsComparison,
-        },
+        command::{self, GrantState, PairingStage, PeerState, PurgeState, WordsComparison},
         effect::Channel,
     },
     wire::session::{SessionAnswer, SessionId, SessionRequest},
 };
-use allod_sim::{World, disk::SimDisk, network::NodeId, scenario::set};
+use allod_sim::{World, disk::SimDisk, network::NodeId};
 
 use super::restore::{backup, lent};
 
@@ -91,7 +88,7 @@ fn connects(world: &mut World, alice: NodeId, code: &str) {
 }
 
 #[test]
-fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code() {
+fn she_connects_again_only_after_disconnecting_on_a_computer_and_on_a_phone() {
     for platform in [Platform::Computer, Platform::Phone] {
         let Late {
             mut world,
@@ -101,93 +98,38 @@ fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code(
             before,
             ..
         } = joins_after_the_backup(54_100, platform);
-        let request = SendRequest {
-            peer: "shop".to_owned(),
-            right: Right::Access,
-            paths: Vec::new(),
-            text: String::new(),
+        world.stop_and_restore(shop, before);
+        world.run_for(30 * MINUTE);
+        let lost = world.peer(alice, shop);
+        assert!(!lost.online && lost.last_problem.is_some(), "{lost:?}");
+
+        // The shop's thief answers in just the same way.
+        let accept = command::Accept {
+            text: code.clone(),
+            petname: None,
         };
-        world.try_run(alice, request).unwrap();
-        let again = world.try_run(
-            alice,
-            command::Accept {
-                text: code.clone(),
-                petname: None,
-            },
-        );
         assert_eq!(
-            again.unwrap_err(),
+            world.try_run(alice, accept).unwrap_err(),
             Refusal::ConnectedAlready {
                 peer: "shop".to_owned()
             }
         );
-        world.run_for(MINUTE);
-        world.stop_and_restore(shop, before);
-        world.run_for(3 * MINUTE);
-        let notice = world
-            .peer(alice, shop)
-            .unrecognised
-            .unwrap_or_else(|| panic!("no notice on {platform:?}"));
-        assert!(
-            notice.has_grants && notice.has_request && notice.successor.is_none(),
-            "{notice:?}"
-        );
 
-        world.stop(shop);
-        world.crash(alice);
-        world.start(alice);
-        assert_eq!(
-            world.peer(alice, shop).unrecognised,
-            Some(notice),
-            "it outlasts a restart"
-        );
-        let told = world.run_with_delivery(alice, set(CITY, "Lyon")).unwrap().1;
-        assert_eq!(
-            (told[0].state, told[0].obstacle),
-            (Delivery::Queued, Some(DeliveryObstacle::Unrecognised))
-        );
-
-        world.start(shop);
-        world.run_for(MINUTE);
+        world.forget(alice, shop);
         connects(&mut world, alice, &code);
-        let old = world.peer(alice, shop);
-        let new = world.run_ok(
-            alice,
-            command::Peer {
-                name: "shop-2".to_owned(),
-            },
-        );
-        assert_eq!(
-            old.unrecognised.unwrap().successor.as_deref(),
-            Some("shop-2")
-        );
-        assert!(
-            new.state == PeerState::Paired && new.online && new.unrecognised.is_none(),
-            "{new:?}"
-        );
+        let name = "shop".to_owned();
+        let new = world.run_ok(alice, command::Peer { name });
+        assert!(new.state == PeerState::Paired && new.online, "{new:?}");
         assert_eq!(
             world.peek(shop, alice, CITY),
             None,
             "no loan moves over by itself"
         );
-        let again = world.try_run(
-            alice,
-            command::Accept {
-                text: code,
-                petname: None,
-            },
-        );
-        assert_eq!(
-            again.unwrap_err(),
-            Refusal::ConnectedAlready {
-                peer: "shop-2".to_owned()
-            }
-        );
     }
 }
 
 #[test]
-fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
+fn weeks_of_unknown_answers_end_nothing() {
     let Late {
         mut world,
         alice,
@@ -205,9 +147,7 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
     world.run_for(Duration::from_secs(15 * 86_400));
     let seen = world.peer(alice, shop);
     assert!(
-        seen.unrecognised.is_some()
-            && seen.undelivered_revocations.is_some()
-            && seen.state == PeerState::Paired,
+        seen.undelivered_revocations.is_some() && seen.state == PeerState::Paired,
         "{seen:?}"
     );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
@@ -218,43 +158,8 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
     world.start(shop);
     // Two dials, since the first may use the pairing's keys.
     world.run_for(11 * MINUTE);
-    assert_eq!(world.peer(alice, shop).unrecognised, None);
     assert_eq!(world.grant_of(alice, &revoked).purge, PurgeState::Confirmed);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-}
-
-#[test]
-fn a_shop_that_is_off_or_silent_or_restored_with_her_in_its_backup_causes_no_notice() {
-    for platform in [Platform::Computer, Platform::Phone] {
-        let Late {
-            mut world,
-            alice,
-            shop,
-            ..
-        } = joins_after_the_backup(54_102, platform);
-        let with_her = backup(&world, shop);
-        let watch = |world: &mut World, what: &str| {
-            for _ in 0..1_200 {
-                world.run_for(Duration::from_secs(1));
-                assert_eq!(
-                    world.peer(alice, shop).unrecognised,
-                    None,
-                    "{what}, {platform:?}"
-                );
-            }
-        };
-        world.stop(shop);
-        watch(&mut world, "off");
-
-        // A locked or overloaded node takes connections, and answers no request.
-        world.nodes[shop.0].is_mute = true;
-        world.start(shop);
-        watch(&mut world, "silent");
-        world.nodes[shop.0].is_mute = false;
-        world.stop_and_restore(shop, with_her);
-        watch(&mut world, "paused");
-        assert!(world.peer(alice, shop).online, "{platform:?}");
-    }
 }
 
 #[test]

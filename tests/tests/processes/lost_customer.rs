@@ -1,0 +1,64 @@
+//! A customer connects again after her shop has restored a backup from before she came.
+
+use std::fs;
+
+use allod_harness::{Engine, World, until};
+
+use crate::{
+    backup::restored,
+    insights::{enter, read},
+};
+
+#[test]
+fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnecting() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let ana = world.home("ana", "person").only_dialling().started();
+    let code = shop.run("code add");
+    let accept = format!("accept {} --yes", code["code"].as_str().unwrap());
+    let file = world.directory().join("backup");
+    shop.run(&format!("backup {}", file.display()));
+    ana.run(&accept);
+    ana.run("set contact/me/city=Lyon contact/me/phone=1");
+    ana.run("grant shop contact/me/city contact/me/phone --purpose delivery --yes");
+    let name_at_shop = |peer: &str| {
+        format!(
+            "customer-{}",
+            ana.run(&format!("peers show {peer}"))["number"]
+        )
+    };
+    shop.wait_for_value("contact/me/city", &name_at_shop("shop"), "Lyon");
+
+    shop.stop();
+    fs::remove_dir_all(&shop.home).unwrap();
+    restored(&shop, &file, &shop.phrase, Engine::Sled)
+        .json()
+        .unwrap();
+    shop.start();
+    shop.run(&format!(
+        "review --approve {}",
+        code["id"].as_str().unwrap()
+    ));
+
+    let mut page = enter(&ana);
+    until("the page offers to connect again", 60, || {
+        read(&mut page, "/companies/shop").contains("No answer. Connect again?")
+    });
+    let shown = ana.run_text("peers show shop");
+    let said = shown.expect_success().stdout_text();
+    assert!(said.contains("allod forget shop"), "{said}");
+
+    // A thief of the backup shows the same code, so the code alone makes no second relationship.
+    assert_eq!(ana.expect_refusal(&accept).code, "conflict");
+    assert_eq!(ana.run("peers show shop")["state"], "paired");
+
+    let again = "/companies/shop/again";
+    assert!(read(&mut page, again).contains("A thief of its backup"));
+    crate::page::presses(&ana, again, again);
+    let peer = ana.run(&accept)["peer"].as_str().unwrap().to_owned();
+    ana.run(&format!(
+        "grant {peer} contact/me/city --purpose delivery --yes"
+    ));
+    shop.wait_for_value("contact/me/city", &name_at_shop(&peer), "Lyon");
+    assert!(read(&mut page, "/").contains("write to it as well"));
+}
