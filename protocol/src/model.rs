@@ -8,6 +8,7 @@ pub mod id;
 pub mod limit;
 pub mod limits;
 pub mod market;
+pub mod pass;
 pub mod path;
 pub mod postal;
 pub mod purpose;

@@ -21,6 +21,7 @@ pub mod log;
 pub mod markets;
 pub mod naming;
 pub mod pairing;
+pub mod passes;
 pub mod petname;
 pub mod platform;
 pub(crate) mod postings;

@@ -4,7 +4,7 @@ import base64
 
 from codec import BODIES, OPEN, SWEEP, SYNC, U64, Enum, Many, Maybe, Struct, decode, encode, is_market, raw
 from pairing import read_invitation
-from primitives import Refused, derive, hmac, sha256, verifies, verify_key
+from primitives import Refused, derive, hmac, sha256, sign, verifies, verify_key
 from sealing import aad, sealed_with, u64, unseal
 
 KEPT = Struct(at=U64, sync=SYNC)
@@ -97,6 +97,28 @@ def _check_recall(check, recall):
         check.refused(case["name"], case["outcome"], open_receipt, un(case["bytes"]), key, bound_to, opened, holder)
 
 
+def pass_id(text, market):
+    """The id of a pass that is signed for this market."""
+    key, signature = map(bytes.fromhex, text.split("."))
+    if not verifies(key, b"allod/pass/1", market, signature):
+        raise Refused("dropped")
+    return sha256(b"allod/pass-id/1", key, market)[:16]
+
+
+def _check_passes(check, passes):
+    market = passes["market"].encode()
+    seeds = {
+        "live": bytes.fromhex(passes["live_key_seed"]),
+        "backup": derive(bytes.fromhex(passes["restore_psk"]), b"allod/pass-key/1" + b"\1"),
+    }
+    for name, seed in seeds.items():
+        text = verify_key(seed).hex() + "." + sign(seed, b"allod/pass/1", market).hex()
+        check.same(f"{name} pass", text, passes[name]["pass"])
+        check.same(f"{name} pass's id", pass_id(text, market), passes[name]["id"])
+    for case in passes["refused"]:
+        check.refused(case["name"], case["outcome"], pass_id, case["pass"], market)
+
+
 def protocol_reach(check, file, _):
     box, kept, un = file["box"], file["kept"], bytes.fromhex
     seed = derive(un(box["live_seed"]), b"allod/box-seed/1")
@@ -122,3 +144,4 @@ def protocol_reach(check, file, _):
         check.refused(case["name"], case["outcome"], open_kept, un(case["post"]), key, bound_to)
     check.refused("a recall is no kept message", "dropped", open_kept, un(file["recall"]["post"]), key, bound_to)
     _check_recall(check, file["recall"])
+    _check_passes(check, file["passes"])

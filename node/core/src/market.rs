@@ -5,4 +5,5 @@ pub mod allowance_proof;
 pub mod client;
 pub mod client_pool;
 pub mod courier;
+pub mod credentials;
 pub mod json;

@@ -7,6 +7,7 @@ pub(crate) mod metrics;
 mod push_routes;
 mod reads;
 mod routes;
+mod seats;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
 
@@ -35,7 +36,10 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use self::metrics::Counters;
+use self::{
+    metrics::Counters,
+    seats::{Seat, Seats},
+};
 use crate::{
     context::{Context, DomainKeyLookups},
     limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
@@ -56,8 +60,8 @@ pub(crate) struct Server {
     about: MarketInfo,
     watchers: Watchers,
     proofs: DomainKeyLookups,
-    connections: Pool,
-    requests: Pool,
+    connections: Seats,
+    requests: Seats,
     waiting_reads: Pool,
     watched_boxes: Pool,
     bodies: Pool,
@@ -110,14 +114,14 @@ impl Server {
         };
         Self {
             counters: Counters::default(),
-            connections: Pool::new(connections),
+            connections: Seats::new(connections),
             waiting_reads: Pool::new(waiting),
             watched_boxes,
             context,
             about,
             watchers,
             proofs: DomainKeyLookups::new(limits::CHECKS_A_DAY),
-            requests: Pool::new(limits::REQUESTS),
+            requests: Seats::new(limits::REQUESTS),
             bodies: Pool::new(limits::BODY_BYTES),
             backup_bodies: Pool::new(limits::BACKUP_BODY_BYTES),
             read_slots: ReadSlots::new(),
@@ -127,8 +131,8 @@ impl Server {
     /// The pools of capacity that all callers share, for the metrics.
     fn pools(&self) -> [&Pool; 6] {
         [
-            &self.connections,
-            &self.requests,
+            &self.connections.pool,
+            &self.requests.pool,
             &self.waiting_reads,
             &self.watched_boxes,
             &self.bodies,
@@ -139,7 +143,7 @@ impl Server {
     /// Whether a post or a short read would be served now. A market that is full, or has no room
     /// for waiting reads, still serves revocations.
     fn is_ready(&self) -> bool {
-        self.context.store.is_working() && !self.requests.is_exhausted()
+        self.context.store.is_working() && !self.requests.pool.is_exhausted()
     }
 
     /// Answers until it is dropped, which ends all its connections.
@@ -163,8 +167,8 @@ impl Server {
             } else {
                 Some(from.into())
             };
-            if let Ok(share) = self.connections.try_acquire(caller, 1) {
-                tasks.spawn(Arc::clone(&self).serve_connection(stream, from, share));
+            if let Ok(seat) = self.connections.take(caller) {
+                tasks.spawn(Arc::clone(&self).serve_connection(stream, from, seat));
             } else if let Some(times) = refusal_warnings.record_occurrence() {
                 tracing::warn!(
                     times,
@@ -174,10 +178,17 @@ impl Server {
         }
     }
 
-    /// Serves one client's connection, after a TLS handshake if there is a certificate. It ends
-    /// when the client leaves or stalls. `_share` holds the connection's place in the limit until
-    /// then.
-    async fn serve_connection(self: Arc<Self>, stream: TcpStream, from: IpAddr, _share: Share) {
+    /// Serves one client's connection until it ends, or a newer one takes its seat.
+    async fn serve_connection(self: Arc<Self>, stream: TcpStream, from: IpAddr, seat: Seat) {
+        tokio::select! {
+            () = self.serve_requests(stream, from) => {}
+            () = seat.displaced.notified() => {}
+        }
+    }
+
+    /// Serves a connection's requests, after a TLS handshake if there is a certificate. It ends
+    /// when the client leaves or stalls.
+    async fn serve_requests(&self, stream: TcpStream, from: IpAddr) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
         let handshake = tls::accept(self.context.config.certificate.as_deref(), stream);
@@ -233,11 +244,7 @@ impl Server {
         };
         let from = ClientAddress::from(caller);
 
-        let outcome = match self.requests.try_acquire(Some(from), 1) {
-            Ok(share) => self.route(request, from, share).await,
-            Err(refusal) => Err(refusal),
-        };
-        match outcome {
+        match self.route_with_seat(request, from).await {
             Ok(body) => {
                 self.counters.count_served();
                 json_response(200, body)
@@ -251,6 +258,21 @@ impl Server {
                 };
                 json_response(status, body)
             }
+        }
+    }
+
+    /// Routes a request, and refuses it if a newer one takes its seat meanwhile.
+    async fn route_with_seat(
+        &self,
+        request: Request<Incoming>,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let seat = self.requests.take(Some(from))?;
+        let displaced = Arc::clone(&seat.displaced);
+        tokio::select! {
+            biased;
+            outcome = self.route(request, from, seat) => outcome,
+            () = displaced.notified() => Err(Refusal::Limit(limits::REQUESTS.name)),
         }
     }
 
@@ -327,7 +349,7 @@ fn json_response(status: u16, body: MeteredBody) -> Response<Body> {
         ),
         (
             header::ACCESS_CONTROL_ALLOW_HEADERS,
-            "authorization, content-type",
+            "authorization, content-type, allod-pass",
         ),
         (header::ACCESS_CONTROL_MAX_AGE, "86400"),
     ];

@@ -44,12 +44,15 @@ impl Allowance {
 
 /// The limits that an allowance multiplies. They grow together, so that frames never use up what
 /// revocations need.
-const RAISED: [Limit; 5] = [
+const RAISED: [Limit; 8] = [
     BOXES_A_DAY,
+    COUNTERS_A_DAY,
     BYTES_A_DAY,
     FRAME_BYTES_A_DAY,
     PAIRING_FRAMES_A_DAY,
     READ_BYTES_A_MINUTE,
+    VISITOR_BOXES_A_DAY,
+    VISITOR_BYTES_A_DAY,
 ];
 
 macro_rules! listed {
@@ -80,6 +83,19 @@ listed! {
     /// The pairing requests among the frames of one address to one box in one UTC day. A pairing
     /// has four at most.
     PAIRING_FRAMES_A_DAY: "pairing_frames_a_day" = 200;
+    /// The new counters of one address in one UTC day. Each has an address's limits of its own.
+    COUNTERS_A_DAY: "counters_a_day" = 2;
+    /// The boxes that one address opens for calls at one counter in one UTC day, beyond its own.
+    /// Each pairing request may come over a new link.
+    VISITOR_BOXES_A_DAY: "visitor_boxes_a_day" = PAIRING_FRAMES_A_DAY.max;
+    /// One counter's answers to one address in one UTC day, with that address's frames to it beyond
+    /// its own limits. It is more than a node sends one peer in a day.
+    VISITOR_BYTES_A_DAY: "visitor_bytes_a_day" = 64 << 20;
+    /// The recalls of one pass in one UTC day beyond its holder's limits, and again its boxes.
+    PASS_USES_A_DAY: "pass_uses_a_day" = 64;
+    /// The frames of one pass's calls in one UTC day and in each direction, beyond their senders'
+    /// limits. That is about sixty messages of a session.
+    PASS_FRAME_BYTES_A_DAY: "pass_frame_bytes_a_day" = 256 << 10;
     /// All that is posted from one IPv6 /48, which a single customer can get.
     NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
     /// The items that one address reads in one minute, by their size in the answer.
@@ -119,8 +135,11 @@ listed! {
     SENDER_FRAMES: "sender_frames" = 128;
     /// Their bytes. Two of the largest fit, and leave room for another address's.
     SENDER_FRAME_BYTES: "sender_frame_bytes" = 5 << 19;
-    /// The unread frames of all boxes. One address gets an eighth of this, and of the next four.
+    /// The unread frames of all boxes. One address gets an eighth of this, and of the four limits
+    /// from `requests` on.
     FRAME_BYTES: "frame_bytes" = 48 << 20;
+    /// The unread frames of counters, visitors and passes whose address has used up its part of that.
+    RESERVE_FRAME_BYTES: "reserve_frame_bytes" = 16 << 20;
     /// The requests that are being answered, without the reads that may wait.
     REQUESTS: "requests" = 4_096;
     /// The reads that may wait. Beyond this and the next limit, a read is answered at once.
@@ -135,6 +154,8 @@ listed! {
     BACKUP_BYTES: "backup_bytes" = BACKUP_MAX_BYTES as u64;
     /// The backups that one address stores in one UTC day, and again those that it fetches.
     BACKUP_BYTES_A_DAY: "backup_bytes_a_day" = 128 << 20;
+    /// The fetches of one backup in one UTC day to which no limit of an address applies.
+    FREE_FETCHES_A_DAY: "free_fetches_a_day" = 3;
     /// The new backups of one address in one UTC day, and their bytes with the growth of its older
     /// ones.
     BACKUPS_A_DAY: "backups_a_day" = 100;
@@ -178,6 +199,13 @@ pub const RESERVED_SLOTS: u64 = 4;
 /// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to
 /// another sender.
 pub const SENDER_SAFE_SLOTS: u64 = 2;
+/// The largest post that a pass holds. A recall is padded to 16 KiB at most.
+pub const RECALL_POST_MAX_BYTES: usize = 17 << 10;
+/// The passes that one box keeps reserved, at itself and at its owner's counters. Two passes at
+/// three places fit, and so does a peer's former live key beside one counter.
+pub const PASS_ROWS_A_BOX: usize = 8;
+/// At least this many of the latest calls are remembered, at about 150 bytes each.
+pub const CALLS_MAX: usize = 50_000;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
 /// The items and bytes of one box in an answer to a reader. A link's requests and answers fit, and
@@ -236,9 +264,9 @@ pub const SCRAPES_AT_ONCE: usize = 8;
 pub const OTHER_FILES: u64 = 256;
 /// The request line and the headers of one request.
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
-/// A body up to this size needs no share of [`BODY_BYTES`].
-pub const SMALL_BODY_BYTES: usize = 9 * 1_024;
-/// The JSON of a read or an opening of the most boxes.
+/// A body up to this size needs no share of [`BODY_BYTES`], so that no recall does.
+pub const SMALL_BODY_BYTES: usize = RECALL_POST_MAX_BYTES;
+/// The JSON of a read, an opening or a reservation of the most boxes.
 pub const READ_MAX_BYTES: usize = 256 * 1_024;
 /// The time for a request's headers, again for its body, and again for taking its answer.
 pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);

@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_platform::locked;
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::model::{market::BoxName, time::Timestamp};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
@@ -24,6 +24,8 @@ pub(crate) enum ClientAddress {
     V6(u128),
     /// A caller that has proved a key with an allowance.
     Company(Company),
+    /// A caller that has shown the secret of this counter or backup, and is counted under it.
+    Box(BoxName),
 }
 
 /// A company with an allowance, at one IPv4 address or IPv6 /48. Each of its sites has its own
@@ -42,6 +44,7 @@ impl Company {
             ClientAddress::V4(address) => 1 << 63 | u64::from(address),
             ClientAddress::V6(prefix) => prefix as u64,
             ClientAddress::Company(company) => company.site,
+            ClientAddress::Box(_) => 0,
         };
         Self {
             key,
@@ -65,7 +68,7 @@ impl ClientAddress {
     pub(crate) const fn company(self) -> Option<Company> {
         match self {
             Self::Company(company) => Some(company),
-            Self::V4(_) | Self::V6(_) => None,
+            Self::V4(_) | Self::V6(_) | Self::Box(_) => None,
         }
     }
 
@@ -253,7 +256,19 @@ impl AddressQuota {
         amount: u64,
         now: Timestamp,
     ) -> RequestResult<()> {
-        self.check_for(by, &subject, amount, now)?;
+        self.charge_with(by.allowance(), by, subject, amount, now)
+    }
+
+    /// Like [`Self::charge_for`], with the limits that this allowance gives.
+    pub(crate) fn charge_with(
+        &mut self,
+        allowance: Option<Allowance>,
+        by: ClientAddress,
+        subject: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
+        self.check_with(allowance, by, &subject, amount, now)?;
         self.add_for(by, &subject, amount, now);
         Ok(())
     }
@@ -271,7 +286,7 @@ impl AddressQuota {
     }
 
     /// Like [`Self::check_for`], with the limits that this allowance gives.
-    pub(crate) fn check_with(
+    fn check_with(
         &mut self,
         allowance: Option<Allowance>,
         by: ClientAddress,

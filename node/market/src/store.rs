@@ -9,10 +9,12 @@ mod backups;
 mod bans;
 mod boards;
 mod boxes;
+mod calls;
 mod frames;
 mod ledger;
 mod links;
 mod origins;
+mod passes;
 mod pushes;
 mod readers;
 mod reading;
@@ -41,7 +43,9 @@ pub use self::{
     links::{Link, LinkState},
 };
 pub(crate) use self::{
+    calls::FrameHead,
     ledger::{FILE, Ledger, StorageStats, registered_name},
+    passes::Caller,
     pushes::{DuePush, PushCursor, PushOutcome},
     readers::ReaderOrder,
     watchers::Watchers,

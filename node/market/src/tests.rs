@@ -6,6 +6,7 @@ mod boards;
 mod boxes;
 mod capacity;
 mod linked_markets;
+mod passes;
 pub(crate) mod posts;
 mod pushes;
 mod readers;

@@ -39,7 +39,7 @@ use crate::{
     sharing::{delivery, grant::Grant, usage},
     step::{
         command::{DeliveryObstacle, PeerState},
-        effect::{Effect, MarketAction, Urgency},
+        effect::{Destination, Effect, MarketAction, Urgency},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -313,9 +313,15 @@ impl EngineState {
 
         self.post_scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
+        let to_destination = |(market, name)| Destination {
+            market,
+            name,
+            passes: Vec::new(),
+        };
+        let boxes = relationship.boxes.shared_boxes().map(to_destination);
         tx.push_effect(Effect::Market(MarketAction::Store {
             outbound_id,
-            boxes: relationship.boxes.shared_boxes().collect(),
+            boxes: boxes.collect(),
             post,
             urgency,
         }));

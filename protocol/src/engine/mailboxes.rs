@@ -141,6 +141,7 @@ fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: 
     let serves = BoxAudience::Peer(relationship.id);
     previous.retain(|mailbox| relationship.boxes.own_markets.contains(mailbox));
     boxes::move_boxes(tx, &relationship.box_seed(), serves, &[], &previous);
+    relationship.reserve_passes(tx);
 }
 
 impl EngineState {

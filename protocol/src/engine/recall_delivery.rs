@@ -25,7 +25,7 @@ use crate::{
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
         command::{Direction, PeerState},
-        effect::{Channel, Effect, MarketAction, Message, Urgency},
+        effect::{Channel, Destination, Effect, MarketAction, Message, Urgency},
         store::StoreResult,
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -280,9 +280,14 @@ impl EngineState {
         self.recall_sender
             .scheduler
             .start_post(outbound_id, flight, failures, tx.now.running);
+        let boxes = boxes.into_iter().map(|(market, name)| Destination {
+            passes: peer.passes_at(&market.url),
+            market,
+            name,
+        });
         tx.push_effect(Effect::Market(MarketAction::Store {
             outbound_id,
-            boxes,
+            boxes: boxes.collect(),
             post,
             urgency: Urgency::Routine,
         }));

@@ -50,7 +50,7 @@ impl EntryHandler for Paired {
     ) -> StepResult<()> {
         peer.confirmed_there = true;
         peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
-        peer.their_live = entry.extras().get();
+        peer.set_their_live(tx, entry.extras().get());
         company_key::learn(tx, peer, entry.extras())?;
         domain::schedule_check(tx, peer)?;
         capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;

@@ -201,6 +201,7 @@ pub(crate) fn routes_to(
             market: markets::access_for(our_markets, &address.market),
             to: address.name,
             reply: BoxSecret::random(tx.rng),
+            passes: Vec::new(),
         })
         .collect()
 }

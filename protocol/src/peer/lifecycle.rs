@@ -78,6 +78,7 @@ impl Relationship {
         self.opened_markets
             .retain(|market| boxes.access_to(market).is_some());
         self.boxes = boxes;
+        self.reserve_passes(tx);
         self.save(tx);
     }
 

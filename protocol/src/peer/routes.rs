@@ -83,21 +83,26 @@ impl Relationship {
     pub(crate) fn route_to(&self, market: MarketAccess, to: BoxName) -> MarketRoute {
         MarketRoute {
             reply: BoxSecret::derive(&self.box_seed(), &market.url),
+            passes: self.passes_at(&market.url),
             market,
             to,
         }
     }
 
-    /// The routes to the peer's counter, at most one for each of the markets where we have a box.
-    pub(crate) fn counter_routes(&self) -> Vec<MarketRoute> {
-        let mut routes = Vec::new();
-        for market in &self.boxes.own_markets {
+    /// The boxes of the peer's counter, at most one for each of the markets where we have a box.
+    fn shared_counter_boxes(&self) -> impl Iterator<Item = (MarketAccess, BoxName)> {
+        self.boxes.own_markets.iter().filter_map(|market| {
             let mut candidates = self.listed_counter.iter().chain(&self.their_counter);
-            if let Some(counter) = candidates.find(|counter| counter.market == market.url) {
-                routes.push(self.route_to(market.clone(), counter.name));
-            }
-        }
-        routes
+            let counter = candidates.find(|counter| counter.market == market.url)?;
+            Some((market.clone(), counter.name))
+        })
+    }
+
+    /// The routes to the peer's counter.
+    pub(crate) fn counter_routes(&self) -> Vec<MarketRoute> {
+        self.shared_counter_boxes()
+            .map(|(market, to)| self.route_to(market, to))
+            .collect()
     }
 
     /// The routes to the peer's counter at those markets where we know no box that the peer has for
@@ -117,11 +122,7 @@ impl Relationship {
     /// change when it restores a backup, and this copy of our home may not have heard of that.
     pub(crate) fn recall_boxes(&self, now: Timestamp) -> Vec<(MarketAccess, BoxName)> {
         let mut boxes: Vec<_> = self.boxes.shared_boxes().collect();
-        boxes.extend(
-            self.counter_routes()
-                .into_iter()
-                .map(|route| (route.market, route.to)),
-        );
+        boxes.extend(self.shared_counter_boxes());
         for former in &self.their_former_boxes {
             if now.since(former.replaced_at) < FORMER_BOXES_RETENTION
                 && let Some(market) = self.boxes.access_to(&former.address.market)

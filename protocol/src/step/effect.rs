@@ -4,7 +4,8 @@
 use crate::{
     model::{
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId},
-        market::{BoxName, BoxSecret, MarketAccess},
+        market::{BoxName, BoxSecret, MarketAccess, MarketUrl},
+        pass::{Pass, PassId},
     },
     step::answer::{Outcome, Ticket, WatchEvent},
     wire::session::SessionId,
@@ -136,14 +137,23 @@ pub enum MarketAction {
     Open(OwnBox),
     /// Stops reading a box, and closes it at its market.
     Close(OwnBox),
+    /// Keeps a peer's passes reserved at a box that we have opened for it, and at our counters.
+    Reserve {
+        /// The box's market.
+        market: MarketUrl,
+        /// The box.
+        name: BoxName,
+        /// The passes.
+        passes: Vec<PassId>,
+    },
     /// Posts these bytes to each box, once and without a retry.
     /// [`crate::step::event::Event::PostStored`] follows if any market took them, and else
     /// `Failed`.
     Store {
         /// The id that the resulting event repeats.
         outbound_id: OutboundId,
-        /// The boxes, each with its market.
-        boxes: Vec<(MarketAccess, BoxName)>,
+        /// The boxes.
+        boxes: Vec<Destination>,
         /// The bytes of the post.
         post: Vec<u8>,
         /// Whether the markets should wake the boxes' owner.
@@ -157,7 +167,8 @@ impl MarketAction {
         match self {
             Self::Dial { boxes, .. } => boxes.iter_mut().map(|route| &mut route.market).collect(),
             Self::Open(own_box) | Self::Close(own_box) => vec![&mut own_box.market],
-            Self::Store { boxes, .. } => boxes.iter_mut().map(|(market, _)| market).collect(),
+            Self::Reserve { .. } => Vec::new(),
+            Self::Store { boxes, .. } => boxes.iter_mut().map(|to| &mut to.market).collect(),
         }
     }
 }
@@ -181,6 +192,20 @@ pub struct MarketRoute {
     /// Our box at that market for the answers. Unless the engine has it open, it lasts as long as
     /// the link.
     pub reply: BoxSecret,
+    /// Our passes at that market. A stranger has none.
+    pub passes: Vec<Pass>,
+}
+
+/// A box to which a message is posted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Destination {
+    /// The market that has it.
+    pub market: MarketAccess,
+    /// The box.
+    pub name: BoxName,
+    /// Our passes at that market if the message is a recall. Anything else would replace the recall
+    /// in their slot, and so has none.
+    pub passes: Vec<Pass>,
 }
 
 /// One of our boxes, at which others call us.

@@ -10,9 +10,10 @@ use allod_protocol::{
         id::{GrantId, LogId, RouteId},
         limits::KEPT_SMALL_BYTES,
         market::{BoxSecret, MarketUrl},
+        pass::{Pass, PassId},
     },
     peer::platform::Platform,
-    peer::{boxes, pairing::invitation::parse_scanned},
+    peer::{boxes, pairing::invitation::parse_scanned, passes},
     wire::{
         body::{Acknowledged, Revoked},
         kept::{KeptBinding, KeptMessage},
@@ -83,6 +84,38 @@ fn texts() -> Vec<Value> {
         json!({ "name": name, "has_address": has_address, "markets": markets, "text": text, "used": used })
     };
     cases.into_iter().map(case).collect()
+}
+
+/// The inviter's two passes, and those that a market passes over.
+fn pass_vectors(market: &MarketUrl) -> Value {
+    let live = SigningIdentity::from_bytes(&bytes32("live"));
+    let backup = passes::derive_backup_key(&key("restore psk"), Role::Inviter);
+    let text = |pass: &Pass| format!("{}.{}", hex(&pass.key), hex(&pass.signature));
+    let valid = [&live, &backup].map(|signer| {
+        let pass = Pass::new(signer, market);
+        let id = PassId::new(&signer.public(), market);
+        assert_eq!(pass.verify(market), Some(id));
+        json!({ "pass": text(&pass), "id": hex(&id.0) })
+    });
+
+    let elsewhere = MarketUrl::parse("other.example").unwrap();
+    let forged = Pass {
+        key: live.public().to_bytes(),
+        ..Pass::new(&backup, market)
+    };
+    let refused = [
+        ("signed for another market", Pass::new(&live, &elsewhere)),
+        ("signed by another key", forged),
+    ];
+    let refused = refused.map(|(name, pass)| {
+        assert_eq!(pass.verify(market), None, "{name}");
+        json!({ "name": name, "pass": text(&pass), "outcome": "dropped" })
+    });
+    json!({
+        "market": market, "live_key_seed": hex(&bytes32("live")),
+        "restore_psk": hex(&bytes32("restore psk")), "live": valid[0], "backup": valid[1],
+        "refused": refused,
+    })
 }
 
 /// A recall with its receipt, and those that their readers drop.
@@ -299,8 +332,9 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         "reach.json",
         "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
          address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its market. The seals draw the \
-         dice `kept`. The recall is the inviter's. Its seals draw the dice `recall`, and those of its receipt \
-         `receipt`. Each list `refused` is read with the keys, tag, logs and route of the section around it.",
+         dice `kept`. The recall and the passes are the inviter's. The recall's seals draw the dice `recall`, and \
+         those of its receipt `receipt`. Each list `refused` is read with the keys, tag, logs, route and \
+         market of the section around it.",
         json!({
             "box": {
                 "live_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
@@ -317,6 +351,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
                 "refused": refused,
             },
             "recall": recalls(),
+            "passes": pass_vectors(&market),
         }),
     );
 }

@@ -1,6 +1,6 @@
 //! The fuzz target for what linked markets send each other.
 
-use allod_core::market::allowance_proof::AllowanceProof;
+use allod_core::market::{allowance_proof::AllowanceProof, credentials::Credentials};
 use allod_market::{
     catch_up::{NoticePage, Request},
     notice::Notice,
@@ -8,11 +8,13 @@ use allod_market::{
 use allod_protocol::model::{codec::Coded, market::MarketUrl};
 
 /// A notice, a request or a page: each has one encoding, and a notice's signature binds its origin.
-/// The header with a company's proofs is the other text of strangers that only a market parses.
+/// The headers with proofs, counters and passes are the other texts that only a market parses.
 pub fn gossip(bytes: &[u8]) {
-    for proof in AllowanceProof::parse_header(&String::from_utf8_lossy(bytes)) {
+    let text = String::from_utf8_lossy(bytes);
+    for proof in AllowanceProof::parse_header(&text) {
         assert!(AllowanceProof::parse_header(&proof.to_string()) == [proof]);
     }
+    credentials(&text);
 
     notice(bytes);
     if let Ok(request) = Request::decode(bytes) {
@@ -21,6 +23,19 @@ pub fn gossip(bytes: &[u8]) {
     if let Some(page) = NoticePage::decode_checked(bytes) {
         assert_eq!(page.encode(), bytes);
         page.notices.iter().for_each(|bytes| notice(bytes));
+    }
+}
+
+fn credentials(text: &str) {
+    let credentials = Credentials::parse(text, text);
+    let [(_, counters), (_, passes)] = credentials.to_headers();
+    assert_eq!(Credentials::parse(&counters, &passes), credentials);
+
+    let [one, other] =
+        ["market.example", "other.example"].map(|host| MarketUrl::parse(host).expect("an address"));
+    for pass in credentials.passes {
+        let holds_at_both = pass.verify(&one).is_some() && pass.verify(&other).is_some();
+        assert!(!holds_at_both, "a pass holds at two markets");
     }
 }
 

@@ -10,6 +10,7 @@ use allod_protocol::{
     model::{
         id::Link,
         market::{BoxName, MarketUrl},
+        pass::{Pass, PassId},
     },
     step::effect::BoxAudience,
 };
@@ -67,6 +68,7 @@ pub struct Posted {
     pub at_us: u64,
     pub bytes: Vec<u8>,
     pub urgency: allod_protocol::step::effect::Urgency,
+    pub passes: Vec<Pass>,
 }
 
 /// All markets of a world.
@@ -77,6 +79,8 @@ pub struct SimMarkets {
     pub down: BTreeSet<MarketUrl>,
     /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
     pub boxes: BTreeMap<BoxLocation, BTreeMap<[u8; 16], usize>>,
+    /// The passes that were last reserved at each box. These markets have no limits to lift.
+    pub passes: BTreeMap<BoxLocation, Vec<PassId>>,
     /// Who reads each box, or did so last.
     pub readers: BTreeMap<BoxLocation, (Process, BoxAudience)>,
     /// The box that each link came through.

@@ -45,6 +45,7 @@ mod market_backup;
 mod market_loss;
 mod mirror;
 mod moving_house;
+mod neighbours;
 mod network_paths;
 mod notices;
 mod older_home;

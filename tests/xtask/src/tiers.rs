@@ -157,7 +157,7 @@ pub static FULL: &[Group] = &[
         about: "Addresses, routers, domains, markets and offers.",
         tests: &[
             "test(/^(buying|domain|market|market_backup|network_paths|reachability)::/)",
-            "test(/^(revocation_delivery|routers|session_limits)::/)",
+            "test(/^(neighbours|revocation_delivery|routers|session_limits)::/)",
         ],
         run: run_tests,
     },

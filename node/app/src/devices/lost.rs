@@ -326,7 +326,7 @@ impl RecallingHome {
         match &mut errand {
             MarketAction::Dial { addresses, .. } => addresses.clear(),
             MarketAction::Open(_) | MarketAction::Store { .. } => {}
-            MarketAction::Close(_) => return None,
+            MarketAction::Close(_) | MarketAction::Reserve { .. } => return None,
         }
 
         for market in errand.markets_mut() {

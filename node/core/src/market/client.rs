@@ -7,20 +7,27 @@ use std::{
 };
 
 use allod_protocol::{
-    model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
+    model::{
+        market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
+        pass::PassId,
+    },
     step::effect::Urgency,
 };
 use data_encoding::{BASE64, HEXLOWER};
 use http::{Method, Request};
 use itertools::Itertools;
-use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{
+    Serialize,
+    de::{DeserializeOwned, IgnoredAny},
+};
 use tokio::sync::Semaphore;
 
 use super::allowance_proof::{self, AllowanceProof};
+use super::credentials::Credentials;
 use super::json::{
-    Backup, BackupVersion, BoardPage, Item, MarketInfo, OpenRequest, OpenResponse, Opened, Posted,
-    ProblemCode, PushSubscription, ReadBox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody,
-    StoredVersion, WAIT_MAX_S, from_hex, is_cursor,
+    Backup, BackupVersion, BoardPage, Item, MarketInfo, OpenRequest, Opened, Posted, ProblemCode,
+    PushSubscription, ReadBox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody, RefusedBoxes,
+    ReserveBox, ReserveRequest, StoredVersion, WAIT_MAX_S, from_hex, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -108,7 +115,10 @@ pub struct Reader {
 /// Each call fails with a [`MarketError`]. [`MarketError::Refused`] carries the market's own code.
 /// After [`MarketError::Unreachable`], the request may still have taken effect.
 #[derive(Clone)]
-pub struct MarketClient(Arc<ClientState>);
+pub struct MarketClient {
+    state: Arc<ClientState>,
+    credentials: Credentials,
+}
 
 struct ClientState {
     access: MarketAccess,
@@ -141,7 +151,7 @@ impl MarketClient {
     ) -> Self {
         let connection =
             choose_route(access, environment).and_then(|route| environment.connect(route));
-        Self(Arc::new(ClientState {
+        let state = Arc::new(ClientState {
             access: access.clone(),
             connection,
             environment,
@@ -150,13 +160,26 @@ impl MarketClient {
             limited_at: Mutex::default(),
             proofs: Mutex::default(),
             lease,
-        }))
+        });
+        Self {
+            state,
+            credentials: Credentials::default(),
+        }
+    }
+
+    /// A clone that shows these credentials with each of its calls.
+    #[must_use]
+    pub fn with_credentials(&self, credentials: Credentials) -> Self {
+        Self {
+            state: Arc::clone(&self.state),
+            credentials,
+        }
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
     pub(super) fn shut_down(&self) {
-        self.0.post_permits.close();
-        if let Some(connection) = &self.0.connection {
+        self.state.post_permits.close();
+        if let Some(connection) = &self.state.connection {
             connection.shut_down();
         }
     }
@@ -164,19 +187,19 @@ impl MarketClient {
     /// Shows these proofs with every later call of this client and its clones, so that the
     /// company's allowance applies if it has one.
     pub fn set_allowance_proofs(&self, proofs: Vec<AllowanceProof>) {
-        *locked(&self.0.proofs) = proofs;
+        *locked(&self.state.proofs) = proofs;
     }
 
     /// The market's address.
     #[must_use]
     pub fn url(&self) -> &MarketUrl {
-        &self.0.access.url
+        &self.state.access.url
     }
 
     /// Whether the market answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
-        let (ended_at, answered) = (*locked(&self.0.last_call))?;
+        let (ended_at, answered) = (*locked(&self.state.last_call))?;
         if ended_at.elapsed() <= time {
             Some(answered)
         } else {
@@ -188,13 +211,17 @@ impl MarketClient {
     /// boxes.
     #[must_use]
     pub fn was_limited_within(&self, time: Duration) -> bool {
-        locked(&self.0.limited_at).is_some_and(|at| at.elapsed() <= time)
+        locked(&self.state.limited_at).is_some_and(|at| at.elapsed() <= time)
     }
 
     /// Like [`MarketClient::fetch_info`], but a market that takes longer than this counts as
     /// unreachable.
     pub async fn fetch_info_within(&self, time: Duration) -> Result<MarketInfo, MarketError> {
-        let about = self.0.environment.timeout(time, self.fetch_info()).await;
+        let about = self
+            .state
+            .environment
+            .timeout(time, self.fetch_info())
+            .await;
         about.unwrap_or_else(|| self.record_outcome(Err(MarketError::Unreachable)))
     }
 
@@ -223,9 +250,47 @@ impl MarketClient {
         let request = OpenRequest {
             secrets: secrets.iter().map(encode_secret).collect(),
         };
-        let body = serde_json::to_vec(&request).map_err(|_| MarketError::NotAllowed)?;
-        let OpenResponse { refused } = self
-            .call(Method::POST, "boxes".to_owned(), None, body, 0)
+        self.call_for_boxes("boxes", &request).await
+    }
+
+    /// Opens the box for the answers to a call at the box `callee`. Where our own limits are
+    /// reached, the market opens it for our pass there, or for the visit to a counter.
+    pub async fn open_box_for_call(
+        &self,
+        secret: &BoxSecret,
+        callee: BoxName,
+    ) -> Result<Opened, MarketError> {
+        let callee = HEXLOWER.encode(&callee.0);
+        let path = format!("{}?calls={callee}", box_path(secret.name()));
+        self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
+            .await
+    }
+
+    /// Reserves passes at open boxes and at the counters in our credentials. Returns the names of
+    /// the boxes that were refused.
+    pub async fn reserve_passes(
+        &self,
+        boxes: &[(BoxSecret, Vec<PassId>)],
+    ) -> Result<HashSet<BoxName>, MarketError> {
+        let to_request = |(secret, passes): &(BoxSecret, Vec<PassId>)| ReserveBox {
+            secret: encode_secret(secret),
+            passes: passes.iter().map(|id| HEXLOWER.encode(&id.0)).collect(),
+        };
+        let request = ReserveRequest {
+            boxes: boxes.iter().map(to_request).collect(),
+        };
+        self.call_for_boxes("passes", &request).await
+    }
+
+    /// Posts a request about several boxes, and returns the names of those that were refused.
+    async fn call_for_boxes(
+        &self,
+        path: &str,
+        request: &(impl Serialize + Sync),
+    ) -> Result<HashSet<BoxName>, MarketError> {
+        let body = serde_json::to_vec(request).map_err(|_| MarketError::NotAllowed)?;
+        let RefusedBoxes { refused } = self
+            .call(Method::POST, path.to_owned(), None, body, 0)
             .await?;
         let names = refused.iter().filter_map(|name| from_hex(name));
         Ok(names.map(BoxName).collect())
@@ -258,9 +323,9 @@ impl MarketClient {
             Urgency::News => box_path(to) + "?wake=1",
         };
         let permit = self
-            .0
+            .state
             .environment
-            .timeout(CALL_TIMEOUT, self.0.post_permits.acquire())
+            .timeout(CALL_TIMEOUT, self.state.post_permits.acquire())
             .await;
         let _permit = permit
             .and_then(Result::ok)
@@ -437,17 +502,21 @@ impl MarketClient {
         body: Vec<u8>,
         wait_s: u64,
     ) -> Result<T, MarketError> {
-        if !self.0.lease.wait_until_held().await || self.0.post_permits.is_closed() {
+        if !self.state.lease.wait_until_held().await || self.state.post_permits.is_closed() {
             return Err(MarketError::Unreachable);
         }
 
-        if let NamedBy::Us { proxy: Some(proxy) } = &self.0.access.named_by
+        if let NamedBy::Us { proxy: Some(proxy) } = &self.state.access.named_by
             && proxy.url().is_none()
         {
             return self.record_outcome(Err(MarketError::Unreachable));
         }
 
-        let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
+        let connection = self
+            .state
+            .connection
+            .as_ref()
+            .ok_or(MarketError::NotAllowed)?;
         let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body.len());
         let Ok(request) = self.build_request(method, &path, secret, body) else {
             return self.record_outcome(Err(MarketError::NotAllowed));
@@ -479,15 +548,20 @@ impl MarketClient {
         if let Some(secret) = secret {
             request = request.header("authorization", format!("Bearer {}", encode_secret(secret)));
         }
-        let proofs = locked(&self.0.proofs).iter().join(",");
+        let proofs = locked(&self.state.proofs).iter().join(",");
         if !proofs.is_empty() {
             request = request.header(allowance_proof::HEADER, proofs);
+        }
+        for (name, value) in self.credentials.to_headers() {
+            if !value.is_empty() {
+                request = request.header(name, value);
+            }
         }
 
         if matches!(method, Method::GET | Method::DELETE) {
             return request.body(None);
         }
-        let content_type = if matches!(path, "read" | "boxes") {
+        let content_type = if matches!(path, "read" | "boxes" | "passes") {
             "application/json"
         } else {
             "application/octet-stream"
@@ -500,14 +574,14 @@ impl MarketClient {
     /// Records what a call's outcome shows about the market, and passes it on.
     fn record_outcome<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
-        *locked(&self.0.last_call) = Some((Instant::now(), answered));
+        *locked(&self.state.last_call) = Some((Instant::now(), answered));
         if let Err(MarketError::Refused {
             code: ProblemCode::Limit,
             limit: Some(name),
         }) = &outcome
             && BLOCKING_LIMITS.contains(&name.as_str())
         {
-            *locked(&self.0.limited_at) = Some(Instant::now());
+            *locked(&self.state.limited_at) = Some(Instant::now());
         }
         outcome
     }

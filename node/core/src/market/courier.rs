@@ -16,6 +16,7 @@ mod links;
 mod machine;
 mod mailboxes;
 mod messages;
+mod reservations;
 mod task;
 #[cfg(test)]
 mod tests;

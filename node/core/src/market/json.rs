@@ -96,10 +96,23 @@ pub struct OpenRequest {
     pub secrets: Vec<String>,
 }
 
-/// The answer to `POST /v1/boxes`, if at least one of the boxes is open.
+/// The body of `POST /v1/passes`.
 #[derive(Serialize, Deserialize)]
-pub struct OpenResponse {
-    /// The names of those that a limit kept closed.
+pub struct ReserveRequest {
+    pub boxes: Vec<ReserveBox>,
+}
+
+/// One box, with the ids of the passes to reserve there.
+#[derive(Serialize, Deserialize)]
+pub struct ReserveBox {
+    pub secret: String,
+    pub passes: Vec<String>,
+}
+
+/// The answer to `POST /v1/passes`, and to `POST /v1/boxes` if at least one of the boxes is open.
+#[derive(Serialize, Deserialize)]
+pub struct RefusedBoxes {
+    /// The names of the boxes for which it was not done.
     pub refused: Vec<String>,
 }
 

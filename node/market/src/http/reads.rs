@@ -15,6 +15,7 @@ use tokio::time::{Instant, timeout_at};
 use super::{
     MeteredBody, Server,
     routes::{parse_box_name, parse_secret},
+    seats::Seat,
 };
 use crate::{
     quota::{ClientAddress, Pool, Share},
@@ -46,13 +47,13 @@ impl Answer {
 }
 
 impl Server {
-    /// Answers a read. One that waits releases its `request` share, so that it crowds out no other
+    /// Answers a read. One that waits releases its `request` seat, so that it crowds out no other
     /// request. If there is no capacity for waiting, it is answered at once.
     pub(super) async fn read(
         &self,
         body: MeteredBody,
         from: ClientAddress,
-        request: Share,
+        request: Seat,
     ) -> RequestResult<MeteredBody> {
         let read: ReadRequest = serde_json::from_slice(&body.bytes)
             .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
@@ -77,7 +78,7 @@ impl Server {
         boxes: NamedBoxes,
         wait: Duration,
         from: ClientAddress,
-        request: Share,
+        request: Seat,
     ) -> RequestResult<MeteredBody> {
         let deadline = Instant::now() + wait;
         let may_wait = !wait.is_zero() && boxes.is_empty();
@@ -117,7 +118,7 @@ impl Server {
         boxes: NamedBoxes,
         wait: Duration,
         from: ClientAddress,
-        request: Share,
+        request: Seat,
     ) -> RequestResult<MeteredBody> {
         let deadline = Instant::now() + wait;
         let waiting_shares = if wait.is_zero() {

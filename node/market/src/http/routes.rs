@@ -4,45 +4,47 @@ use std::sync::Arc;
 
 use allod_core::market::{
     allowance_proof::{self, AllowanceProof},
+    credentials::Credentials,
     json::{
         BACKUP_MAX_BYTES, BOXES_PER_CALL_MAX, Backup, BackupVersion, MarketInfo, OpenRequest,
-        OpenResponse, Opened, Posted, StoredVersion, from_hex,
+        Opened, Posted, RefusedBoxes, ReserveRequest, StoredVersion, from_hex,
     },
 };
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
         market::{Board, BoxName, BoxSecret},
+        pass::{PASSES_PER_PEER, PassId},
     },
     peer::domain::CheckResult,
     step::effect::Urgency,
-    wire::{frame::Frame, post::Post},
+    wire::post::Post,
 };
 use axum::http::{HeaderMap, Method, Request};
 use data_encoding::{BASE64, HEXLOWER};
 use hyper::body::Incoming;
 use serde_json::json;
 
-use super::{MeteredBody, Server};
+use super::{MeteredBody, Server, seats::Seat};
 use crate::{
     limits::{LISTED, READ_MAX_BYTES},
     notice::{self, BoardEntry},
-    quota::{ClientAddress, Share},
+    quota::ClientAddress,
     refusal::{Refusal, RequestResult},
-    store::Ledger,
+    store::{Caller, FrameHead, Ledger},
 };
 
 const NO_ROUTE: Refusal =
     Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
 
 impl Server {
-    /// Passes a request under `/v1/` to its handler, and returns the body of the answer. `share` is
+    /// Passes a request under `/v1/` to its handler, and returns the body of the answer. `seat` is
     /// the request's place in the limit on concurrent requests.
     pub(super) async fn route(
         &self,
         request: Request<Incoming>,
         from: ClientAddress,
-        share: Share,
+        seat: Seat,
     ) -> RequestResult<MeteredBody> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
@@ -50,6 +52,7 @@ impl Server {
         let query = head.uri.query().unwrap_or_default();
         let store = &self.context.store;
         let owned_box = authorized_box(&head.headers);
+        let caller = || self.read_credentials(&head.headers, from);
         let require_owner = |name: &str| -> RequestResult<BoxName> {
             let name = parse_box_name(name)?;
             if owned_box != Some(name) {
@@ -63,7 +66,11 @@ impl Server {
             (&Method::GET, ("market", "")) => self.json_body(&self.describe_to(from), from),
             (&Method::POST, ("boxes", "")) => {
                 let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
-                self.open_boxes(&body.bytes, from).await
+                self.open_boxes(&body.bytes, caller()).await
+            }
+            (&Method::POST, ("passes", "")) => {
+                let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
+                self.reserve_passes(&body.bytes, caller()).await
             }
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
                 self.route_backup(method, require_owner(name)?, query, body, from)
@@ -87,9 +94,14 @@ impl Server {
             }
             (&Method::PUT, ("boxes", name)) => {
                 let name = require_owner(name)?;
-                let created = store
-                    .write(move |ledger| ledger.open_box(name, from))
-                    .await?;
+                let callee = query_parameter(query, "calls").map(parse_box_name);
+                let callee = callee.transpose()?;
+                let caller = caller();
+                let opening = store.write(move |ledger| match callee {
+                    Some(callee) => ledger.open_for_call(name, callee, &caller),
+                    None => ledger.open_box(name, ledger.account_of(&caller)?),
+                });
+                let created = opening.await?;
                 self.json_body(&Opened { created }, from)
             }
             (&Method::DELETE, ("boxes", name)) => {
@@ -103,7 +115,7 @@ impl Server {
                     Some("1") => Urgency::News,
                     _ => Urgency::Routine,
                 };
-                self.post_to_box(parse_box_name(name)?, body, urgency, from)
+                self.post_to_box(parse_box_name(name)?, body, urgency, caller())
                     .await
             }
             (&Method::POST, ("boards", board)) => {
@@ -119,7 +131,7 @@ impl Server {
             (&Method::GET, ("boards", board)) => self.read_board(board, query, from).await,
             (&Method::POST, ("read", "")) => {
                 let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
-                self.read(body, from, share).await
+                self.read(body, from, seat).await
             }
             _ => Err(NO_ROUTE),
         }
@@ -141,6 +153,18 @@ impl Server {
             .await
     }
 
+    /// Returns a caller with the counters and passes that it shows. A pass that is not signed for
+    /// this market is passed over.
+    fn read_credentials(&self, headers: &HeaderMap, address: ClientAddress) -> Caller {
+        let Credentials { counters, passes } = Credentials::from_headers(headers);
+        let url = &self.context.config.url;
+        Caller {
+            address,
+            counters: counters.iter().map(BoxSecret::name).collect(),
+            passes: passes.iter().filter_map(|pass| pass.verify(url)).collect(),
+        }
+    }
+
     /// The market's description, with the limits that apply to this caller.
     fn describe_to(&self, caller: ClientAddress) -> MarketInfo {
         let mut about = self.about.clone();
@@ -154,9 +178,8 @@ impl Server {
         about
     }
 
-    /// Opens the boxes whose secrets a body lists. That is as much work as a read, so it takes its
-    /// turn like one.
-    async fn open_boxes(&self, body: &[u8], from: ClientAddress) -> RequestResult<MeteredBody> {
+    /// Opens the boxes whose secrets a body lists.
+    async fn open_boxes(&self, body: &[u8], caller: Caller) -> RequestResult<MeteredBody> {
         let OpenRequest { secrets } = serde_json::from_slice(body)
             .map_err(|_| Refusal::Malformed("The body is not a list of secrets."))?;
         if secrets.len() > BOXES_PER_CALL_MAX {
@@ -165,15 +188,54 @@ impl Server {
         let names = secrets.into_iter().map(|secret| parse_secret(&secret));
         let names: Vec<BoxName> = names.collect::<Result<_, _>>()?;
 
+        self.write_boxes(caller.address, move |ledger| {
+            ledger.open_boxes(&names, ledger.account_of(&caller)?)
+        })
+        .await
+    }
+
+    /// Reserves the passes that a body lists.
+    async fn reserve_passes(&self, body: &[u8], caller: Caller) -> RequestResult<MeteredBody> {
+        let request: ReserveRequest = serde_json::from_slice(body)
+            .map_err(|_| Refusal::Malformed("The body is not a list of boxes with passes."))?;
+        if request.boxes.len() > BOXES_PER_CALL_MAX {
+            return Err(Refusal::TooLarge);
+        }
+
+        let mut boxes = Vec::new();
+        for requested in request.boxes {
+            if requested.passes.len() > PASSES_PER_PEER {
+                return Err(Refusal::Malformed("A box has two passes at most."));
+            }
+            let passes = requested.passes.iter().map(|id| from_hex(id).map(PassId));
+            let passes = passes
+                .collect::<Option<Vec<_>>>()
+                .ok_or(Refusal::Malformed("A pass's id is 32 hexadecimal digits."))?;
+            boxes.push((parse_secret(&requested.secret)?, passes));
+        }
+
+        self.write_boxes(caller.address, move |ledger| {
+            ledger.reserve_all(&boxes, &caller)
+        })
+        .await
+    }
+
+    /// Runs a change of many boxes, and answers with those that it refused. That is as much work as
+    /// a read, so it takes its turn like one.
+    async fn write_boxes(
+        &self,
+        from: ClientAddress,
+        work: impl FnOnce(&mut Ledger) -> RequestResult<Vec<BoxName>> + Send + 'static,
+    ) -> RequestResult<MeteredBody> {
         let permit = self.read_slots.acquire(from).await?;
-        let opening = self.context.store.write(move |ledger| {
+        let writing = self.context.store.write(move |ledger| {
             let _permit = permit;
-            ledger.open_boxes(&names, from)
+            work(ledger)
         });
-        let refused = opening.await?;
+        let refused = writing.await?;
 
         let refused = Vec::from_iter(refused.iter().map(|name| HEXLOWER.encode(&name.0)));
-        self.json_body(&OpenResponse { refused }, from)
+        self.json_body(&RefusedBoxes { refused }, from)
     }
 
     /// Returns the page of a board that follows the query's cursor.
@@ -210,8 +272,9 @@ impl Server {
         match *method {
             Method::GET => {
                 self.read_fairly(from, move |ledger| {
-                    let body = BASE64.encode(&ledger.load_backup(name, from)?);
-                    MeteredBody::json(&Backup { body }, &bodies, from)
+                    let (backup, account) = ledger.load_backup(name, from)?;
+                    let body = BASE64.encode(&backup);
+                    MeteredBody::json(&Backup { body }, &bodies, account)
                 })
                 .await
             }
@@ -242,13 +305,14 @@ impl Server {
         to: BoxName,
         body: MeteredBody,
         urgency: Urgency,
-        from: ClientAddress,
+        caller: Caller,
     ) -> RequestResult<MeteredBody> {
+        let from = caller.address;
         let id = Post::id(&body.bytes);
         // The sealed bytes are stored from the body, so their copy is dropped.
         match notice::parse_post(&body.bytes)? {
             Post::Frame(frame) => {
-                let part = Frame::decode(&frame).ok().map(|frame| frame.part);
+                let head = FrameHead::decode(&frame);
                 drop(frame);
                 let MeteredBody {
                     bytes,
@@ -257,7 +321,7 @@ impl Server {
                 // A frame is not written to disk, so it needs no transaction.
                 self.context
                     .store
-                    .read(move |ledger| ledger.post_frame(to, from, part, (id, bytes)))
+                    .read(move |ledger| ledger.post_frame(to, &caller, head, (id, bytes)))
                     .await?;
             }
             mut post => {
@@ -265,7 +329,7 @@ impl Server {
                     *sealed = Vec::new();
                 }
                 self.write_with_proof(from, move |ledger| {
-                    ledger.post_message(to, from, &post, body.as_ref())?;
+                    ledger.post_as(to, &caller, &post, body.as_ref())?;
                     if urgency == Urgency::News && matches!(post, Post::Kept { .. }) {
                         ledger.mark_news(to)?;
                     }

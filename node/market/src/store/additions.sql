@@ -62,3 +62,22 @@ CREATE TABLE IF NOT EXISTS restores (id INTEGER PRIMARY KEY, count INTEGER NOT N
 
 -- The keys of the companies to which the operator has given an allowance.
 CREATE TABLE IF NOT EXISTS allowances (key BLOB PRIMARY KEY, customers INTEGER NOT NULL) WITHOUT ROWID;
+
+-- The boxes whose owners are counted under them. `store/passes.rs` explains this table and the next two.
+CREATE TABLE IF NOT EXISTS counters (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;
+
+-- A pass lasts as long as `box`. Its digest binds it to that box, or to a counter of the same owner.
+CREATE TABLE IF NOT EXISTS passes (
+    digest BLOB,
+    box BLOB REFERENCES boxes ON DELETE CASCADE,
+    PRIMARY KEY (digest, box)
+) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS passes_by_box ON passes (box);
+
+-- A guest box has the `pass` that opened it, or else it is a visitor's and lasts `until` then.
+CREATE TABLE IF NOT EXISTS guest_boxes (
+    name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE,
+    pass BLOB UNIQUE,
+    until INTEGER
+) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS guest_boxes_by_until ON guest_boxes (until) WHERE until IS NOT NULL;

@@ -22,6 +22,8 @@ use crate::{
 /// indexes.
 const OVERHEAD_BYTES: u64 = 4_096;
 
+const NO_BACKUP: Refusal = Refusal::NotFound("No backup of this name is kept here.");
+
 impl Ledger {
     /// Stores a backup as `version`, in place of the one with the `expected` version, and reserves
     /// space for it to grow. If no more space can be reserved, a backup that fits its old
@@ -66,27 +68,36 @@ impl Ledger {
         Ok(())
     }
 
-    /// Loads a backup, and counts it against the address's daily bytes.
+    /// Loads a backup, and returns it with whom its sending counts against. That is the backup
+    /// itself for its first fetches of a day, so that no neighbour can keep a person from restoring.
     pub(crate) fn load_backup(
         &mut self,
         name: BoxName,
         from: ClientAddress,
-    ) -> RequestResult<Vec<u8>> {
+    ) -> RequestResult<(Vec<u8>, ClientAddress)> {
         let now = self.now();
         let current = "FROM backups WHERE name = ? AND until > ?";
         let weight = self.query_number(
             &format!("SELECT weight {current}"),
             params![name.0, to_sql_millis(now)],
         )?;
-        self.daily
-            .backup_bytes
-            .charge_for(from, "out", weight, now)?;
+        if weight == 0 {
+            return Err(NO_BACKUP);
+        }
+
+        let account = if self.daily.free_fetches.charge(name, 1, now).is_ok() {
+            ClientAddress::Box(name)
+        } else {
+            let quota = &mut self.daily.backup_bytes;
+            quota.charge_for(from, "out", weight, now)?;
+            from
+        };
 
         let body = self.query_value(
             &format!("SELECT body {current}"),
             params![name.0, to_sql_millis(now)],
         )?;
-        body.ok_or(Refusal::NotFound("No backup of this name is kept here."))
+        Ok((body.ok_or(NO_BACKUP)?, account))
     }
 
     /// The version of the stored backup, or [`BackupVersion::NONE`].

@@ -3,10 +3,7 @@
 use allod_core::market::json::Item;
 use allod_protocol::{
     model::{market::BoxName, time::Timestamp},
-    wire::{
-        frame::Part,
-        post::{Post, Quote},
-    },
+    wire::post::{Post, Quote},
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rusqlite::params;
@@ -15,7 +12,7 @@ use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX,
-        QUOTES_A_WISH, SHORT_FRAME_BYTES, SLOTS_A_BOX, weight,
+        QUOTES_A_WISH, SLOTS_A_BOX, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
@@ -34,6 +31,8 @@ pub(super) enum MessageKind {
     Quote = 0,
     Choice = 1,
     Kept = 2,
+    /// A kept message in the slot of a pass.
+    Recall = 3,
 }
 
 impl MessageKind {
@@ -87,6 +86,10 @@ impl Ledger {
     fn create_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<()> {
         self.require_free_space()?;
         self.daily.boxes.charge(from, 1, self.now())?;
+        self.insert_box(name)
+    }
+
+    pub(super) fn insert_box(&self, name: BoxName) -> RequestResult<()> {
         self.execute(
             "INSERT OR REPLACE INTO boxes VALUES (?, ?)",
             params![name.0, self.today()],
@@ -113,45 +116,6 @@ impl Ledger {
 
         self.frames.remove(name);
         self.watchers.wake(name);
-        Ok(())
-    }
-
-    /// Queues a frame of a live connection in memory for the box `to`, within the sender's limits,
-    /// and wakes the box's readers. `part` is what the frame carries, or `None` if this program
-    /// can't decode it.
-    pub(crate) fn post_frame(
-        &mut self,
-        to: BoxName,
-        from: ClientAddress,
-        part: Option<Part>,
-        (id, body): ([u8; 16], Vec<u8>),
-    ) -> RequestResult<()> {
-        self.reject_wish_box(to)?;
-        self.require_box(to)?;
-
-        let now = self.now();
-        let follows = self.last_seq()?;
-        let is_pairing = matches!(part, Some(Part::PairRequest(_)));
-        if body.len() < SHORT_FRAME_BYTES || is_pairing {
-            self.daily
-                .short_frames_this_minute
-                .charge_for(from, to, 1, now)?;
-            self.daily.short_frames.charge_for(from, to, 1, now)?;
-        }
-        if is_pairing {
-            // A large shop has many customers behind one address, such as that of its own Wi-Fi.
-            let allowance = self.watchers.allowance_at(to);
-            let quota = &mut self.daily.pairing_frames;
-            quota.check_with(allowance, from, to, 1, now)?;
-            quota.add_for(from, to, 1, now);
-        }
-
-        self.daily
-            .frame_bytes
-            .charge(from, body.len() as u64, now)?;
-        self.daily.bytes.charge(from, body.len() as u64, now)?;
-        self.frames.add(to, from, id, body, follows, now)?;
-        self.watchers.wake(to);
         Ok(())
     }
 
@@ -302,7 +266,7 @@ impl Ledger {
 
     /// Refuses a box that belongs to a wish, since that takes only quotes. The refusal is the same
     /// whether the wish is open or closed.
-    fn reject_wish_box(&self, name: BoxName) -> RequestResult<()> {
+    pub(super) fn reject_wish_box(&self, name: BoxName) -> RequestResult<()> {
         let is_free =
             self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
         if is_free {

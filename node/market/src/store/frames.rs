@@ -10,7 +10,10 @@ use std::{
 use allod_protocol::model::{market::BoxName, time::Timestamp};
 
 use crate::{
-    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, weight},
+    limits::{
+        BOX_BYTES, FRAME_BYTES, FRAME_LIFE, RESERVE_FRAME_BYTES, SENDER_FRAME_BYTES, SENDER_FRAMES,
+        weight,
+    },
     quota::{ClientAddress, Pool, Share},
     refusal::RequestResult,
 };
@@ -19,6 +22,7 @@ use crate::{
 pub(super) struct Frames {
     boxes: HashMap<BoxName, VecDeque<Frame>>,
     memory: Pool,
+    reserve: Pool,
     last_seq: i64,
 }
 
@@ -35,28 +39,36 @@ pub(super) struct Frame {
     _share: Share,
 }
 
+/// How a frame gets into its box.
+pub(super) struct Admission {
+    pub(super) from: ClientAddress,
+    /// Whether it has room of its own, which must not depend on what its address has left.
+    pub(super) may_use_reserve: bool,
+    /// The position of the last stored message.
+    pub(super) follows: i64,
+}
+
 impl Default for Frames {
     fn default() -> Self {
         Self {
             boxes: HashMap::new(),
             memory: Pool::new(FRAME_BYTES),
+            reserve: Pool::new(RESERVE_FRAME_BYTES),
             last_seq: 0,
         }
     }
 }
 
 impl Frames {
-    /// Queues a frame, unless a limit of its box, of its sender or of the market is reached.
-    pub(super) fn add(
-        &mut self,
+    /// Refuses a frame if a limit of its box, or of its sender at that box, is reached.
+    pub(super) fn check_box(
+        &self,
         to: BoxName,
         from: ClientAddress,
-        id: [u8; 16],
-        mut body: Vec<u8>,
-        follows: i64,
+        body: &[u8],
         now: Timestamp,
     ) -> RequestResult<()> {
-        let new_weight = weight(&body);
+        let new_weight = weight(body);
         let mut box_weight = 0;
         let mut sender_weight = 0;
         let mut sender_frames = 0;
@@ -70,8 +82,28 @@ impl Frames {
 
         BOX_BYTES.check_total(box_weight + new_weight)?;
         SENDER_FRAMES.check_total(sender_frames + 1)?;
-        SENDER_FRAME_BYTES.check_total(sender_weight + new_weight)?;
-        let share = self.memory.try_acquire(Some(from), new_weight as usize)?;
+        SENDER_FRAME_BYTES.check_total(sender_weight + new_weight)
+    }
+
+    /// Queues a frame, unless the market has no memory for it.
+    pub(super) fn add(
+        &mut self,
+        to: BoxName,
+        admission: Admission,
+        id: [u8; 16],
+        mut body: Vec<u8>,
+        now: Timestamp,
+    ) -> RequestResult<()> {
+        let Admission {
+            from,
+            may_use_reserve,
+            follows,
+        } = admission;
+        let size_bytes = weight(&body) as usize;
+        let share = match self.memory.try_acquire(Some(from), size_bytes) {
+            Err(_) if may_use_reserve => self.reserve.try_acquire(None, size_bytes),
+            outcome => outcome,
+        }?;
 
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);

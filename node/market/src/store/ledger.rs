@@ -21,6 +21,7 @@ use tokio::sync::Notify;
 
 use super::{
     allowances::VerifiedProofs,
+    calls::Calls,
     frames::{Frames, micros},
     readers::Readers,
     slots::Slots,
@@ -63,6 +64,7 @@ pub(crate) struct Ledger {
     used_bytes: u64,
     pub(super) free_bytes: u64,
     pub(super) frames: Frames,
+    pub(super) calls: Calls,
     pub(super) slots: Slots,
     pub(crate) watchers: Watchers,
     pub(crate) readers: Readers,
@@ -94,6 +96,14 @@ pub(super) struct DailyQuotas {
     /// This counts by address and direction.
     pub(super) backup_bytes: AddressQuota,
     pub(super) bytes: AddressQuota,
+    pub(super) counters: AddressQuota,
+    /// These two count by address and counter.
+    pub(super) visitor_boxes: AddressQuota,
+    pub(super) visitor_bytes: AddressQuota,
+    /// These two count by pass, and the last one by backup.
+    pub(super) pass_uses: Quota,
+    pub(super) pass_frame_bytes: Quota,
+    pub(super) free_fetches: Quota,
 }
 
 impl DailyQuotas {
@@ -116,6 +126,12 @@ impl DailyQuotas {
                 limits::NETWORK_BYTES_A_DAY,
                 DAY,
             ),
+            counters: quota(limits::COUNTERS_A_DAY, DAY),
+            visitor_boxes: quota(limits::VISITOR_BOXES_A_DAY, DAY),
+            visitor_bytes: quota(limits::VISITOR_BYTES_A_DAY, DAY),
+            pass_uses: Quota::new(limits::PASS_USES_A_DAY, DAY),
+            pass_frame_bytes: Quota::new(limits::PASS_FRAME_BYTES_A_DAY, DAY),
+            free_fetches: Quota::new(limits::FREE_FETCHES_A_DAY, DAY),
         }
     }
 }
@@ -178,6 +194,7 @@ impl Ledger {
             used_bytes: 0,
             free_bytes: 0,
             frames: Frames::default(),
+            calls: Calls::default(),
             slots: Slots::default(),
             watchers: Watchers::default(),
             readers: Readers::default(),
@@ -274,7 +291,11 @@ impl Ledger {
             ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
         ];
 
-        let mut has_more = false;
+        let sql = format!(
+            "DELETE FROM boxes WHERE name IN
+                (SELECT name FROM guest_boxes WHERE until <= ? LIMIT {SWEEP_ROWS})"
+        );
+        let mut has_more = self.execute(&sql, [now])? == SWEEP_ROWS;
         for (table, key, column, bound) in tables {
             let expired =
                 format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");

@@ -218,9 +218,11 @@ impl Ledger {
         let frames = self.frames.in_box(name, self.now());
         let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
 
-        let sql =
-            "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
-        let values = params![name.0, position.stored, to_sql_millis(self.now())];
+        // A counter may hold a recall for each pass, and no answer takes more than this.
+        let sql = "SELECT ifnull(sum(weight), 0) FROM
+            (SELECT weight FROM messages WHERE box = ? AND seq > ? AND until > ? LIMIT ?)";
+        let now = to_sql_millis(self.now());
+        let values = params![name.0, position.stored, now, 2 * ITEMS_AN_ANSWER as i64];
         Ok(self.query_number(sql, values)? + frames_weight)
     }
 

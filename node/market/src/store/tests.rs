@@ -1,5 +1,7 @@
 //! Limits that take too many calls to reach through the port.
 
+mod passes;
+
 use std::{sync::Arc, time::Duration};
 
 use allod_protocol::{model::market::BoxName, peer::domain::CheckResult, wire::post::Post};
@@ -119,7 +121,7 @@ fn a_flood_at_one_box_keeps_no_revocation_in_another() {
     ledger
         .post_frame(
             counter,
-            ClientAddress::V4(2),
+            &ClientAddress::V4(2).into(),
             None,
             ([0; 16], vec![0; 1 << 20]),
         )
@@ -144,7 +146,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
         .frame_bytes
         .add(ONE, FRAME_BYTES_A_DAY.max, START);
     assert_eq!(
-        ledger.post_frame(BOX, ONE, None, ([0; 16], vec![0; 99])),
+        ledger.post_frame(BOX, &ONE.into(), None, ([0; 16], vec![0; 99])),
         Err(Refusal::Limit("frame_bytes_a_day"))
     );
     post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
@@ -176,8 +178,14 @@ fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
 #[test]
 fn one_address_leaves_room_for_the_frames_of_others() {
     let (_, mut ledger, _home) = ledger();
-    let mut frame =
-        |from| ledger.post_frame(BOX, from, None, ([0; 16], vec![0; SHORT_FRAME_BYTES]));
+    let mut frame = |from: ClientAddress| {
+        ledger.post_frame(
+            BOX,
+            &from.into(),
+            None,
+            ([0; 16], vec![0; SHORT_FRAME_BYTES]),
+        )
+    };
     (0..128).for_each(|_| frame(ONE).unwrap());
     assert_eq!(
         (frame(ONE), frame(ClientAddress::V4(2))),
@@ -232,7 +240,7 @@ fn a_flooded_box_is_read_after_the_others() {
         ledger
             .post_frame(
                 counter,
-                ClientAddress::V4(sender),
+                &ClientAddress::V4(sender).into(),
                 None,
                 ([0; 16], vec![0; 1 << 20]),
             )
@@ -252,10 +260,20 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
     ledger
-        .post_frame(BOX, ClientAddress::V4(2), None, ([0; 16], vec![0; 1 << 20]))
+        .post_frame(
+            BOX,
+            &ClientAddress::V4(2).into(),
+            None,
+            ([0; 16], vec![0; 1 << 20]),
+        )
         .unwrap();
     ledger
-        .post_frame(BOX, ClientAddress::V4(3), None, ([1; 16], vec![0; 99]))
+        .post_frame(
+            BOX,
+            &ClientAddress::V4(3).into(),
+            None,
+            ([1; 16], vec![0; 99]),
+        )
         .unwrap();
     let mut count = || {
         ledger

@@ -6,14 +6,14 @@ use super::{
 };
 use crate::limits::{NETWORK_SHARES, WATCHED_BOXES};
 
-async fn measured() -> Stall {
+pub(super) async fn measured() -> Stall {
     Arc::<World>::default()
         .market_with("one", |config| config.metrics = Some(config.listen))
         .await
 }
 
 /// The value of one series.
-async fn metric(market: &Stall, series: &str) -> u64 {
+pub(super) async fn metric(market: &Stall, series: &str) -> u64 {
     let mut stream = TcpStream::connect(market.market.as_ref().unwrap().metrics_address().unwrap())
         .await
         .unwrap();

@@ -111,9 +111,9 @@ impl FirstEntry {
 /// Takes over the peer's new live key from the first entry of its current log. The live key is in
 /// no backup, and signs for the running home. Call this only once the restored peer is trusted. The
 /// caller saves the relationship.
-pub(super) fn adopt_live_key(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
+pub(super) fn adopt_live_key(tx: &mut Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
     if let Some(extras) = load_first_extras(tx, peer)? {
-        peer.their_live = extras.get();
+        peer.set_their_live(tx, extras.get());
     }
     Ok(())
 }

@@ -84,6 +84,13 @@ impl World {
                 self.markets.boxes.remove(&place);
                 self.break_links_through(|through| *through == place);
             }
+            MarketAction::Reserve {
+                market,
+                name,
+                passes,
+            } => {
+                self.markets.passes.insert((market, name), passes);
+            }
             MarketAction::Store {
                 outbound_id,
                 boxes,
@@ -91,14 +98,15 @@ impl World {
                 urgency,
             } => {
                 let mut is_stored = false;
-                for (market, name) in boxes {
-                    let to = self.contact(from, &market, name);
+                for destination in boxes {
+                    let to = self.contact(from, &destination.market, destination.name);
                     is_stored |= self.keep(Posted {
                         from: from.node,
                         to,
                         at_us: self.now_us,
                         bytes: post.clone(),
                         urgency,
+                        passes: destination.passes,
                     });
                 }
 

@@ -519,6 +519,9 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Market(MarketAction::Close(own)) => {
             format!("closes a box for {:?} at {}", own.audience, own.market.url)
         }
+        Effect::Market(MarketAction::Reserve { market, passes, .. }) => {
+            format!("reserves {} passes at {market}", passes.len())
+        }
         Effect::Market(MarketAction::Store {
             outbound_id, post, ..
         }) => {

@@ -760,3 +760,42 @@ fn a_receipt_of_the_real_shop_contests_a_thief_whom_a_restored_person_met_first(
     );
     assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-contested");
 }
+
+/// For the two passes of a node's last recall: whether the shop has reserved each at one of its
+/// boxes.
+fn reserved_passes(world: &World, node: NodeId, shop: NodeId) -> [bool; 2] {
+    let mut posts = world.markets.posted.iter();
+    let recall = posts.rfind(|post| post.from == node && !post.passes.is_empty());
+    let passes: [_; 2] = recall.unwrap().passes[..].try_into().unwrap();
+    let boxes = world.markets.boxes_of(shop);
+    passes.map(|pass| {
+        let id = pass.verify(&url("one")).unwrap();
+        let mut reserved = boxes
+            .iter()
+            .filter_map(|(place, _)| world.markets.passes.get(place));
+        reserved.any(|ids| ids.contains(&id))
+    })
+}
+
+#[test]
+fn a_recall_shows_two_reserved_passes_of_which_a_backup_holds_only_one() {
+    let (mut world, alice, shop, _) = phone_and_shop(40);
+    let stolen = backup(&world, alice);
+    world.stop(shop);
+
+    take_back_everything(&mut world, alice);
+    world.run_for(A_WHILE);
+    assert_eq!(reserved_passes(&world, alice, shop), [true, true]);
+
+    let thief = restored_as(&mut world, "thief", NodeKind::Person, stolen);
+    take_back_everything(&mut world, thief);
+    world.run_for(A_WHILE);
+    assert_eq!(reserved_passes(&world, thief, shop), [false, true]);
+
+    // The shop stores nothing of what it has reserved, and does it again at each start.
+    world.stop(thief);
+    world.stop(alice);
+    world.markets.passes.clear();
+    world.start(shop);
+    assert_eq!(reserved_passes(&world, alice, shop), [true, true]);
+}

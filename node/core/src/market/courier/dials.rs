@@ -9,12 +9,12 @@ use allod_protocol::{
         market::{BoxName, MarketUrl},
     },
     step::{effect::MarketRoute, event::Event},
-    wire::frame::{LinkEnd, Part},
+    wire::frame::LinkEnd,
 };
 
 use super::{
     limits::{DIAL_TIMEOUT, HEAD_START, RETRY_DELAYS},
-    messages::{BoxPair, Output, PostOrigin},
+    messages::{BoxPair, Output},
 };
 use crate::{
     market::{client::MarketError, json::ProblemCode},
@@ -196,7 +196,7 @@ impl Dials {
         &mut self,
         now: Instant,
         out: &mut Output,
-        mut provide_reply_box: impl FnMut(&MarketRoute, &mut BoxPair) -> bool,
+        mut provide_reply_box: impl FnMut(&MarketRoute, &mut BoxPair, &mut Output) -> bool,
     ) {
         for dial in self.0.values_mut().filter(|dial| !dial.attempts.is_empty()) {
             if !out.is_due(dial.boxes_from, now) {
@@ -210,16 +210,10 @@ impl Dials {
                 let is_due = attempt
                     .post_at
                     .is_some_and(|post_at| out.is_due(post_at, now));
-                if is_due && provide_reply_box(&attempt.route, &mut attempt.boxes) {
+                if is_due && provide_reply_box(&attempt.route, &mut attempt.boxes, out) {
                     attempt.post_at = None;
-                    let ends = [attempt.own_end, LinkEnd::NONE];
-                    out.post_frame(
-                        &attempt.boxes,
-                        ends,
-                        Part::Open,
-                        Vec::new(),
-                        PostOrigin::Dial(attempt.own_end),
-                    );
+                    let passes = attempt.route.passes.clone();
+                    out.post_open(&attempt.boxes, attempt.own_end, passes);
                 }
             }
         }

@@ -91,6 +91,8 @@ pub const INTERRUPT_INTERVAL: Duration = Duration::from_millis(250);
 pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
 /// How long no box is opened at a market that refused one.
 pub const PAUSE_AFTER_REFUSED_OPEN: Duration = Duration::from_secs(60);
+/// How long a refused counter or pass waits. Its limit lasts for the rest of the day.
+pub const PAUSE_AFTER_REFUSED_RESERVATION: Duration = Duration::from_secs(3_600);
 /// How long failed dials are held back for the first read of a peer's box. The engine's first read
 /// of lent values waits as long for a peer.
 pub const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(2);

@@ -14,9 +14,10 @@ use allod_protocol::{
         id::OutboundId,
         limits::KEPT_SMALL_BYTES,
         market::{BoxName, BoxSecret, MarketAccess, MarketUrl},
+        pass::Pass,
     },
     step::{
-        effect::{BoxAudience, MarketAction, OwnBox, Urgency},
+        effect::{BoxAudience, Destination, MarketAction, OwnBox, Urgency},
         event::Event,
     },
     wire::{
@@ -65,6 +66,7 @@ struct Upload {
     /// Its bytes, until it is sent.
     unsent: Option<Vec<u8>>,
     urgency: Urgency,
+    passes: Vec<Pass>,
 }
 
 impl Upload {
@@ -131,6 +133,17 @@ impl Courier {
                 market_state(&mut self.markets, &market, &mut *self.rng, now)
                     .close_box(&secret, now);
             }
+            MarketAction::Reserve {
+                market,
+                name,
+                passes,
+            } => {
+                if let Some(state) = self.markets.get_mut(&market)
+                    && state.boxes.contains_key(&name)
+                {
+                    state.reservations.set_passes(name, passes);
+                }
+            }
             MarketAction::Store {
                 outbound_id,
                 boxes,
@@ -165,7 +178,7 @@ impl Courier {
     fn queue_kept_post(
         &mut self,
         outbound_id: OutboundId,
-        boxes: Vec<(MarketAccess, BoxName)>,
+        boxes: Vec<Destination>,
         post: &[u8],
         urgency: Urgency,
     ) {
@@ -180,7 +193,12 @@ impl Courier {
             _ => None,
         };
 
-        for (market, to) in boxes {
+        for Destination {
+            market,
+            name: to,
+            passes,
+        } in boxes
+        {
             let is_replaced = |older: &mut Upload| {
                 older.is_for(&market.url, to) && older.slot == slot && older.unsent.is_some()
             };
@@ -201,6 +219,7 @@ impl Courier {
                 } else {
                     urgency
                 },
+                passes,
             });
             self.start_next_upload(&market.url, to);
         }
@@ -222,6 +241,7 @@ impl Courier {
                     post,
                     sender,
                     urgency: first.urgency,
+                    passes: first.passes.clone(),
                 },
             ));
         }
@@ -254,6 +274,16 @@ impl Courier {
             Outcome::Opened { names, refused } => {
                 if let Some(state) = self.markets.get_mut(market) {
                     state.on_opened(&names, &refused, now, &mut self.out);
+                }
+            }
+            Outcome::OpenedForCall { name, is_open } => {
+                if let Some(state) = self.markets.get_mut(market) {
+                    state.finish_opening(name, is_open, &mut self.out);
+                }
+            }
+            Outcome::Reserved { names, refused } => {
+                if let Some(state) = self.markets.get_mut(market) {
+                    state.reservations.on_answered(&names, &refused, now);
                 }
             }
             Outcome::Read { number, mail } => self.on_read(market, number, mail, now),
@@ -446,10 +476,10 @@ impl Courier {
             rng,
             ..
         } = self;
-        dials.advance(now, out, |route, way| {
+        dials.advance(now, out, |route, way, out| {
             let state = market_state(places, &route.market, &mut **rng, now);
             way.market = state.access.clone();
-            state.provide_reply_box(&route.reply, now)
+            state.provide_reply_box(route, now, out)
         });
 
         // A link that ends frees its box, and a box that goes ends its links.
@@ -469,6 +499,7 @@ impl Courier {
             }
 
             state.open_missing(now, out);
+            state.reserve_due(now, out);
             if out.events.len() < PENDING_EVENTS_MAX {
                 state.start_read(now, out);
             }
@@ -485,6 +516,12 @@ impl Courier {
             dials.report_finished(out);
         }
         out.wake.take().unwrap_or(now + SLEEP_MAX)
+    }
+
+    /// The secrets of our counters at a market, under which it counts what we post and open.
+    pub fn counters_at(&self, market: &MarketUrl) -> Vec<BoxSecret> {
+        let state = self.markets.get(market);
+        state.map(MarketState::counters).unwrap_or_default()
     }
 
     /// Whether all that waited in our boxes has gone to the engine.

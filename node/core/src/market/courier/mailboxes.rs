@@ -16,7 +16,10 @@ use std::{
 use allod_platform::bucket::Bucket;
 use allod_protocol::{
     model::market::{BoxAddress, BoxName, BoxSecret, MarketAccess},
-    step::{effect::BoxAudience, event::Event},
+    step::{
+        effect::{BoxAudience, MarketRoute},
+        event::Event,
+    },
 };
 
 use super::{
@@ -25,6 +28,7 @@ use super::{
         PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     messages::{Call, Output},
+    reservations::Reservations,
 };
 use crate::{
     market::{
@@ -71,6 +75,8 @@ pub struct Mailbox {
     was_missing_unserved: bool,
     /// When it may be opened again.
     open_at: Instant,
+    /// When a dial may have it opened again, which other limits apply to.
+    open_for_call_at: Instant,
     /// When the box is dropped even if links still use it.
     closes_at: Option<Instant>,
     /// Whether the box is also closed at its market when we drop it. One that we merely found there
@@ -79,6 +85,12 @@ pub struct Mailbox {
 }
 
 impl Mailbox {
+    fn begin_opening(&mut self, now: Instant) {
+        self.state = BoxState::Opening;
+        self.open_at = now + REOPEN_AFTER;
+        self.is_disposable = true;
+    }
+
     fn priority(&self) -> Priority {
         match self.serves {
             Some(BoxAudience::Peer(_)) => Priority::Low,
@@ -116,6 +128,9 @@ pub struct MarketLost;
 pub struct MarketState {
     pub access: MarketAccess,
     pub boxes: BTreeMap<BoxName, Mailbox>,
+    pub reservations: Reservations,
+    /// Those of `boxes` that serve a company's counter.
+    counters: BTreeSet<BoxName>,
     reader_secret: BoxSecret,
     /// The reader's cursor. `None` while the market keeps no reader for us.
     cursor: Option<String>,
@@ -151,6 +166,8 @@ impl MarketState {
         Self {
             access,
             boxes: BTreeMap::new(),
+            reservations: Reservations::new(now),
+            counters: BTreeSet::new(),
             reader_secret,
             cursor: None,
             read: None,
@@ -198,6 +215,10 @@ impl MarketState {
         }
         self.unserved.remove(&name);
         self.enqueue(name);
+        if serves == BoxAudience::Counter {
+            self.counters.insert(name);
+            self.reservations.add_counter(name);
+        }
 
         let BoxAudience::Peer(peer) = serves else {
             return;
@@ -224,19 +245,43 @@ impl MarketState {
         mailbox.closes_at = Some(now + BOX_CLOSE_DELAY);
         mailbox.is_disposable = true;
         self.unserved.insert(name);
+        self.counters.remove(&name);
+        self.reservations.remove(name);
+    }
+
+    pub fn counters(&self) -> Vec<BoxSecret> {
+        let boxes = self.counters.iter().filter_map(|name| self.boxes.get(name));
+        boxes.map(|mailbox| mailbox.secret.clone()).collect()
     }
 
     /// Starts watching the box in which a dial expects its answer, and returns whether the box is
-    /// known to be open at the market yet. It also cuts a long back-off short, since a dial is
-    /// waiting.
-    pub fn provide_reply_box(&mut self, secret: &BoxSecret, now: Instant) -> bool {
+    /// known to be open at the market yet. A missing one is opened in the name of the call, also
+    /// while the market refuses our other boxes. A long back-off is cut short, since a dial waits.
+    pub fn provide_reply_box(
+        &mut self,
+        route: &MarketRoute,
+        now: Instant,
+        out: &mut Output,
+    ) -> bool {
         self.read_at = self.read_at.min(now + PAUSE_MIN);
-        let name = secret.name();
-        let state = self.mailbox_entry(name, secret, now).state;
-        if state == BoxState::Unknown {
-            self.to_name.insert((Priority::High, name));
+        let name = route.reply.name();
+        let mailbox = self.mailbox_entry(name, &route.reply, now);
+        match mailbox.state {
+            BoxState::Open => return self.has_answered,
+            BoxState::Unknown => {
+                self.to_name.insert((Priority::High, name));
+            }
+            BoxState::Missing
+                if mailbox.closes_at.is_none() && out.is_due(mailbox.open_for_call_at, now) =>
+            {
+                mailbox.open_for_call_at = now + REOPEN_AFTER;
+                mailbox.begin_opening(now);
+                let call = Call::OpenForCall(route.clone());
+                out.calls.push((self.access.clone(), call));
+            }
+            BoxState::Missing | BoxState::Opening => {}
         }
-        state == BoxState::Open && self.has_answered
+        false
     }
 
     /// Cancels the read at this market, so that it is asked again at once, over a new connection.
@@ -295,6 +340,7 @@ impl MarketState {
                 read.named.remove(name);
             }
             self.unread.remove(name);
+            self.reservations.remove(*name);
             self.to_forget.insert(*name);
         }
 
@@ -321,9 +367,7 @@ impl MarketState {
                     && mailbox.state == BoxState::Missing
                     && mailbox.closes_at.is_none()
                 {
-                    mailbox.state = BoxState::Opening;
-                    mailbox.open_at = now + REOPEN_AFTER;
-                    mailbox.is_disposable = true;
+                    mailbox.begin_opening(now);
                     secrets.push(mailbox.secret.clone());
                 }
             }
@@ -351,26 +395,48 @@ impl MarketState {
         }
 
         for &name in names {
-            let Some(mailbox) = self.boxes.get_mut(&name) else {
-                continue;
-            };
-            if mailbox.state != BoxState::Opening {
-                continue;
-            }
-
-            if refused
+            let is_open = refused
                 .as_ref()
-                .is_ok_and(|refused| !refused.contains(&name))
-            {
-                mailbox.state = BoxState::Open;
-                if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
-                    let address = self.address_of(name);
-                    out.events.push_back(Event::BoxOpened { peer, address });
-                }
-            } else {
-                mailbox.state = BoxState::Missing;
+                .is_ok_and(|refused| !refused.contains(&name));
+            self.finish_opening(name, is_open, out);
+        }
+    }
+
+    /// Handles the outcome of opening one box.
+    pub fn finish_opening(&mut self, name: BoxName, is_open: bool, out: &mut Output) {
+        let Some(mailbox) = self.boxes.get_mut(&name) else {
+            return;
+        };
+        if mailbox.state != BoxState::Opening {
+            return;
+        }
+
+        if is_open {
+            mailbox.state = BoxState::Open;
+            self.reservations.on_open(name);
+            if let Some(BoxAudience::Peer(peer)) = mailbox.serves {
+                let address = self.address_of(name);
+                out.events.push_back(Event::BoxOpened { peer, address });
             }
-            self.enqueue(name);
+        } else {
+            mailbox.state = BoxState::Missing;
+        }
+        self.enqueue(name);
+    }
+
+    /// Reserves the counters and passes that the market lacks, one call at a time.
+    pub fn reserve_due(&mut self, now: Instant, out: &mut Output) {
+        let is_open = |name| {
+            let mailbox = self.boxes.get(&name);
+            mailbox.is_some_and(|mailbox| mailbox.state == BoxState::Open)
+        };
+        let due = self.reservations.take_due(is_open, now, out);
+        if !due.is_empty() {
+            let boxes = due
+                .into_iter()
+                .map(|(name, passes)| (self.boxes[&name].secret.clone(), passes));
+            out.calls
+                .push((self.access.clone(), Call::Reserve(boxes.collect())));
         }
     }
 
@@ -521,6 +587,7 @@ impl MarketState {
 
         mailbox.state = BoxState::Open;
         mailbox.is_remembered = is_remembered;
+        self.reservations.on_open(name);
         if !is_remembered {
             self.to_poll.insert(name);
             self.to_name.remove(&(Priority::High, name));
@@ -535,6 +602,7 @@ impl MarketState {
         };
 
         mailbox.cursor = None;
+        self.reservations.on_missing(name);
         match mailbox.state {
             BoxState::Missing => return,
             // This may be from before or after the opening, so the market is asked again then.
@@ -629,6 +697,7 @@ impl MarketState {
                 is_remembered: false,
                 was_missing_unserved: false,
                 open_at: now,
+                open_for_call_at: now,
                 closes_at: None,
                 is_disposable: false,
             }

@@ -9,9 +9,10 @@ use allod_protocol::{
     model::{
         id::{Exchange, Link, OutboundId},
         market::{BoxName, BoxSecret, MarketAccess},
+        pass::{Pass, PassId},
     },
     step::{
-        effect::{Channel, MarketAction, Urgency},
+        effect::{Channel, MarketAction, MarketRoute, Urgency},
         event::Event,
     },
     wire::{
@@ -74,13 +75,27 @@ pub enum Call {
         wait: Duration,
     },
     Open(Vec<BoxSecret>),
+    /// Opens the box for the answers to a dial.
+    OpenForCall(MarketRoute),
+    Reserve(Vec<(BoxSecret, Vec<PassId>)>),
     Close(BoxSecret),
     Post {
         to: BoxName,
         post: Vec<u8>,
         sender: PostOrigin,
         urgency: Urgency,
+        passes: Vec<Pass>,
     },
+}
+
+impl Call {
+    /// The passes that it shows.
+    pub fn passes(&self) -> &[Pass] {
+        match self {
+            Self::OpenForCall(MarketRoute { passes, .. }) | Self::Post { passes, .. } => passes,
+            Self::Read { .. } | Self::Open(_) | Self::Reserve(_) | Self::Close(_) => &[],
+        }
+    }
 }
 
 /// Who waits for the outcome of a post.
@@ -99,6 +114,14 @@ pub enum Outcome {
         mail: Result<ReadResponse, MarketError>,
     },
     Opened {
+        names: Vec<BoxName>,
+        refused: Result<HashSet<BoxName>, MarketError>,
+    },
+    OpenedForCall {
+        name: BoxName,
+        is_open: bool,
+    },
+    Reserved {
         names: Vec<BoxName>,
         refused: Result<HashSet<BoxName>, MarketError>,
     },
@@ -154,24 +177,42 @@ impl Output {
     pub fn post_frame(
         &mut self,
         way: &BoxPair,
-        [from, to]: [LinkEnd; 2],
+        ends: [LinkEnd; 2],
         part: Part,
         body: Vec<u8>,
         sender: PostOrigin,
     ) {
-        let frame = Frame {
-            to,
-            from,
-            reply: way.own,
-            part,
-            body,
-        };
         let call = Call::Post {
             to: way.peer,
-            post: Post::Frame(frame.encode()).encode(),
+            post: encode_frame(way, ends, part, body),
             sender,
             urgency: Urgency::Routine,
+            passes: Vec::new(),
         };
         self.calls.push((way.market.clone(), call));
     }
+
+    /// Queues the `Open` frame of a dial. The market remembers its passes for the link's other
+    /// frames.
+    pub fn post_open(&mut self, way: &BoxPair, own_end: LinkEnd, passes: Vec<Pass>) {
+        let call = Call::Post {
+            to: way.peer,
+            post: encode_frame(way, [own_end, LinkEnd::NONE], Part::Open, Vec::new()),
+            sender: PostOrigin::Dial(own_end),
+            urgency: Urgency::Routine,
+            passes,
+        };
+        self.calls.push((way.market.clone(), call));
+    }
+}
+
+fn encode_frame(way: &BoxPair, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>) -> Vec<u8> {
+    let frame = Frame {
+        to,
+        from,
+        reply: way.own,
+        part,
+        body,
+    };
+    Post::Frame(frame.encode()).encode()
 }

@@ -16,7 +16,7 @@ use super::{
     messages::{Call, Order, Outcome},
 };
 use crate::{
-    market::{client::MarketClient, client_pool::ClientPool},
+    market::{client::MarketClient, client_pool::ClientPool, credentials::Credentials},
     system::{Environment, Instant},
 };
 
@@ -114,12 +114,16 @@ impl CourierTask {
     /// Starts the calls that the state machine has queued, and aborts the reads that it has
     /// cancelled.
     fn start_calls(&mut self) {
-        for (access, call) in self.courier.out.calls.drain(..) {
+        for (access, call) in std::mem::take(&mut self.courier.out.calls) {
             let read_number = match &call {
                 Call::Read { number, .. } => Some(*number),
                 _ => None,
             };
-            let client = self.clients.get(&access);
+            let credentials = Credentials {
+                counters: self.courier.counters_at(&access.url),
+                passes: call.passes().to_vec(),
+            };
+            let client = self.clients.get(&access).with_credentials(credentials);
             let (work, handle) =
                 abortable(async move { (access.url, perform(&client, call).await) });
 
@@ -156,6 +160,17 @@ async fn perform(client: &MarketClient, call: Call) -> Outcome {
             names: secrets.iter().map(|secret| secret.name()).collect(),
             refused: client.open_boxes(&secrets).await,
         },
+        Call::OpenForCall(route) => Outcome::OpenedForCall {
+            name: route.reply.name(),
+            is_open: client
+                .open_box_for_call(&route.reply, route.to)
+                .await
+                .is_ok(),
+        },
+        Call::Reserve(boxes) => Outcome::Reserved {
+            names: boxes.iter().map(|(secret, _)| secret.name()).collect(),
+            refused: client.reserve_passes(&boxes).await,
+        },
         Call::Close(secret) => {
             // A box that stays expires by itself.
             let _ = client.close_box(&secret).await;
@@ -166,6 +181,7 @@ async fn perform(client: &MarketClient, call: Call) -> Outcome {
             post,
             sender,
             urgency,
+            ..
         } => Outcome::Posted {
             sender,
             posted: client.post_with_urgency(to, post, urgency).await.map(drop),

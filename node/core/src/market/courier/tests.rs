@@ -8,6 +8,7 @@ use allod_protocol::{
     model::{
         id::{OutboundId, RelationshipId},
         market::BoxSecret,
+        pass::PassId,
     },
     step::{
         effect::{BoxAudience, Channel, MarketAction},
@@ -19,7 +20,7 @@ use allod_protocol::{
     },
 };
 
-use self::world::{ANA, BO, World, access, own_box, route};
+use self::world::{ANA, BO, World, access, destination, own_box, route};
 use super::{
     Order,
     limits::*,
@@ -396,12 +397,7 @@ fn no_box_is_read_while_the_engine_is_behind() {
 fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
     let mut world = World::new();
     world.errand(BO, MarketAction::Open(own_box("two", BO, PEER)));
-    let boxes = |markets: &[&str]| {
-        markets
-            .iter()
-            .map(|market| (access(market), route(market).to))
-            .collect()
-    };
+    let boxes = |markets: &[&str]| markets.iter().map(|market| destination(market)).collect();
     world.errand(
         ANA,
         MarketAction::Store {
@@ -564,7 +560,6 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     let mut office = Courier::new(Box::new(allod_platform::rng()));
     let now = Instant::now();
     let slow = access("slow");
-    let to = route("slow").to;
     let kept = |number: u8| {
         Post::Kept {
             slot: [1; 16],
@@ -588,7 +583,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
 
     for number in 1..=3 {
         let outbound_id = OutboundId(number.into());
-        let boxes = vec![(slow.clone(), to)];
+        let boxes = vec![destination("slow")];
         office.handle_order(
             Order::Errand(MarketAction::Store {
                 outbound_id,
@@ -620,7 +615,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         office.handle_order(
             Order::Errand(MarketAction::Store {
                 outbound_id,
-                boxes: vec![(slow.clone(), to)],
+                boxes: vec![destination("slow")],
                 post,
                 urgency: allod_protocol::step::effect::Urgency::Routine,
             }),
@@ -641,4 +636,45 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         [recall],
         "a post replaces only one of its own slot"
     );
+}
+
+#[test]
+fn passes_are_reserved_again_when_they_change_when_their_box_is_lost_and_for_a_new_counter() {
+    let mut world = World::new();
+    let own = own_box("one", BO, PEER);
+    let name = own.secret.name();
+    let reserve = |count| MarketAction::Reserve {
+        market: access("one").url,
+        name,
+        passes: vec![PassId([1; 16]); count],
+    };
+    world.errand(BO, MarketAction::Open(own));
+    for count in [1, 1, 2] {
+        world.errand(BO, reserve(count));
+    }
+    assert_eq!(world.reserved, [(name, 1), (name, 2)]);
+
+    world.reserved.clear();
+    world.boxes.clear();
+    world.pass(REOPEN_AFTER);
+    assert_eq!(world.reserved, [(name, 2)]);
+
+    world.reserved.clear();
+    let counter = own_box("one", 9, BoxAudience::Counter);
+    world.errand(BO, MarketAction::Open(counter.clone()));
+    world.pass(INTERRUPT_INTERVAL);
+    assert_eq!(world.reserved, [(name, 2), (counter.secret.name(), 0)]);
+    let counters = world.offices[BO].counters_at(&counter.market.url);
+    assert_eq!(counters, [counter.secret]);
+}
+
+#[test]
+fn a_dial_opens_its_box_while_the_market_refuses_all_others() {
+    let mut world = World::new();
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
+    world.is_address_spent = true;
+    world.errand(ANA, MarketAction::Open(own_box("one", ANA, PEER)));
+    assert_eq!(world.boxes.len(), 1);
+    world.connect();
+    assert_eq!(world.boxes.len(), 2);
 }

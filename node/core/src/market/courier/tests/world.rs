@@ -11,7 +11,7 @@ use allod_protocol::{
         market::{BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
     },
     step::{
-        effect::{BoxAudience, Channel, MarketAction, MarketRoute, OwnBox},
+        effect::{BoxAudience, Channel, Destination, MarketAction, MarketRoute, OwnBox},
         event::Event,
     },
     wire::{frame::Frame, post::Post},
@@ -53,6 +53,16 @@ pub fn route(market: &str) -> MarketRoute {
         market: access(market),
         to: to.name(),
         reply,
+        passes: Vec::new(),
+    }
+}
+
+/// Bo's box, for a post without passes.
+pub fn destination(market: &str) -> Destination {
+    Destination {
+        market: access(market),
+        name: route(market).to,
+        passes: Vec::new(),
     }
 }
 
@@ -76,6 +86,10 @@ pub struct World {
     pub repeats: bool,
     /// Whether the markets answer every read at once.
     pub is_crowded: bool,
+    /// Whether the callers' address may open no more boxes today.
+    pub is_address_spent: bool,
+    /// Each reservation that a market has got, with the number of its passes.
+    pub reserved: Vec<(BoxName, usize)>,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
     /// What the offices have said of their boxes. It is kept apart from the events of links and
@@ -104,6 +118,8 @@ impl World {
             named: 0,
             repeats: false,
             is_crowded: false,
+            is_address_spent: false,
+            reserved: Vec::new(),
             calls: [0; 2],
             posted_bytes: 0,
             box_news: Vec::new(),
@@ -303,6 +319,30 @@ impl World {
                 Outcome::Read {
                     number: *number,
                     mail,
+                }
+            }
+            Call::Open(secrets) if self.is_address_spent => Outcome::Opened {
+                names: secrets.iter().map(BoxSecret::name).collect(),
+                refused: Err(MarketError::Refused {
+                    code: ProblemCode::Limit,
+                    limit: None,
+                }),
+            },
+            Call::OpenForCall(route) => {
+                let name = route.reply.name();
+                self.boxes.entry((market.clone(), name)).or_default();
+                let is_open = alive.is_ok();
+                Outcome::OpenedForCall { name, is_open }
+            }
+            Call::Reserve(boxes) => {
+                let names = Vec::from_iter(boxes.iter().map(|(secret, _)| secret.name()));
+                let counts = boxes.iter().map(|(_, passes)| passes.len());
+                if alive.is_ok() {
+                    self.reserved.extend(names.iter().copied().zip(counts));
+                }
+                Outcome::Reserved {
+                    names,
+                    refused: alive.map(|()| HashSet::new()),
                 }
             }
             Call::Open(secrets) => {

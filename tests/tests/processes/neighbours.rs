@@ -1,0 +1,135 @@
+//! Tests that a neighbour who uses up an IP address's limits at a market stops no revocation, no
+//! restore and no counter. All processes here call from the same address, and meet only there.
+
+use std::{
+    io::{Read, Write},
+    net::TcpStream,
+};
+
+use allod_harness::{BackgroundCommand, Engine, Node, World, until};
+use allod_protocol::{model::market::BoxSecret, wire::post::Post};
+use data_encoding::HEXLOWER;
+
+use crate::counter_codes::market_of;
+
+const CITY: &str = "contact/me/city";
+
+/// A shop that nobody can dial, with its market and its code.
+struct Street {
+    world: World,
+    shop: Node,
+    url: String,
+    code: String,
+    _market: BackgroundCommand,
+}
+
+impl Street {
+    fn new() -> Self {
+        let world = World::new(Engine::Sled);
+        let shop = world.home("shop", "vendor").only_dialling().started();
+        let (market, url) = market_of(&world, &shop);
+        let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
+        Self {
+            code: code["code"].as_str().unwrap().to_owned(),
+            world,
+            shop,
+            url,
+            _market: market,
+        }
+    }
+
+    /// A person who has scanned the code and lent her city, with her id at the shop.
+    fn customer(&self, name: &str, city: &str) -> (Node, String) {
+        let person = self.world.home(name, "person").only_dialling().started();
+        person.run(&format!("market add {} --yes", self.url));
+        person.run(&format!("set {CITY}={city}"));
+        let number = person.run(&format!("accept {} --lend --yes", self.code))["number"].clone();
+
+        let peers = self.shop.items("peers");
+        let peer = peers.iter().find(|peer| peer["number"] == number).unwrap();
+        let id = peer["id"].as_str().unwrap().to_owned();
+        self.shop.wait_for_value(CITY, &id, city);
+        (person, id)
+    }
+
+    /// Makes one request about the neighbour's box with this number. Returns whether the market
+    /// took it, and panics on any refusal but a limit.
+    fn call(&self, method: &str, number: u32, suffix: &str, body: &[u8]) -> bool {
+        let secret = BoxSecret::from_bytes(allod_crypto::sha256(&[&number.to_le_bytes()]));
+        let name = HEXLOWER.encode(&secret.name().0);
+        let head = format!(
+            "{method} /v1/boxes/{name}{suffix} HTTP/1.1\r\nconnection: close\r\n\
+             authorization: Bearer {}\r\ncontent-length: {}\r\n\r\n",
+            HEXLOWER.encode(secret.expose()),
+            body.len()
+        );
+        let mut stream = TcpStream::connect(self.url.trim_start_matches("http://")).unwrap();
+        stream.write_all(&[head.as_bytes(), body].concat()).unwrap();
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).unwrap();
+
+        let status = &answer[9..12];
+        assert!(matches!(status, "200" | "429"), "{answer}");
+        status == "200"
+    }
+
+    /// Uses up the address's boxes, posted bytes and fetches of backups for the day.
+    fn use_up_the_address(&self) {
+        let mut number = 0;
+        while self.call("PUT", number, "", b"") {
+            number += 1;
+        }
+
+        // Each size takes what the one before has left.
+        for size_bytes in [1 << 20, 1 << 15, 1 << 8] {
+            let mut junk = |_: &u32| {
+                number += 1;
+                let mut sealed = number.to_le_bytes().to_vec();
+                sealed.resize(size_bytes, 0);
+                let slot = [0; 16];
+                self.call("POST", 0, "", &Post::Kept { slot, sealed }.encode())
+            };
+            assert!((0..1_000).take_while(&mut junk).count() < 1_000);
+        }
+        for (number, size_bytes) in [(0, 4 << 20), (1, 1 << 16), (2, 1)] {
+            assert!(self.call("PUT", number, "/backup", &vec![0; size_bytes]));
+            while self.call("GET", number, "/backup", b"") {}
+        }
+    }
+}
+
+#[test]
+fn a_neighbour_stops_neither_a_revocation_nor_a_restore_nor_the_counter() {
+    let mut street = Street::new();
+    let (mut ana, anas_id) = street.customer("ana", "Lyon");
+    let (mut ben, bens_id) = street.customer("ben", "Brest");
+    ben.run(&format!("backups set --market {} --yes", street.url));
+    until("his backup is at the market", 90, || {
+        ben.run("backups")["market"]["state"] == "current"
+    });
+    ben.kill();
+    street.use_up_the_address();
+
+    // She takes back while the shop is closed, and is gone when it opens.
+    street.shop.stop();
+    ana.run("revoke shop --yes");
+    until("the market keeps her revocation", 90, || {
+        ana.items("grants --given")[0]["delivery"] == "kept"
+    });
+    ana.kill();
+    street.shop.start();
+    street.shop.wait_for_refusal(CITY, &anas_id, "revoked");
+
+    street.customer("cleo", "Nantes");
+
+    let again = street.world.uninitialised_node("again");
+    let restore = format!("restore --market {} --no-passphrase --json", street.url);
+    again.run_with_stdin(&restore, &ben.phrase).expect_success();
+    let again = again.only_dialling().started();
+    again.run("revoke shop --yes");
+    street.shop.wait_for_refusal(CITY, &bens_id, "revoked");
+    // A receipt comes only over a connection, for which he needs a new box.
+    until("he has the shop's receipt", 120, || {
+        again.items("grants --given")[0]["purge"] == "confirmed"
+    });
+}
