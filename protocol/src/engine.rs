@@ -605,6 +605,12 @@ impl EngineState {
             }
 
             Event::LinkUp { link, outbound_id } => self.on_link_up(tx, link, outbound_id),
+            Event::Located { link, place } => {
+                if self.links.contains(&link) {
+                    self.pairings.places.insert(link, place);
+                }
+                Ok(())
+            }
             Event::Called { link, origin } => {
                 self.pairings.record_origin(link, origin);
                 self.on_link_up(tx, link, None)

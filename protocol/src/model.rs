@@ -7,6 +7,7 @@ pub mod codec;
 pub mod id;
 pub mod limit;
 pub mod limits;
+pub mod local_network;
 pub mod market;
 pub mod pass;
 pub mod path;

@@ -17,6 +17,7 @@ pub(crate) mod fallback_addresses;
 mod home_kind;
 pub mod incarnation;
 pub(crate) mod lifecycle;
+pub(crate) mod locality;
 pub mod log;
 pub mod markets;
 pub mod naming;

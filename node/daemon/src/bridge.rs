@@ -185,9 +185,9 @@ impl Bridge {
     /// Finds the lane and the size of a network event.
     pub(crate) fn classify_network_event(&self, event: &NetworkEvent) -> Arrival {
         let (lane, size_bytes) = match event {
-            NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => {
-                (Lane::Link(*link), 0)
-            }
+            NetworkEvent::LinkUp { link, .. }
+            | NetworkEvent::Located { link, .. }
+            | NetworkEvent::LinkDown { link } => (Lane::Link(*link), 0),
             NetworkEvent::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
             NetworkEvent::Answered { outbound_id, bytes } => {
                 (self.lane_of(*outbound_id), bytes.len())
@@ -279,6 +279,7 @@ impl Bridge {
                     None => Event::LinkUp { link, outbound_id },
                 }
             }
+            NetworkEvent::Located { link, place } => Event::Located { link, place },
             NetworkEvent::Reached { from } => {
                 self.listening.called_from.send_replace(Some(from));
                 return None;
@@ -363,6 +364,7 @@ impl Bridge {
         if let MarketAction::Dial {
             outbound_id,
             addresses,
+            private,
             ..
         } = &errand
             && !addresses.is_empty()
@@ -370,6 +372,7 @@ impl Bridge {
             self.send(NetworkCommand::Dial {
                 outbound_id: *outbound_id,
                 addresses: addresses.clone(),
+                private: private.clone(),
             });
         }
 

@@ -452,9 +452,11 @@ impl EngineThread {
             Effect::Dial {
                 outbound_id,
                 addresses,
+                private,
             } => self.driver.bridge.send(NetworkCommand::Dial {
                 outbound_id,
                 addresses,
+                private,
             }),
             Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
             Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),

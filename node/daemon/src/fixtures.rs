@@ -175,6 +175,7 @@ impl Puppet {
             AnyCommand::Sync { .. } => {
                 step.effects.push(Effect::Dial {
                     outbound_id: OutboundId(5),
+                    private: allod_protocol::model::local_network::PrivateAddresses::Any,
                     addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()],
                 });
                 Ok(command::Sync::box_output(Vec::new()))

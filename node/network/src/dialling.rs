@@ -23,7 +23,7 @@ use allod_protocol::model::address::{parse_multiaddr, to_multiaddr};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
-use crate::{DialFailure, OutboundId, limits, reach, resolver::by_family};
+use crate::{DialFailure, OutboundId, PrivateAddresses, limits, reach, resolver::by_family};
 
 /// One dial command of the engine, which tries several addresses. It lasts until all its dials have
 /// ended and no address is left to try.
@@ -32,6 +32,7 @@ struct Attempt {
     addresses: Vec<String>,
     /// Whether addresses on this machine may be dialled.
     allows_loopback: bool,
+    private: PrivateAddresses,
     /// The IP addresses of each host name, or `None` during its lookup.
     names: HashMap<String, Option<Vec<IpAddr>>>,
     /// The deadline for the lookups.
@@ -57,7 +58,12 @@ struct StallRetry {
 
 impl Attempt {
     /// Creates an attempt with its IP addresses queued. Its host names wait for their lookups.
-    fn new(addresses: &[String], allows_loopback: bool, now: Instant) -> Self {
+    fn new(
+        addresses: &[String],
+        allows_loopback: bool,
+        private: PrivateAddresses,
+        now: Instant,
+    ) -> Self {
         let host_name = |address: &String| parse_named(address).map(|(host_name, _)| host_name);
         let names = addresses
             .iter()
@@ -72,6 +78,7 @@ impl Attempt {
         let mut attempt = Self {
             addresses: addresses.to_vec(),
             allows_loopback,
+            private,
             names,
             lookup_deadline: now + limits::LOOKUP_TIMEOUT,
             tried: Vec::new(),
@@ -95,6 +102,10 @@ impl Attempt {
         // A few addresses of each name take its place in the list, and the rest goes to the end.
         let mut known = self.expand_names(limits::NAME_ADDRESSES_PER_FAMILY);
         known.extend(self.expand_names(usize::MAX));
+        known.retain(|address| {
+            let address = address.parse();
+            address.is_ok_and(|address| reach::is_permitted(&address, &self.private))
+        });
 
         self.queue = rank_addresses(&known, self.allows_loopback)
             .into_iter()
@@ -176,7 +187,12 @@ impl Attempt {
             });
             *self = Self {
                 retry: patience,
-                ..Self::new(&self.addresses, self.allows_loopback, now)
+                ..Self::new(
+                    &self.addresses,
+                    self.allows_loopback,
+                    self.private.clone(),
+                    now,
+                )
             };
         }
     }
@@ -219,13 +235,14 @@ impl DialScheduler {
         outbound_id: OutboundId,
         addresses: &[String],
         allows_loopback: bool,
+        private: PrivateAddresses,
         now: Instant,
     ) -> Result<(), DialFailure> {
         if addresses.is_empty() {
             return Err(DialFailure::NoAddress);
         }
 
-        let attempt = Attempt::new(addresses, allows_loopback, now);
+        let attempt = Attempt::new(addresses, allows_loopback, private, now);
         if attempt.is_over() {
             return Err(DialFailure::BadAddress);
         }
@@ -259,10 +276,16 @@ impl DialScheduler {
         {
             let in_flight = std::mem::take(&mut attempt.in_flight);
             let patience = attempt.retry;
+            let allows_loopback = allows_loopback(&attempt.addresses);
             *attempt = Attempt {
                 in_flight,
                 retry: patience,
-                ..Attempt::new(&attempt.addresses, allows_loopback(&attempt.addresses), now)
+                ..Attempt::new(
+                    &attempt.addresses,
+                    allows_loopback,
+                    attempt.private.clone(),
+                    now,
+                )
             };
         }
     }
@@ -544,7 +567,13 @@ mod tests {
         ] {
             let mut dialling = DialScheduler::default();
             dialling
-                .begin(outbound_id, &strings(&[NAME]), we_are_local, now)
+                .begin(
+                    outbound_id,
+                    &strings(&[NAME]),
+                    we_are_local,
+                    PrivateAddresses::Any,
+                    now,
+                )
                 .unwrap();
             assert_eq!(
                 dialling.unresolved_names().collect::<Vec<_>>(),
@@ -573,7 +602,13 @@ mod tests {
         let mut dialling = DialScheduler::default();
         let now = Instant::now();
         dialling
-            .begin(OutboundId(1), &strings(&[NAME, TCP]), false, now)
+            .begin(
+                OutboundId(1),
+                &strings(&[NAME, TCP]),
+                false,
+                PrivateAddresses::Any,
+                now,
+            )
             .unwrap();
         let found = (1..=8)
             .map(|host| format!("2001:db8::{host}"))
@@ -596,7 +631,13 @@ mod tests {
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
-            .begin(outbound_id, &strings(&[NAME, TCP]), false, now)
+            .begin(
+                outbound_id,
+                &strings(&[NAME, TCP]),
+                false,
+                PrivateAddresses::Any,
+                now,
+            )
             .unwrap();
         assert_eq!(dialling.take_due(now), None);
 
@@ -613,7 +654,13 @@ mod tests {
         let start = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
-            .begin(outbound_id, &strings(&[NAME, TCP]), false, start)
+            .begin(
+                outbound_id,
+                &strings(&[NAME, TCP]),
+                false,
+                PrivateAddresses::Any,
+                start,
+            )
             .unwrap();
         let now = start + limits::DIAL_STAGGER;
         let connection = ConnectionId::new_unchecked(1);
@@ -644,7 +691,13 @@ mod tests {
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
-            .begin(outbound_id, &strings(&[TCP, NAME]), true, now)
+            .begin(
+                outbound_id,
+                &strings(&[TCP, NAME]),
+                true,
+                PrivateAddresses::Any,
+                now,
+            )
             .unwrap();
         dialling.on_resolved("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
@@ -693,7 +746,13 @@ mod tests {
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
-            .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
+            .begin(
+                outbound_id,
+                &strings(&[TCP, QUIC]),
+                false,
+                PrivateAddresses::Any,
+                now,
+            )
             .unwrap();
         let first = ConnectionId::new_unchecked(1);
         assert_eq!(
@@ -729,7 +788,13 @@ mod tests {
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
-            .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
+            .begin(
+                outbound_id,
+                &strings(&[TCP, QUIC]),
+                false,
+                PrivateAddresses::Any,
+                now,
+            )
             .unwrap();
         for id in [1, 2] {
             assert!(dialling.take_due(now + Duration::from_secs(id)).is_some());
@@ -761,7 +826,13 @@ mod tests {
         let dead = limits::PENDING_OUT / limits::DIAL_ADDRESSES;
         for outbound_id in 0..dead as u64 {
             dialling
-                .begin(OutboundId(outbound_id), &many, false, now)
+                .begin(
+                    OutboundId(outbound_id),
+                    &many,
+                    false,
+                    PrivateAddresses::Any,
+                    now,
+                )
                 .unwrap();
         }
 
@@ -785,7 +856,9 @@ mod tests {
         );
 
         let alive = OutboundId(100);
-        dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
+        dialling
+            .begin(alive, &strings(&[TCP]), false, PrivateAddresses::Any, now)
+            .unwrap();
         assert_eq!(dialling.take_due(now), Some((alive, TCP.parse().unwrap())));
 
         let mut count = tried.len();
@@ -820,6 +893,7 @@ mod tests {
                     OutboundId(outbound_id),
                     &strings(&[QUIC, TCP]),
                     false,
+                    PrivateAddresses::Any,
                     start,
                 )
                 .unwrap();
@@ -843,19 +917,72 @@ mod tests {
         let now = Instant::now();
         for id in 0..limits::PENDING_OUT as u64 {
             dialling
-                .begin(OutboundId(id), &strings(&[TCP]), false, now)
+                .begin(
+                    OutboundId(id),
+                    &strings(&[TCP]),
+                    false,
+                    PrivateAddresses::Any,
+                    now,
+                )
                 .unwrap();
         }
 
-        let over = dialling.begin(OutboundId(1000), &strings(&[TCP]), false, now);
+        let over = dialling.begin(
+            OutboundId(1000),
+            &strings(&[TCP]),
+            false,
+            PrivateAddresses::Any,
+            now,
+        );
         assert_eq!(over, Err(DialFailure::Busy));
         assert_eq!(
-            DialScheduler::default().begin(OutboundId(1), &[], false, now),
+            DialScheduler::default().begin(OutboundId(1), &[], false, PrivateAddresses::Any, now),
             Err(DialFailure::NoAddress)
         );
         assert_eq!(
-            DialScheduler::default().begin(OutboundId(1), &strings(&["junk"]), false, now),
+            DialScheduler::default().begin(
+                OutboundId(1),
+                &strings(&["junk"]),
+                false,
+                PrivateAddresses::Any,
+                now
+            ),
             Err(DialFailure::BadAddress)
         );
+    }
+
+    #[test]
+    fn a_private_address_is_dialled_only_as_the_engine_allows_also_behind_a_name() {
+        let [paired, other, mapped, public] = [
+            "/ip4/192.168.1.2/tcp/4001",
+            "/ip4/192.168.1.1/tcp/80",
+            "/ip6/::ffff:192.168.1.1/tcp/80",
+            "/ip4/203.0.113.7/tcp/4001",
+        ];
+        let addresses = strings(&[paired, other, mapped, "/dns/shop.example/tcp/80", public]);
+        let queued = |private| {
+            let now = Instant::now();
+            let mut dials = DialScheduler::default();
+            dials
+                .begin(OutboundId(1), &addresses, false, private, now)
+                .unwrap();
+            dials.restart(|_| false, now);
+            dials.on_resolved("shop.example", &[[169, 254, 169, 254].into()], now);
+            let queue = &dials.attempts[&OutboundId(1)].queue;
+            Vec::from_iter(queue.iter().map(Multiaddr::to_string))
+        };
+        let elsewhere = allod_protocol::model::local_network::LocalNetwork {
+            own_address: [192, 168, 1, 20].into(),
+            subnet: [192, 168, 1, 0].into(),
+            router: Some([2; 6]),
+        };
+        let only = |address: Option<&str>| PrivateAddresses::Only {
+            network: Some(elsewhere.clone()),
+            address: address.map(str::to_owned),
+        };
+
+        assert_eq!(queued(PrivateAddresses::Any).len(), 5);
+        assert_eq!(queued(only(None)), [public]);
+        assert_eq!(queued(only(Some(paired))), [paired, public]);
     }
 }

@@ -23,7 +23,7 @@ use tracing::{debug, info};
 
 use crate::{
     Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent,
-    NetworkTiming, OutboundId, RequestFailure, StartError,
+    NetworkTiming, OutboundId, PrivateAddresses, RequestFailure, StartError,
     admission::ConnectionLimits,
     behaviour::{self, Behaviour},
     codec::{Frame, Reservation},
@@ -255,7 +255,8 @@ impl SwarmLoop {
             NetworkCommand::Dial {
                 outbound_id,
                 addresses,
-            } => self.dial(outbound_id, &addresses),
+                private,
+            } => self.dial(outbound_id, &addresses, private),
             NetworkCommand::Request {
                 outbound_id,
                 link,
@@ -294,7 +295,7 @@ impl SwarmLoop {
     /// Begins an attempt to connect to one of `addresses`, or reports at once why it can't. The
     /// first dial of addresses that the user typed is a pairing's, and is retried if its handshake
     /// stalls.
-    fn dial(&mut self, outbound_id: OutboundId, addresses: &[String]) {
+    fn dial(&mut self, outbound_id: OutboundId, addresses: &[String], private: PrivateAddresses) {
         self.poll_routes();
         let now = Instant::now();
         // A change that came before this dial is no reason to repeat it, or to doubt its link.
@@ -307,7 +308,7 @@ impl SwarmLoop {
                 .any(|address| self.expected.contains(address));
         if let Err(reason) = self
             .dials
-            .begin(outbound_id, addresses, allows_loopback, now)
+            .begin(outbound_id, addresses, allows_loopback, private, now)
         {
             self.report_dial_failure(outbound_id, reason);
         } else if is_pairing {

@@ -56,7 +56,10 @@ mod throttle;
 mod watch;
 
 pub use allod_protocol::{
-    model::id::{Exchange, Link, Origin, OutboundId},
+    model::{
+        id::{Exchange, Link, Origin, OutboundId},
+        local_network::{LocalPlace, PrivateAddresses},
+    },
     step::effect::Channel,
 };
 pub use codec::Received;
@@ -122,6 +125,8 @@ pub enum NetworkEvent {
         dialled: Option<OutboundId>,
         origin: Option<Origin>,
     },
+    /// The link that has just come up leads to a private address.
+    Located { link: Link, place: LocalPlace },
     /// A peer that called us from this public address has proved itself. The event may be dropped
     /// under load.
     Reached { from: IpAddr },
@@ -166,6 +171,7 @@ pub enum NetworkCommand {
     Dial {
         outbound_id: OutboundId,
         addresses: Vec<String>,
+        private: PrivateAddresses,
     },
     /// Sends a request. Exactly one of [`NetworkEvent::Answered`] and [`NetworkEvent::Failed`]
     /// follows.

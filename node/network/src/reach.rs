@@ -7,6 +7,8 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
+use allod_platform::routers;
+use allod_protocol::model::local_network::{LocalNetwork, LocalPlace, PrivateAddresses};
 use if_addrs::{IfAddr, Interface};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol};
@@ -165,6 +167,61 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, allows_loopback: bool) 
         Scope::Loopback => allows_loopback && port != 0,
         Scope::LinkLocal | Scope::Private | Scope::Public => port != 0,
     }
+}
+
+/// Whether a dial's rule for `private` addresses lets it try this one. Any other address passes.
+pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> bool {
+    let PrivateAddresses::Only {
+        network,
+        address: excepted,
+    } = private
+    else {
+        return true;
+    };
+    let Some(ip) = private_ip(address) else {
+        return true;
+    };
+
+    let is_in = |known: &LocalNetwork| {
+        network_towards(ip).is_some_and(|present| known.is_same_as(&present))
+    };
+    *excepted == Some(address.to_string()) || network.as_ref().is_some_and(is_in)
+}
+
+/// A private address with the network through which it is reached now. `None` for any other.
+pub(super) fn locate(address: &Multiaddr) -> Option<LocalPlace> {
+    let network = network_towards(private_ip(address)?)?;
+    let is_peer_id = |part: &Protocol<'_>| matches!(part, Protocol::P2p(_));
+    let bare: Multiaddr = address.iter().filter(|part| !is_peer_id(part)).collect();
+    Some(LocalPlace {
+        address: bare.to_string(),
+        network,
+    })
+}
+
+/// The IP address of a multiaddr, if it means another machine in each network.
+fn private_ip(address: &Multiaddr) -> Option<IpAddr> {
+    let ip = ip_of(address)?.to_canonical();
+    matches!(Scope::of_ip(ip), Scope::Private | Scope::LinkLocal).then_some(ip)
+}
+
+/// The network of the interface through which the route to `destination` leaves.
+fn network_towards(destination: IpAddr) -> Option<LocalNetwork> {
+    let own_address = source_for(destination)?;
+    let interfaces = if_addrs::get_if_addrs().ok()?;
+    let own = interfaces.iter().find(|own| own.ip() == own_address)?;
+    let subnet = match &own.addr {
+        IfAddr::V4(own) => IpAddr::from(own.ip & own.netmask),
+        IfAddr::V6(own) => IpAddr::from(own.ip & own.netmask),
+    };
+    let router = routers::list()
+        .into_iter()
+        .find(|(router, _)| is_in_network(&own.addr, (*router).into()));
+    Some(LocalNetwork {
+        own_address,
+        subnet,
+        router: router.map(|(_, hardware_address)| hardware_address),
+    })
 }
 
 /// The source addresses of the default routes.

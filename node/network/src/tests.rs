@@ -75,6 +75,7 @@ impl std::fmt::Debug for NetworkEvent {
                 outbound_id,
                 reason,
             } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
+            Self::Located { link, .. } => write!(f, "Located({link})"),
             Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
         }
     }
@@ -206,6 +207,7 @@ impl Node {
         let ours = self.outbound_id();
         self.send(NetworkCommand::Dial {
             outbound_id: ours,
+            private: crate::PrivateAddresses::Any,
             addresses: addresses.to_vec(),
         })
         .await;

@@ -369,11 +369,15 @@ impl RunningEngine<'_> {
                 self.inbox.push_back(Event::DialFailed { outbound_id })
             }
             Effect::Market(MarketAction::Dial {
-                outbound_id, boxes, ..
+                outbound_id,
+                private,
+                boxes,
+                ..
             }) => {
                 self.send_to_courier(courier::Order::Errand(MarketAction::Dial {
                     outbound_id,
                     addresses: Vec::new(),
+                    private,
                     boxes,
                 }));
             }

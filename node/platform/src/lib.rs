@@ -6,7 +6,7 @@
 //! - [`sandbox`] parses untrusted files in a confined child process.
 //! - [`desktop`] opens the browser, starts the node at login, and uses the keyring and
 //!   notifications.
-//! - [`caller`] finds out which local user made a connection.
+//! - [`caller`] finds out which local user made a connection, and [`routers`] lists the routers.
 //! - [`defences`] tries which of these defences this computer really has.
 //! - [`rng()`] is the system's random source, and [`bucket`] limits a rate by its clock.
 //!
@@ -57,6 +57,8 @@ pub mod local_socket;
 mod lsof;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod process;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod routers;
 #[cfg_attr(target_arch = "wasm32", path = "sandbox/allowance.rs")]
 pub mod sandbox;
 #[cfg(not(target_arch = "wasm32"))]

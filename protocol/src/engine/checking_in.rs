@@ -133,7 +133,13 @@ impl EngineState {
     /// Stores a person's tap, and begins to carry it out. Repeating it changes nothing.
     pub(super) fn check_in(&mut self, tx: &mut Tx<'_>, tap: CheckIn) -> StepResult<OwnCheckInView> {
         let preview = SeenPreview::from_token(&tap.token)?;
-        let known = preview.find_company(tx)?;
+        let mut known = preview.find_company(tx)?;
+        if let Some(peer) = &mut known
+            && let Some(place) = self.pairings.place_of_preview(preview.signed.body.scanned)
+        {
+            peer.set_place(tx, place);
+        }
+
         let person = preview.person(tx, known.as_ref())?;
         if let Some(row) = OwnCheckIn::find(tx, person)?
             && row.is_repeated_by(tx, &preview, &tap)?

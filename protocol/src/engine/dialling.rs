@@ -10,12 +10,15 @@ use crate::{
     model::{
         address::any_is_public,
         id::{OutboundId, RelationshipId},
+        local_network::PrivateAddresses,
     },
     peer::{
         domain,
         fallback_addresses::DialTarget,
+        locality::DialPurpose,
         relationship::{PeerRef, Relationship},
     },
+    sharing::recalls,
     step::{
         command::{NodeKind, PeerState},
         effect::Effect,
@@ -24,6 +27,10 @@ use crate::{
         tx::{StepResult, Tx},
     },
 };
+
+/// Once a stranger has answered, one turn in this many tries a private address that a company no
+/// longer names. The number is a prime above the three lists that take turns.
+const LAST_PLACE_EVERY: usize = 5;
 
 impl EngineState {
     /// Dials every peer whose next dial is due. If it is time for that, it first loads the next
@@ -86,8 +93,15 @@ impl EngineState {
         } else {
             1
         };
+        let purpose = if relationship.local_address().is_some()
+            && recalls::has_unconfirmed(tx, relationship)?
+        {
+            DialPurpose::Revocation
+        } else {
+            DialPurpose::Routine
+        };
         let target = if turn.is_multiple_of(stride) {
-            choose_addresses(tx, relationship, turn / stride, met_stranger)?
+            choose_addresses(tx, relationship, turn / stride, met_stranger, purpose)?
         } else {
             TurnAddresses::default()
         };
@@ -95,7 +109,8 @@ impl EngineState {
 
         let outbound_id = self.new_outbound_id();
         self.dialler.start_dial(outbound_id, relationship.id);
-        tx.push_effect(dial_effect(outbound_id, target.addresses, routes));
+        let private = relationship.private_addresses(purpose);
+        tx.push_effect(dial_effect(outbound_id, target.addresses, private, routes));
         Ok(())
     }
 
@@ -110,6 +125,7 @@ impl EngineState {
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: redial.addresses,
+                private: PrivateAddresses::Any,
             });
         }
     }
@@ -128,6 +144,7 @@ impl EngineState {
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: relationship.addresses(),
+                private: relationship.private_addresses(DialPurpose::Routine),
             });
         }
     }
@@ -183,15 +200,17 @@ struct TurnAddresses {
 
 /// Chooses a peer's addresses for the dial with the number `turn`. Some turns may go to the other
 /// shards of a company. `met_stranger` says that another node may have answered at one of the
-/// peer's addresses.
+/// peer's addresses. A revocation also goes where the company has last answered, whatever it has
+/// announced since.
 fn choose_addresses(
     tx: &Tx<'_>,
     peer: &Relationship,
     turn: usize,
     met_stranger: bool,
+    purpose: DialPurpose,
 ) -> StoreResult<TurnAddresses> {
     let announced = &peer.their_profile.addresses;
-    let addresses = if peer.their_profile.kind == NodeKind::Company {
+    let mut addresses = if peer.their_profile.kind == NodeKind::Company {
         match domain::load_shards(tx, peer.id)?.dial_target(turn, met_stranger, tx.wall()) {
             DialTarget::Other(addresses) => {
                 return Ok(TurnAddresses {
@@ -210,6 +229,15 @@ fn choose_addresses(
         peer.fallback_addresses
             .to_dial(announced, turn, met_stranger)
     };
+
+    // The stranger may have taken over that very address, and would always answer first.
+    if let Some(last) = peer.local_address()
+        && purpose == DialPurpose::Revocation
+        && !addresses.contains(last)
+        && (!met_stranger || turn.is_multiple_of(LAST_PLACE_EVERY))
+    {
+        addresses.push(last.clone());
+    }
     Ok(TurnAddresses {
         addresses,
         is_at_other_shard: false,

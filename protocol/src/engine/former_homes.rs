@@ -19,6 +19,7 @@ use crate::{
         former_keys::{FormerHome, FormerKeys},
     },
     peer::{
+        locality::DialPurpose,
         relationship::{KeySet, Relationship},
         restore_key,
     },
@@ -118,7 +119,13 @@ impl EngineState {
                 self.probes
                     .in_flight
                     .insert(outbound_id, (relationship.id, keys.duplicate()));
-                tx.push_effect(mailboxes::dial_effect(outbound_id, addresses, routes));
+                let private = relationship.private_addresses(DialPurpose::Routine);
+                tx.push_effect(mailboxes::dial_effect(
+                    outbound_id,
+                    addresses,
+                    private,
+                    routes,
+                ));
             }
         }
     }

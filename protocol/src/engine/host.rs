@@ -21,6 +21,7 @@ use crate::{
     model::{
         id::{Exchange, Link, OutboundId, RelationshipId},
         limits::{INVITATION_LIFETIME, STEP_WRITES_MAX},
+        local_network::PrivateAddresses,
         refusal::Refusal,
         time::Now,
     },
@@ -606,8 +607,9 @@ impl<'a> HostStep<'a> {
                 Effect::Dial {
                     outbound_id,
                     addresses,
+                    private,
                 },
-            ) => self.dial(outbound_id, addresses),
+            ) => self.dial(outbound_id, addresses, private),
             (Side::Person, effect) => self.step.effects.push(effect),
             (Side::Agent(_), Effect::Dial { outbound_id, .. }) => {
                 self.queue
@@ -661,7 +663,7 @@ impl<'a> HostStep<'a> {
 
     /// Connects the person to the assistant that has this address. Any other dial goes to the
     /// driver.
-    fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>) {
+    fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>, private: PrivateAddresses) {
         let mut assistants = self.host.assistants.iter();
         let target =
             assistants.find(|(_, assistant)| addresses == [fake_address(assistant.namespace)]);
@@ -669,6 +671,7 @@ impl<'a> HostStep<'a> {
             self.step.effects.push(Effect::Dial {
                 outbound_id,
                 addresses,
+                private,
             });
             return;
         };

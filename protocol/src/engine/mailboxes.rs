@@ -12,6 +12,7 @@ use crate::{
     model::{
         address::any_is_open_to_all,
         id::{InvitationId, Link, OutboundId, RelationshipId},
+        local_network::PrivateAddresses,
         market::MarketAccess,
     },
     peer::{
@@ -53,17 +54,20 @@ impl MailboxReview {
 pub(super) fn dial_effect(
     outbound_id: OutboundId,
     addresses: Vec<String>,
+    private: PrivateAddresses,
     boxes: Vec<MarketRoute>,
 ) -> Effect {
     if boxes.is_empty() {
         Effect::Dial {
             outbound_id,
             addresses,
+            private,
         }
     } else {
         Effect::Market(MarketAction::Dial {
             outbound_id,
             addresses,
+            private,
             boxes,
         })
     }
@@ -79,7 +83,12 @@ pub(super) fn dial_inviter(
     let our_markets = markets::load_ours(tx)?;
     let mailboxes = scanned.boxes_for(Platform::load(tx)?);
     let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
-    tx.push_effect(dial_effect(outbound_id, addresses, routes));
+    tx.push_effect(dial_effect(
+        outbound_id,
+        addresses,
+        PrivateAddresses::Any,
+        routes,
+    ));
     Ok(())
 }
 
@@ -98,7 +107,12 @@ pub(super) fn dial_chooser(
             .any(|market| market.url == mailbox.market)
     });
     let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
-    tx.push_effect(dial_effect(outbound_id, Vec::new(), routes));
+    tx.push_effect(dial_effect(
+        outbound_id,
+        Vec::new(),
+        PrivateAddresses::Any,
+        routes,
+    ));
     Ok(())
 }
 

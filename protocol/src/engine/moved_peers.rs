@@ -15,6 +15,7 @@ use crate::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
+        local_network::PrivateAddresses,
         market::MarketUrl,
         refusal::Refusal,
     },
@@ -231,6 +232,7 @@ impl EngineState {
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: addresses.clone(),
+                private: PrivateAddresses::Any,
             });
             let next = Search {
                 addresses,

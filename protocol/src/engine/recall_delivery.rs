@@ -21,7 +21,7 @@ use crate::{
         id::{Exchange, Link, OutboundId, RelationshipId},
     },
     operations::restore::{claim, first_entry, former_keys::FormerKeys},
-    peer::{incarnation, relationship::Relationship},
+    peer::{incarnation, locality::DialPurpose, relationship::Relationship},
     sharing::recalls::{self, OutgoingRecall, Recalls, StoredPost},
     step::{
         command::{Direction, PeerState},
@@ -148,7 +148,7 @@ impl EngineState {
             self.send_recall(tx, &peer, session.link)?;
         }
         if peer.is_doubted() {
-            self.dial_former_homes(tx, id)?;
+            self.dial_former_homes(tx, &peer)?;
         }
 
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;
@@ -203,7 +203,8 @@ impl EngineState {
     }
 
     /// Dials the addresses that a peer had before a restore, to send its recall there.
-    fn dial_former_homes(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+    fn dial_former_homes(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+        let id = peer.id;
         if self
             .recall_sender
             .dials
@@ -225,6 +226,7 @@ impl EngineState {
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: vec![address],
+                private: peer.private_addresses(DialPurpose::Revocation),
             });
         }
         Ok(())

@@ -89,9 +89,14 @@ impl EngineState {
         };
 
         // An unconfirmed pairing may have been erased in the meantime.
-        let Some(relationship) = Relationship::find(tx, id)? else {
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        if self.outbound_links.contains_key(&link)
+            && let Some(place) = self.pairings.places.get(&link)
+        {
+            relationship.set_place(tx, place);
+        }
 
         self.clear_denials(tx, id)?;
         // Our ordinary dials send the recall as soon as their link is up.

@@ -13,6 +13,7 @@ use crate::{
         address::to_multiaddr,
         id::{GrantId, RelationshipId},
         limits::ADDRESSES_MAX,
+        local_network::{LocalNetwork, LocalPlace, Locality, PrivateAddresses},
         path::Path,
         refusal::Code,
     },
@@ -269,6 +270,7 @@ fn calls_in_vain(ours: &mut Ours) -> BTreeSet<String> {
             if let Effect::Dial {
                 outbound_id,
                 addresses,
+                ..
             } = effect
             {
                 called.extend(addresses);
@@ -348,6 +350,7 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
             if let Effect::Dial {
                 outbound_id,
                 addresses,
+                ..
             } = effect
             {
                 tried.extend(addresses.into_iter().next());
@@ -675,4 +678,72 @@ fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_ov
     lends(&mut ours, &one, CITY);
     lends(&mut ours, &other, CITY);
     assert_eq!((due(&mut ours, 9), due(&mut ours, 2)), (3, 2));
+}
+
+#[test]
+fn a_companys_private_addresses_count_where_it_has_answered_and_a_revocation_tries_that_one() {
+    let (mut ours, mut peer) = with_one(Side::Scanner);
+    let id = peer.ours;
+    let network = LocalNetwork {
+        own_address: [192, 168, 1, 20].into(),
+        subnet: [192, 168, 1, 0].into(),
+        router: Some([2; 6]),
+    };
+    let [paired, named] = ["2", "1"].map(|host| format!("/ip4/192.168.1.{host}/tcp/4001"));
+    let profile = Profile {
+        addresses: vec![named.clone()],
+        ..peer.step(|_, relationship| relationship.their_profile)
+    };
+    peer.claims(&mut ours, &Body::Profile(profile), None)
+        .unwrap();
+    sets(&mut ours, CITY, "Paris");
+    lends(&mut ours, &peer, CITY);
+    ours.begins_again_with(|tx| {
+        let mut relationship = Relationship::load(tx, id).unwrap();
+        relationship.locality = Locality::Remote;
+        relationship.save(tx);
+    });
+    ours.starts_again_as(NodeKind::Person);
+
+    let next_dial = |ours: &mut Ours| {
+        ours.late += Duration::from_secs(600);
+        for effect in ours.takes(Event::Tick).effects {
+            if let Effect::Dial {
+                outbound_id,
+                addresses,
+                private,
+            } = effect
+            {
+                ours.takes(Event::DialFailed { outbound_id });
+                return (addresses, private);
+            }
+        }
+        panic!("it dials")
+    };
+    let only = |network: Option<&LocalNetwork>, address: Option<&String>| PrivateAddresses::Only {
+        network: network.cloned(),
+        address: address.cloned(),
+    };
+    assert_eq!(next_dial(&mut ours).1, only(None, None));
+
+    let (link, outbound_id, hello) = ours.calls();
+    let place = LocalPlace {
+        address: paired.clone(),
+        network: network.clone(),
+    };
+    ours.takes(Event::Located { link, place });
+    let bytes = peer.welcomes(&hello);
+    ours.takes(Event::Answered { outbound_id, bytes });
+    ours.takes(Event::LinkDown { link });
+    let routine = (vec![named.clone()], only(Some(&network), None));
+    assert_eq!(next_dial(&mut ours), routine);
+
+    let everything = command::RevokePeer {
+        peer: peer.name().to_owned(),
+        selectors: Vec::new(),
+    };
+    ours.does(everything).unwrap();
+    ours.starts_again_as(NodeKind::Person);
+    let revoking = only(Some(&network), Some(&paired));
+    assert_eq!(next_dial(&mut ours), (vec![named, paired], revoking));
 }

@@ -56,6 +56,7 @@ use crate::{
     model::{
         id::{InvitationId, Link, LogId, OutboundId, RelationshipId, RouteId},
         limits::PENDING_LIFETIME,
+        local_network::{LocalPlace, Locality},
         refusal::Refusal,
         time::Now,
     },
@@ -112,6 +113,10 @@ pub struct Pairings {
     finished_looks: Vec<FinishedLook>,
     /// The name of the code or invitation that showed a preview last, and so is a company's.
     last_previewed: Option<[u8; 16]>,
+    /// The private address at which it did.
+    last_previewed_at: Option<LocalPlace>,
+    /// The links that lead to private addresses.
+    pub(crate) places: BTreeMap<Link, LocalPlace>,
     /// The newest pairing of each check-in, by the id that its relationship is to have.
     check_ins: BTreeMap<RelationshipId, InvitationId>,
     /// The check-ins whose pairings have ended, and why, until the engine takes them.
@@ -207,13 +212,14 @@ fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>)
 }
 
 /// Stores the pending relationship of a finished handshake, with the live seed and the boxes that
-/// the pairing has prepared.
+/// the pairing has prepared. `place` is where its link leads, if that is a private address.
 fn create_relationship(
     tx: &mut Tx<'_>,
     pairing: &mut Pairing,
     new: NewRelationship,
     labels: ChosenLabels,
     extras: &Extras,
+    place: Option<&LocalPlace>,
 ) -> StoreResult<Relationship> {
     let their_profile = new.their_profile.clone();
     let pending_until = tx.wall().after(PENDING_LIFETIME);
@@ -227,6 +233,9 @@ fn create_relationship(
     relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
     relationship.set_their_profile(their_profile, extras, tx.wall());
+    if relationship.their_profile.kind == NodeKind::Company && !subject::is_company(tx)? {
+        relationship.locality = Locality::after_pairing(&relationship, place);
+    }
     company_key::learn(tx, &relationship, extras)?;
 
     crate::peer::domain::schedule_check(tx, &relationship)?;
@@ -309,6 +318,7 @@ impl Pairings {
     pub fn on_link_down(&mut self, link: Link) {
         self.tried_links.remove(&link);
         self.counter.origins.remove(&link);
+        self.places.remove(&link);
     }
 
     /// Counts a request that begins a pairing (message 1 or a `Fetch`), and returns whether it is
@@ -407,7 +417,8 @@ impl Pairings {
             their_static_key: paired.their_bundle.agreement,
             keys,
         };
-        let mut relationship = create_relationship(tx, pairing, new, labels, &extras)?;
+        let place = pairing.link.and_then(|link| self.places.get(&link));
+        let mut relationship = create_relationship(tx, pairing, new, labels, &extras, place)?;
         record_arrival(tx, id, pairing, &mut relationship, &paired.sas)?;
 
         // Whoever printed a counter code does not know who scans it, so an account would be a lie.

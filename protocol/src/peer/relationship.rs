@@ -18,6 +18,7 @@ use crate::{
         codec::Coded,
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
+        local_network::Locality,
         market::{BoxAddress, BoxName, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
@@ -169,6 +170,8 @@ pub struct Relationship {
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
     /// profile names.
     pub(crate) is_public_only: bool,
+    /// Where the peer's private addresses may be dialled.
+    pub(crate) locality: Locality,
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
     pub(crate) former_forward_key: Option<StoredKey>,
@@ -269,6 +272,7 @@ impl Relationship {
             met_older_copy: false,
             boxes: RelationshipBoxes::default(),
             is_public_only: false,
+            locality: Locality::Unrestricted,
             former_forward_key: None,
             live_seed: StoredKey::random(tx.rng),
             their_live: None,
@@ -354,7 +358,8 @@ impl Relationship {
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
         let has_address = !self.their_profile.addresses.is_empty()
-            || self.fallback_addresses != FallbackAddresses::default();
+            || self.fallback_addresses != FallbackAddresses::default()
+            || self.local_address().is_some();
         let has_counter = self
             .listed_counter
             .iter()

@@ -4,6 +4,7 @@
 use crate::{
     model::{
         id::{Exchange, InvitationId, Link, OutboundId, RelationshipId},
+        local_network::PrivateAddresses,
         market::{BoxName, BoxSecret, MarketAccess, MarketUrl},
         pass::{Pass, PassId},
     },
@@ -69,6 +70,8 @@ pub enum Effect {
         outbound_id: OutboundId,
         /// The multiaddrs to try.
         addresses: Vec<String>,
+        /// The private ones among them that may be tried.
+        private: PrivateAddresses,
     },
     /// Close a link.
     Close {
@@ -130,6 +133,8 @@ pub enum MarketAction {
         outbound_id: OutboundId,
         /// The multiaddrs to try first.
         addresses: Vec<String>,
+        /// The private ones among them that may be tried.
+        private: PrivateAddresses,
         /// The boxes to try.
         boxes: Vec<MarketRoute>,
     },

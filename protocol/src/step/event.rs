@@ -3,6 +3,7 @@
 use crate::{
     model::{
         id::{Exchange, Link, Origin, OutboundId, RelationshipId},
+        local_network::LocalPlace,
         market::BoxAddress,
     },
     step::{
@@ -36,6 +37,13 @@ pub enum Event {
         link: Link,
         /// Our dial, if one led to it.
         outbound_id: Option<OutboundId>,
+    },
+    /// A link leads to a private address. This follows its `LinkUp`.
+    Located {
+        /// The link.
+        link: Link,
+        /// The address and its network.
+        place: LocalPlace,
     },
     /// Like `LinkUp`, for a node that called us from a known network address.
     Called {

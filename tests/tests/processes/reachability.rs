@@ -5,7 +5,8 @@
 use std::{fs, net::TcpListener};
 
 use allod_harness::{
-    Engine, Node, Outcome, Paired, World, control::request, namespace::Network, pair, until,
+    Engine, Node, Outcome, Paired, World, control::request, eventually, namespace::Network, pair,
+    until,
 };
 use serde_json::{Value, json};
 
@@ -234,6 +235,55 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
     shop.start();
     assert_eq!(finding(&shop, "doctor-moved"), None);
     take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn a_shops_private_address_is_dialled_only_where_she_scanned_and_by_a_revocation() {
+    let network = Network::new(2);
+    let world = World::new(Engine::Sled);
+    let mut alice = person(&world, &network, 0);
+    let shop = vendor(&world, &network, 1).started();
+
+    // All her networks have the same subnet, and the shop could be reached in each.
+    let router = network.address(9);
+    let joins = |alice: &mut Node, number: u8| {
+        let neighbour = format!("{router} lladdr 02:00:00:00:00:0{number} dev eth0");
+        let line = format!("ip neigh replace {neighbour}; ip route replace default via {router}");
+        network.run_on(0, &line);
+        alice.start();
+    };
+    let is_connected = |alice: &Node| {
+        eventually("her dial has ended", 60, || {
+            let peer = alice.run("peers show shop");
+            (peer["online"] == true || peer["last_problem"].is_object())
+                .then(|| peer["online"] == true)
+        })
+    };
+
+    joins(&mut alice, 1);
+    let code = shop.run(&format!("code add --ask {CITY} --purpose delivery"));
+    let scan = format!("accept {} --lend --yes", code["code"].as_str().unwrap());
+    alice.run(&format!("set {CITY}=Paris"));
+    alice.run(&scan);
+    let customer = shop.items("peers")[0]["id"].as_str().unwrap().to_owned();
+    shop.wait_for_value(CITY, &customer, "Paris");
+
+    for (number, is_dialled) in [(1, true), (2, false)] {
+        alice.stop();
+        joins(&mut alice, number);
+        assert_eq!(is_connected(&alice), is_dialled, "network {number}");
+    }
+
+    // She scans again, so this is the shop's network too.
+    alice.run(&format!("set {CITY}=Lyon"));
+    alice.run(&scan);
+    shop.wait_for_value(CITY, &customer, "Lyon");
+
+    alice.stop();
+    joins(&mut alice, 3);
+    assert!(!is_connected(&alice));
+    alice.run("revoke shop --yes");
+    shop.wait_for_refusal(CITY, &customer, "revoked");
 }
 
 #[test]

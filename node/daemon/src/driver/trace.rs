@@ -20,6 +20,7 @@ impl fmt::Display for Event<'_> {
             }
             Event::NetworkChanged => f.write_str("network changed"),
             Event::LinkUp { link, outbound_id } => write!(f, "link {link} up {outbound_id:?}"),
+            Event::Located { link, .. } => write!(f, "link {link} is local"),
             Event::Called { link, .. } => write!(f, "link {link} up, called"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
             Event::DialFailed { outbound_id } => write!(f, "outbound {outbound_id}: dial failed"),
@@ -74,6 +75,7 @@ impl fmt::Display for Effect<'_> {
             Effect::Dial {
                 outbound_id,
                 addresses,
+                ..
             } => {
                 write!(
                     f,

@@ -54,7 +54,12 @@ impl SwarmLoop {
                 } else {
                     None
                 };
-                self.on_established(peer_id, connection_id, origin);
+                self.on_established(
+                    peer_id,
+                    connection_id,
+                    origin,
+                    endpoint.get_remote_address(),
+                );
                 if endpoint.is_listener()
                     && let Some(state) = self.links.by_peer_mut(&peer_id)
                 {
@@ -137,7 +142,13 @@ impl SwarmLoop {
     /// Creates the link for a peer's first connection, and announces it to the engine. While the
     /// engine is far behind, a peer that called us is disconnected instead. A dial that connects
     /// after another of its attempt is closed.
-    fn on_established(&mut self, peer: PeerId, connection: ConnectionId, origin: Option<Origin>) {
+    fn on_established(
+        &mut self,
+        peer: PeerId,
+        connection: ConnectionId,
+        origin: Option<Origin>,
+        remote: &libp2p::Multiaddr,
+    ) {
         let dialled = match self.dials.on_established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
             Established::Foreign => None,
@@ -159,6 +170,9 @@ impl SwarmLoop {
                 dialled,
                 origin,
             });
+            if let Some(place) = crate::reach::locate(remote) {
+                self.outbox.send(NetworkEvent::Located { link, place });
+            }
         } else {
             let _ = self.swarm.disconnect_peer_id(peer);
         }
@@ -522,6 +536,7 @@ mod tests {
         let outbound_id = OutboundId(1);
         driver.on_command(NetworkCommand::Dial {
             outbound_id,
+            private: crate::PrivateAddresses::Any,
             addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()],
         });
         let reason = DialFailure::BadAddress;

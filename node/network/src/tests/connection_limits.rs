@@ -132,6 +132,7 @@ async fn a_dial_more_than_the_limit_fails_at_once() {
         let outbound_id = node.outbound_id();
         node.send(NetworkCommand::Dial {
             outbound_id,
+            private: crate::PrivateAddresses::Any,
             addresses: vec![address.clone()],
         })
         .await;

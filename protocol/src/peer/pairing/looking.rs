@@ -16,6 +16,7 @@ use super::{
 use crate::{
     model::{
         id::{InvitationId, Link},
+        local_network::LocalPlace,
         refusal::Refusal,
     },
     peer::{arrival::PlannedAsk, subject, unreviewed::Unreviewed},
@@ -192,8 +193,15 @@ impl Pairings {
         self.pairings.remove(id);
         if let Ok((scanned, _)) = &look.outcome {
             self.last_previewed = scanned.name();
+            self.last_previewed_at = link.and_then(|link| self.places.get(&link).cloned());
         }
         self.finished_looks.push(look);
+    }
+
+    /// The private address at which the code or invitation of this name showed the last preview.
+    pub(crate) fn place_of_preview(&self, name: [u8; 16]) -> Option<&LocalPlace> {
+        let place = self.last_previewed_at.as_ref();
+        place.filter(|_| self.last_previewed == Some(name))
     }
 
     /// Takes the looks of ours that are over.

@@ -29,6 +29,7 @@ impl World {
                 outbound_id,
                 addresses,
                 boxes,
+                ..
             } => {
                 let is_there = |to: &NodeId| {
                     *to != from.node && self.is_running(*to) && !self.network.is_cut(from.node, *to)

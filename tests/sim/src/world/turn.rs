@@ -324,6 +324,7 @@ impl World {
             Effect::Dial {
                 outbound_id,
                 addresses,
+                ..
             } => {
                 let to = if self.nodes[process.node.0].dials() {
                     self.found_at(&addresses)
@@ -428,6 +429,7 @@ fn in_words(event: &Event) -> String {
         Event::Command { ticket, .. } => format!("command {}", ticket.0),
         Event::Tick => "a tick".to_owned(),
         Event::Listening { addresses } => format!("its addresses {addresses:?}"),
+        Event::Located { link, .. } => format!("the place of link {link}"),
         Event::NetworkChanged => "a change of its network".to_owned(),
         Event::LinkUp { link, outbound_id } => format!("link {link} up for {outbound_id:?}"),
         Event::Called { link, origin } => format!("link {link} up from {origin}"),
@@ -482,6 +484,7 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Dial {
             outbound_id,
             addresses,
+            ..
         } => format!("dials {addresses:?} as outbound {outbound_id}"),
         Effect::Close { link } => format!("closes link {link}"),
         Effect::Protect { link } => format!("protects link {link}"),
@@ -507,6 +510,7 @@ fn effect_in_words(effect: &Effect) -> String {
             outbound_id,
             addresses,
             boxes,
+            ..
         }) => {
             format!(
                 "dials {addresses:?} and {} boxes as outbound {outbound_id}",

@@ -283,9 +283,11 @@ impl Crowd {
             Effect::Dial {
                 outbound_id,
                 addresses,
+                private,
             } => NetworkCommand::Dial {
                 outbound_id: tagged(outbound_id),
                 addresses,
+                private,
             },
             Effect::Send {
                 outbound_id,

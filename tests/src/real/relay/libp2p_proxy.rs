@@ -293,6 +293,7 @@ impl Between {
                 self.waiting.insert(outbound_id, link);
                 self.command(NetworkCommand::Dial {
                     outbound_id,
+                    private: allod_network::PrivateAddresses::Any,
                     addresses: vec![self.dial.clone()],
                 })
                 .await;
@@ -480,6 +481,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
         let _ = network
             .send(NetworkCommand::Dial {
                 outbound_id: dial,
+                private: allod_network::PrivateAddresses::Any,
                 addresses,
             })
             .await;

@@ -115,6 +115,7 @@ impl Courier {
                 outbound_id,
                 addresses,
                 boxes,
+                ..
             } => {
                 let routes = boxes
                     .into_iter()

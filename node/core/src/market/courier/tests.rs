@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use allod_protocol::{
     model::{
         id::{OutboundId, RelationshipId},
+        local_network::PrivateAddresses,
         market::BoxSecret,
         pass::PassId,
     },
@@ -97,6 +98,7 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
             ANA,
             MarketAction::Dial {
                 outbound_id: DIAL,
+                private: PrivateAddresses::Any,
                 addresses,
                 boxes,
             },
@@ -132,6 +134,7 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
         ANA,
         MarketAction::Dial {
             outbound_id: DIAL,
+            private: PrivateAddresses::Any,
             addresses: Vec::new(),
             boxes: vec![route("one")],
         },
@@ -157,6 +160,7 @@ fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
         ANA,
         MarketAction::Dial {
             outbound_id: DIAL,
+            private: PrivateAddresses::Any,
             addresses: Vec::new(),
             boxes: vec![route("one")],
         },
@@ -178,6 +182,7 @@ fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
     world.errand(BO, MarketAction::Open(own_box("two", BO, PEER)));
     let dial = || MarketAction::Dial {
         outbound_id: DIAL,
+        private: PrivateAddresses::Any,
         addresses: Vec::new(),
         boxes: vec![route("one"), route("two")],
     };
@@ -298,6 +303,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
         ANA,
         MarketAction::Dial {
             outbound_id: DIAL,
+            private: PrivateAddresses::Any,
             addresses: Vec::new(),
             boxes: vec![route("one")],
         },

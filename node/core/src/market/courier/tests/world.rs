@@ -8,6 +8,7 @@ use std::{
 use allod_protocol::{
     model::{
         id::{Link, OutboundId},
+        local_network::PrivateAddresses,
         market::{BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
     },
     step::{
@@ -133,6 +134,7 @@ impl World {
             ANA,
             MarketAction::Dial {
                 outbound_id: DIAL,
+                private: PrivateAddresses::Any,
                 addresses: Vec::new(),
                 boxes: vec![route("one")],
             },

@@ -1,0 +1,93 @@
+//! Tells private networks apart, since a private address means another machine in each
+//! (`docs/protocol/connections.md` §7.4).
+
+use std::net::IpAddr;
+
+use serde::{Deserialize, Serialize};
+
+/// The network through which this machine reaches a private address.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LocalNetwork {
+    /// Our own address there.
+    pub own_address: IpAddr,
+    /// The first address of its subnet.
+    pub subnet: IpAddr,
+    /// The hardware address of its router, if the system tells it.
+    pub router: Option<[u8; 6]>,
+}
+
+impl LocalNetwork {
+    /// Whether the `present` network is this one again. Most homes and shops share a few subnets,
+    /// so the router must be the same too, or else our own address.
+    #[must_use]
+    pub fn is_same_as(&self, present: &Self) -> bool {
+        let has_same_mark = match self.router {
+            Some(router) => present.router == Some(router),
+            None => present.own_address == self.own_address,
+        };
+        has_same_mark && present.subnet == self.subnet
+    }
+}
+
+/// The private address at the other end of a link, with the network in which it lies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LocalPlace {
+    /// The multiaddr, with an IP address.
+    pub address: String,
+    /// The network.
+    pub network: LocalNetwork,
+}
+
+/// What limits the dialling of one peer's private addresses. It is part of the relationship's row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Locality {
+    /// Nothing does, since this is not a person's relationship with a company.
+    Unrestricted,
+    /// The company has answered at no private address, so none is dialled.
+    Remote,
+    /// The company has last answered here.
+    Local(LocalPlace),
+}
+
+/// Which private addresses a dial may try, including those to which a host name resolves.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PrivateAddresses {
+    /// All of them.
+    Any,
+    /// Only these.
+    Only {
+        /// Those that are reached through this network.
+        network: Option<LocalNetwork>,
+        /// This multiaddr, in whichever network we are.
+        address: Option<String>,
+    },
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_network_is_known_by_its_router_or_else_by_our_own_address() {
+        let network = |host, router: Option<u8>| LocalNetwork {
+            own_address: [192, 168, 1, host].into(),
+            subnet: [192, 168, 1, 0].into(),
+            router: router.map(|number| [number; 6]),
+        };
+        let present = [
+            network(20, Some(1)),
+            network(21, Some(1)),
+            network(20, Some(2)),
+            network(20, None),
+        ];
+        let matches = |known: LocalNetwork| present.each_ref().map(|it| known.is_same_as(it));
+        assert_eq!(matches(network(20, Some(1))), [true, true, false, false]);
+        assert_eq!(matches(network(20, None)), [true, false, true, true]);
+
+        let other_subnet = LocalNetwork {
+            subnet: [10, 0, 0, 0].into(),
+            ..network(20, Some(1))
+        };
+        assert_eq!(matches(other_subnet), [false; 4]);
+    }
+}
